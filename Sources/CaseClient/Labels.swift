@@ -6,58 +6,48 @@ import CaseProtocol
 
 extension PBCaseStatus {
     /// `new`, `escalated` …
-    public var label: String { readable(rawValue) { try model("").label } }
+    public var label: String { spelled(\CaseStatus.label) }
     /// `Nytt`, `Eskalerat` …
-    public var swedish: String { readable(rawValue) { try model("").swedish } }
+    public var swedish: String { spelled(\CaseStatus.swedish) }
     /// Reads a label; nil for anything else.
     public init?(label: String) { self.init(label: label, \.label) }
 }
 
 extension PBRole {
     /// `agent`, `ai-agent` …
-    public var label: String { readable(rawValue) { try model("").label } }
+    public var label: String { spelled(\Role.label) }
     /// `Agent`, `AI-agent` …
-    public var swedish: String { readable(rawValue) { try model("").swedish } }
+    public var swedish: String { spelled(\Role.swedish) }
     /// Reads a label; nil for anything else.
     public init?(label: String) { self.init(label: label, \.label) }
 }
 
 extension PBPriority {
     /// `low`, `normal`, `high`, `urgent`.
-    public var label: String { readable(rawValue) { try model("")?.label } }
+    public var label: String { spelled(\Priority.label) }
     /// `Låg`, `Normal` …
-    public var swedish: String { readable(rawValue) { try model("")?.swedish } }
+    public var swedish: String { spelled(\Priority.swedish) }
     /// Reads a label; nil for anything else.
     public init?(label: String) { self.init(label: label, \.label) }
 }
 
 extension PBHelpReason {
     /// `answer-late`, `solution-late`, `urgent`.
-    public var label: String {
-        readable(rawValue) { HelpReason(rawValue: UInt8(clamping: rawValue))?.label }
-    }
+    public var label: String { spelled(\HelpReason.label) }
 }
 
 extension PBChannel {
     /// `email`, `chat`, `call`, `api`.
-    public var label: String { readable(rawValue) { try model("").label } }
+    public var label: String { spelled(\Channel.label) }
     /// `E-post`, `Chatt` …
-    public var swedish: String { readable(rawValue) { try model("").swedish } }
+    public var swedish: String { spelled(\Channel.swedish) }
     /// Reads a label; nil for anything else.
     public init?(label: String) { self.init(label: label, \.label) }
 }
 
 extension PBLinkKind {
     /// `follow-up-of`, `related-to`, `followed-up-by`.
-    public var label: String {
-        switch self {
-        case .unspecified: ""
-        case .followUpOf: "follow-up-of"
-        case .relatedTo: "related-to"
-        case .followedUpBy: "followed-up-by"
-        case .UNRECOGNIZED(let number): "\(number)"
-        }
-    }
+    public var label: String { spelled(\LinkKind.label) }
     /// How the other case's number is announced: `follows`, `see also`, `goes on in`.
     public var words: String {
         switch self {
@@ -101,11 +91,10 @@ extension PBSubmitOutcome {
     }
 }
 
-private func readable(_ number: Int, _ label: () throws -> String?) -> String {
-    do {
-        return try label() ?? ""
-    } catch {
-        return number == 0 ? "" : "\(number)"
+extension SharedEnumeration {
+    fileprivate func spelled<Value: RawRepresentable<UInt8>>(_ label: (Value) -> String) -> String {
+        UInt8(exactly: rawValue).flatMap(Value.init).map(label)
+            ?? (rawValue == 0 ? "" : "\(rawValue)")
     }
 }
 

@@ -16,29 +16,20 @@ extension CaseEvent {
     /// The raw message that came with it; empty for none.
     package var raw: [UInt8] { interaction?.raw ?? [] }
 
-    /// The event without its raw message, and that message; nil where there is none.
-    package func separatingRaw() -> (event: CaseEvent, raw: [UInt8]?) {
-        raw.isEmpty ? (self, nil) : (replacingRaw([]), raw)
-    }
-
-    /// Undoes `separatingRaw`.
-    package func joiningRaw(_ raw: [UInt8]?) -> CaseEvent {
-        raw.map { replacingRaw($0) } ?? self
-    }
-
-    private func replacingRaw(_ raw: [UInt8]) -> CaseEvent {
+    /// The event without its raw message.
+    package var withoutRaw: CaseEvent {
         switch self {
         case .created(var new):
-            new.firstMessage.interaction?.raw = raw
+            new.firstMessage.interaction?.raw = []
             return .created(new)
         case .commentAdded(var message, let byThirdParty):
-            message.interaction?.raw = raw
+            message.interaction?.raw = []
             return .commentAdded(message, byThirdParty: byThirdParty)
         case .noteAdded(let text, var interaction):
-            interaction?.raw = raw
+            interaction?.raw = []
             return .noteAdded(text: text, interaction: interaction)
         case .interactionAttached(var interaction, let text):
-            interaction.raw = raw
+            interaction.raw = []
             return .interactionAttached(interaction, text: text)
         default:
             return self

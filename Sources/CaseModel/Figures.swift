@@ -1,25 +1,8 @@
 import ClusterPrimitives
 
-/// Lengths of time as counts by size: averages are exact, percentiles are off by 3 % at most. Two sketches add up to the
-/// sketch of all their lengths, in any order.
-package struct DurationSketch: Hashable, Sendable {
-    /// How many lengths.
-    package private(set) var count: UInt64 = 0
-    /// All of them together, in milliseconds.
-    package private(set) var sum: UInt64 = 0
-    /// Counts by size class, ascending; no class is empty.
-    private var classes: [SizeClass] = []
-
-    private struct SizeClass: Hashable {
-        var number: UInt64
-        var count: UInt64
-    }
-
+extension DurationSketch {
     /// Classes for each doubling, as a power of two: their width is a sixteenth of their values.
     private static let stepsLog2: UInt64 = 4
-
-    /// No lengths.
-    package init() {}
 
     package init(_ length: TimeSpan) {
         let milliseconds = UInt64(max(0, length.milliseconds))
@@ -76,18 +59,9 @@ package struct DurationSketch: Hashable, Sendable {
     }
 }
 
-/// How many cases are not solved yet, by whose turn it is; of a span of time, how many more than before.
-package struct Backlog: Hashable, Sendable {
-    /// New and escalated: for staff to take.
-    package var waiting: Int64 = 0
-    /// Assigned and open: their owners'.
-    package var open: Int64 = 0
-    /// Parked and pending: somebody else's.
-    package var pending: Int64 = 0
-
-    package init() {}
-
+extension Backlog {
     init(_ status: CaseStatus, count: Int64) {
+        self.init()
         switch status {
         case .new, .escalated: waiting = count
         case .assigned, .open: open = count
@@ -104,38 +78,7 @@ package struct Backlog: Hashable, Sendable {
     }
 }
 
-/// What is counted of cases. Figures add up over shards and times, in any order.
-package struct CaseFigures: Hashable, Sendable {
-    /// Cases that began. Less than none where more of them turned out to be thank-yous, in another queue by then.
-    package var created: Int64 = 0
-    /// Cases that were solved, again after one came back too; a call that ended its case solved it.
-    package var resolved: UInt64 = 0
-    /// Cases that ended.
-    package var closed: UInt64 = 0
-    /// Cases that came back after a solution, to be answered again.
-    package var reopened: UInt64 = 0
-    /// Of `closed`: without a transfer, a second question, or a second answer of staff.
-    package var solvedAtOnce: UInt64 = 0
-    /// Answers to a solution, or after the end, that were no more than thanks.
-    package var thanks: UInt64 = 0
-    /// Surveys that customers answered, and their ratings together.
-    package var surveys: UInt64 = 0
-    /// Ratings of all surveys together.
-    package var ratings: UInt64 = 0
-    /// Answers and solutions for which a time was promised.
-    package var promised: UInt64 = 0
-    /// Of those: that came in time.
-    package var inTime: UInt64 = 0
-    /// From a case's beginning to the first answer of a person of staff.
-    package var firstAnswer = DurationSketch()
-    /// From a case's beginning to each solution.
-    package var solution = DurationSketch()
-    /// How the backlog changed; of the time `FigureKey.now`, how large it is.
-    package var backlog = Backlog()
-
-    /// Nothing.
-    package init() {}
-
+extension CaseFigures {
     package mutating func add(_ other: CaseFigures) {
         created += other.created
         resolved += other.resolved
@@ -300,58 +243,5 @@ extension CaseRecord {
     fileprivate var wasSolvedAtOnce: Bool {
         reopenCount == 0 && !wasHandedOn && !hasAskedTwice
             && (answers == 1 || answers == 0 && hasSpoken)
-    }
-}
-
-extension DurationSketch: BinaryCodable {
-    /// Count, sum, then the classes: number and count.
-    package func encode(to writer: inout ByteWriter) {
-        writer.write(count)
-        writer.write(sum)
-        writer.write(array: classes) {
-            $0.write($1.number)
-            $0.write($1.count)
-        }
-    }
-
-    /// Reads what `encode` wrote.
-    package init(from reader: inout ByteReader) throws(DecodingFault) {
-        count = try reader.unsigned()
-        sum = try reader.unsigned()
-        classes = try reader.array { (reader) throws(DecodingFault) in
-            SizeClass(number: try reader.unsigned(), count: try reader.unsigned())
-        }
-    }
-}
-
-extension CaseFigures: BinaryCodable {
-    /// The fields in the order of their declaration.
-    package func encode(to writer: inout ByteWriter) {
-        writer.write(created)
-        for number in [
-            resolved, closed, reopened, solvedAtOnce, thanks, surveys, ratings, promised, inTime,
-        ] { writer.write(number) }
-        writer.write(firstAnswer)
-        writer.write(solution)
-        for number in [backlog.waiting, backlog.open, backlog.pending] { writer.write(number) }
-    }
-
-    /// Reads what `encode` wrote.
-    package init(from reader: inout ByteReader) throws(DecodingFault) {
-        created = try reader.signed()
-        resolved = try reader.unsigned()
-        closed = try reader.unsigned()
-        reopened = try reader.unsigned()
-        solvedAtOnce = try reader.unsigned()
-        thanks = try reader.unsigned()
-        surveys = try reader.unsigned()
-        ratings = try reader.unsigned()
-        promised = try reader.unsigned()
-        inTime = try reader.unsigned()
-        firstAnswer = try reader.value()
-        solution = try reader.value()
-        backlog.waiting = try reader.signed()
-        backlog.open = try reader.signed()
-        backlog.pending = try reader.signed()
     }
 }

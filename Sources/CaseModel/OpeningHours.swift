@@ -1,62 +1,15 @@
 import ClusterPrimitives
 
-/// When people work, with their zone's clocks by value: all replicas of a shard compute the same, whatever their machines
-/// think of time zones.
-package struct OpeningHours: Hashable, Sendable {
-    /// A stretch of a day, in minutes since local midnight.
-    package struct Opening: Hashable, Sendable {
-        /// Its first minute.
-        package var from: UInt16
-        /// The first minute after it, up to 1,440.
-        package var to: UInt16
-
-        package init(from: UInt16, to: UInt16) {
-            self.from = from
-            self.to = to
-        }
-    }
-
-    /// How local clocks go from an instant on.
-    package struct Offset: Hashable, Sendable {
-        /// From then on.
-        package var from: Timestamp
-        /// How far they are ahead of UTC.
-        package var ahead: TimeSpan
-
-        package init(from: Timestamp, ahead: TimeSpan) {
-            self.from = from
-            self.ahead = ahead
-        }
-    }
-
-    /// As somebody wrote them: `mon-fri 08:00-17:00`.
-    package var text: String
-    /// The zone's name.
-    package var zone: String
-    /// Monday first, each day's stretches ascending; empty for always, holidays and all.
-    package var week: [[Opening]]
-    /// Days on which nobody works, counted from 1970-01-01. Ascending.
-    package var holidays: [Int64]
-    /// Ascending; the first one holds before it too.
-    package var offsets: [Offset]
-
+extension OpeningHours {
     /// Days, and changes of the clocks, that are looked at for one answer: some eight years.
     private static let stepsMax = 3_000
+
     private static let day = TimeSpan.days(1).milliseconds
 
-    /// Always open, if nobody says when.
-    package init(
-        text: String = "",
-        zone: String = "",
-        week: [[Opening]] = [],
-        holidays: [Int64] = [],
-        offsets: [Offset] = []
-    ) {
-        self.text = text
-        self.zone = zone
-        self.week = week
-        self.holidays = holidays
-        self.offsets = offsets
+    package var brokenInvariant: String? {
+        guard week.isEmpty || week.count == 7 else { return "a week has seven days" }
+        let fit = week.allSatisfy { $0.openings.allSatisfy { $0.from < $0.to && $0.to <= 1_440 } }
+        return fit ? nil : "an opening is no stretch of a day"
     }
 
     /// When so much opening time will be over; the far end of time where that is years away.
@@ -108,7 +61,7 @@ package struct OpeningHours: Hashable, Sendable {
     /// Of a day since 1970.
     private func openings(on number: Int64) -> [Opening] {
         // Day 0 was a Thursday.
-        holidays.contains(number) ? [] : week[Int(((number + 3) % 7 + 7) % 7)]
+        holidays.contains(number) ? [] : week[Int(((number + 3) % 7 + 7) % 7)].openings
     }
 
     /// The opening time between two instants.
@@ -144,42 +97,5 @@ package struct OpeningHours: Hashable, Sendable {
             return from..<min(midnight + Int64(opening.to) * 60_000, change)
         }
         return nil
-    }
-}
-
-extension OpeningHours: BinaryCodable {
-    /// The fields in the order of their declaration.
-    package func encode(to writer: inout ByteWriter) {
-        writer.write(text)
-        writer.write(zone)
-        writer.write(array: week) { writer, day in
-            writer.write(array: day) {
-                $0.write(UInt64($1.from))
-                $0.write(UInt64($1.to))
-            }
-        }
-        writer.write(array: holidays)
-        writer.write(array: offsets) {
-            $0.write($1.from)
-            $0.write($1.ahead)
-        }
-    }
-
-    /// Reads what `encode` wrote.
-    package init(from reader: inout ByteReader) throws(DecodingFault) {
-        text = try reader.string()
-        zone = try reader.string()
-        week = try reader.array { (reader) throws(DecodingFault) in
-            try reader.array { (reader) throws(DecodingFault) in
-                let (from, to) = (try reader.unsigned(), try reader.unsigned())
-                guard from < to, to <= 1_440 else { throw reader.fault("no stretch of a day") }
-                return Opening(from: UInt16(from), to: UInt16(to))
-            }
-        }
-        guard week.isEmpty || week.count == 7 else { throw reader.fault("a week has seven days") }
-        holidays = try reader.array()
-        offsets = try reader.array { (reader) throws(DecodingFault) in
-            Offset(from: try reader.value(), ahead: try reader.value())
-        }
     }
 }

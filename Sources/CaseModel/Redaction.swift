@@ -47,10 +47,7 @@ extension CaseEvent {
 extension NewCase {
     /// Without what staff may have added for each other.
     fileprivate func redactedForRequester() -> NewCase {
-        var shown = self
-        shown.tags = []
-        shown.fields = []
-        shown.alsoFor = []
+        var shown = customerFields
         shown.links.removeAll { $0.kind == .relatedTo }
         if channel == .call { shown.channelInfo = channelInfo.ofCallForRequester }
         shown.firstMessage = firstMessage.redactedForRequester()
@@ -89,28 +86,23 @@ extension [NamedValue] {
 extension CaseRecord {
     /// The case as its requester may read it.
     package func redactedForRequester() -> CaseRecord {
-        var shown = self
-        shown.tags = []
-        shown.fields = []
+        var shown = customerFields
         shown.links.removeAll { $0.kind == .relatedTo }
         if channel == .call { shown.channelInfo = channelInfo.ofCallForRequester }
-        shown.alsoFor = []
-        // It may be staff's account of a call.
-        shown.lastMessage = nil
-        shown.draftEntry = 0
-        shown.copies = []
-        shown.isUnread = false
-        shown.escalation = nil
-        shown.helpCalls = []
-        shown.moved = nil
-        shown.assignedFrom = nil
-        shown.declinedBy = nil
-        shown.parkedReason = nil
-        shown.answerClock = nil
-        shown.solutionClock = nil
-        if case .external = pendingReason {
-            shown.pendingReason = .external(party: "", reason: "")
-        }
+        // Only the end of the reopen window concerns the customer.
+        if status != .resolved { shown.dueAt = nil }
         return shown
+    }
+}
+
+extension CaseEvent {
+    /// Whether the raw message is the requester's to read: of what was said to them or by them, and of no call, whose
+    /// record is our side's.
+    var showsRawToRequester: Bool {
+        switch self {
+        case .created(let new): new.firstMessage.interaction?.channel != .call
+        case .commentAdded(let message, _): message.interaction?.channel != .call
+        default: false
+        }
     }
 }

@@ -1,58 +1,6 @@
 import ClusterPrimitives
 
-/// What customers can be promised. The raw values are stored; never renumber.
-package enum ServicePromise: UInt8, CaseIterable, Sendable {
-    /// The first word of staff.
-    case firstAnswer = 1
-    /// Each later one, from the customer's word on.
-    case nextAnswer = 2
-    /// A solution. The time in which a case is parked or pending does not count.
-    case solution = 3
-}
-
-/// A promise with its time.
-package struct ServiceLevel: Hashable, Sendable {
-    package var promise: ServicePromise
-    /// For cases of this priority; nil for those whose priority has no level of its own.
-    package var priority: Priority?
-    /// How soon, in opening time of the queue.
-    package var within: TimeSpan
-
-    package init(_ promise: ServicePromise, _ priority: Priority? = nil, within: TimeSpan) {
-        self.promise = promise
-        self.priority = priority
-        self.within = within
-    }
-}
-
-/// What the customers of a queue are promised, and when its people work.
-package struct QueueService: Hashable, Sendable {
-    /// One a promise and priority at most.
-    package var levels: [ServiceLevel]
-    /// What counts as time.
-    package var hours: OpeningHours
-    /// A case whose time is over calls for help.
-    package var callsForHelp: Bool
-    /// The queue's team, in a shard's copy: its cases follow it to another one. Nil elsewhere.
-    package var team: TeamID?
-    /// Its way with customers who don't answer.
-    package var silence: SilenceRule
-
-    /// Puts it together; nothing is promised where nobody says so.
-    package init(
-        levels: [ServiceLevel] = [],
-        hours: OpeningHours = OpeningHours(),
-        callsForHelp: Bool = false,
-        silence: SilenceRule = SilenceRule(),
-        team: TeamID? = nil
-    ) {
-        self.levels = levels
-        self.hours = hours
-        self.callsForHelp = callsForHelp
-        self.silence = silence
-        self.team = team
-    }
-
+extension QueueService {
     /// How soon something is promised for a priority; nil for no promise.
     package func time(for promise: ServicePromise, _ priority: Priority) -> TimeSpan? {
         let fitting = levels.filter { $0.promise == promise }
@@ -62,42 +10,7 @@ package struct QueueService: Hashable, Sendable {
     }
 }
 
-/// What a customer waits for. The raw values are stored; never renumber.
-package enum ServiceGoal: UInt8, CaseIterable, Sendable {
-    /// The next word of staff.
-    case answer = 1
-    /// The end of their trouble.
-    case solution = 2
-}
-
-/// A promise that runs, or stands while nobody can keep it.
-package struct ServiceClock: Hashable, Sendable {
-    /// What the case has been marked with. The raw values are stored; never renumber.
-    package enum Stage: UInt8, Comparable, Sendable {
-        /// Nothing yet.
-        case running = 1
-        /// Four fifths of the time are over.
-        case near = 2
-        /// All of it.
-        case late = 3
-
-        /// By how much is over.
-        package static func < (left: Stage, right: Stage) -> Bool { left.rawValue < right.rawValue }
-    }
-
-    /// When four fifths of the time are over.
-    package var nearAt: Timestamp
-    /// When all of it is; `.distantFuture` while the clock stands.
-    package var dueAt: Timestamp
-    /// What the case has been marked with.
-    package var stage: Stage
-
-    package init(nearAt: Timestamp, dueAt: Timestamp, stage: Stage) {
-        self.nearAt = nearAt
-        self.dueAt = dueAt
-        self.stage = stage
-    }
-
+extension ServiceClock {
     /// The stage that the next mark sets.
     var nextStage: Stage { stage == .running && nearAt < dueAt ? .near : .late }
 
@@ -106,6 +19,11 @@ package struct ServiceClock: Hashable, Sendable {
         let at = nextStage == .near ? nearAt : dueAt
         return stage == .late || at == .distantFuture ? nil : at
     }
+}
+
+extension ServiceClock.Stage: Comparable {
+    /// By how much is over.
+    package static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 
 extension CaseRecord {
@@ -198,57 +116,5 @@ extension CaseRecord {
             // A late promise was counted, so it stays late. A warning stays as long as it is true, also over a pause.
             stage: before?.stage == .late ? .late : min(before?.stage ?? .running, reached)
         )
-    }
-}
-
-extension ServiceLevel: BinaryCodable {
-    /// Promise, priority, time.
-    package func encode(to writer: inout ByteWriter) {
-        writer.write(promise)
-        writer.write(optional: priority)
-        writer.write(within)
-    }
-
-    /// Reads what `encode` wrote.
-    package init(from reader: inout ByteReader) throws(DecodingFault) {
-        promise = try reader.value()
-        priority = try reader.optional()
-        within = try reader.value()
-    }
-}
-
-extension QueueService: BinaryCodable {
-    /// The fields in the order of their declaration.
-    package func encode(to writer: inout ByteWriter) {
-        writer.write(array: levels)
-        writer.write(hours)
-        writer.write(callsForHelp)
-        writer.write(silence)
-        writer.write(optional: team)
-    }
-
-    /// Reads what `encode` wrote.
-    package init(from reader: inout ByteReader) throws(DecodingFault) {
-        levels = try reader.array()
-        hours = try reader.value()
-        callsForHelp = try reader.bool()
-        silence = try reader.value()
-        team = try reader.optional()
-    }
-}
-
-extension ServiceClock: BinaryCodable {
-    /// The fields in the order of their declaration.
-    package func encode(to writer: inout ByteWriter) {
-        writer.write(nearAt)
-        writer.write(dueAt)
-        writer.write(stage)
-    }
-
-    /// Reads what `encode` wrote.
-    package init(from reader: inout ByteReader) throws(DecodingFault) {
-        nearAt = try reader.value()
-        dueAt = try reader.value()
-        stage = try reader.value()
     }
 }

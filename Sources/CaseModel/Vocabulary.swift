@@ -1,28 +1,6 @@
 import ClusterPrimitives
 
-/// Where a case stands. The raw values are stored; never renumber.
-package enum CaseStatus: UInt8, CaseIterable, Sendable {
-    /// Waits in a queue for an owner.
-    case new = 1
-    /// Handed up to a human who has not yet taken it; no owner.
-    case escalated = 2
-    /// Has an owner who has not started.
-    case assigned = 3
-    /// Its owner works on it.
-    case open = 4
-    /// On hold for internal input.
-    case parked = 5
-    /// Waits for the customer or an external party.
-    case pending = 6
-    /// Solution sent; waits for the customer until its due time; keeps its owner.
-    case resolved = 7
-    /// Finished.
-    case closed = 8
-    /// Moved to the archive in the night after closing.
-    case archived = 9
-    /// In the bin, for supervisors alone; after 30 days a tombstone: content erased, audit chain intact.
-    case deleted = 10
-
+extension CaseStatus {
     /// Somebody may still have to act: before resolved.
     package var isLive: Bool { rawValue <= CaseStatus.pending.rawValue }
 
@@ -35,123 +13,43 @@ package enum CaseStatus: UInt8, CaseIterable, Sendable {
     }
 }
 
-/// In which capacity somebody acts. The raw values are stored; never renumber.
-package enum Role: UInt8, CaseIterable, Sendable {
-    /// The customer.
-    case requester = 1
-    /// A human who handles cases.
-    case agent = 2
-    /// Sees and manages every case.
-    case supervisor = 3
-    /// Reads everything in its teams, changes nothing.
-    case reviewer = 4
-    /// A program that handles incoming cases; never has the final say.
-    case aiAgent = 5
-    /// Manages the cluster and its directory; no rights on cases.
-    case admin = 6
-    /// The coordinator's timers, rules and dispatcher; never a person.
-    case system = 7
-    /// A channel that takes contacts in: mail, chat, calls.
-    case intake = 8
+/// A name that is compared by its bytes. `String`'s own comparison folds composed letters by the Unicode tables of the build,
+/// so two nodes of different builds, and SQLite beside them, could disagree.
+package protocol ByteName: Hashable, Comparable, Sendable, CustomStringConvertible, ProtoWrapper
+where RawValue == String {
+    /// Wraps at most `CaseLimits.nameBytesMax` bytes of UTF-8.
+    init(_ rawValue: String)
 }
 
-/// How urgent. The raw values are stored and order queues; never renumber.
-package enum Priority: UInt8, CaseIterable, Sendable {
-    /// Can wait.
-    case low = 1
-    /// The default.
-    case normal = 2
-    /// Before normal.
-    case high = 3
-    /// Before all.
-    case urgent = 4
-}
+extension ByteName {
+    package init(rawValue: String) { self.init(rawValue) }
+    package var description: String { rawValue }
 
-/// The way a contact came in. The raw values are stored; never renumber.
-package enum Channel: UInt8, CaseIterable, Sendable {
-    /// E-mail.
-    case email = 1
-    /// Web chat.
-    case chat = 2
-    /// Telephone.
-    case call = 3
-    /// A program through the protocol, or a form in front of it.
-    case api = 4
-}
-
-/// How a case points at another. The raw values are stored; never renumber.
-package enum LinkKind: UInt8, CaseIterable, Sendable {
-    /// This case continues the other, which had ended.
-    case followUpOf = 1
-    /// Something to do with each other.
-    case relatedTo = 2
-    /// The other case continues this one.
-    case followedUpBy = 3
-}
-
-/// Somebody who can act: a directory entry's name, or an address as a URI (`mailto:`, `tel:`).
-package struct PrincipalID: RawRepresentable, Hashable, Comparable, Sendable,
-    CustomStringConvertible
-{
-    /// At most `CaseLimits.nameBytesMax` bytes of UTF-8.
-    package let rawValue: String
-    /// Wraps a name.
-    package init(rawValue: String) { self.rawValue = rawValue }
-    /// Wraps a name.
-    package init(_ rawValue: String) { self.rawValue = rawValue }
-    /// Equal bytes. `String`'s own equality folds composed letters by the Unicode tables of the build, so two
-    /// nodes of different builds, and SQLite beside them, could disagree.
-    package static func == (left: PrincipalID, right: PrincipalID) -> Bool {
+    package static func == (left: Self, right: Self) -> Bool {
         left.rawValue.hasSameBytes(as: right.rawValue)
     }
-    /// Orders by Unicode scalars, the same everywhere.
-    package static func < (left: PrincipalID, right: PrincipalID) -> Bool {
-        left.rawValue.unicodeScalars.lexicographicallyPrecedes(right.rawValue.unicodeScalars)
+
+    package static func < (left: Self, right: Self) -> Bool {
+        left.rawValue.precedesByBytes(right.rawValue)
     }
-    /// The name.
-    package var description: String { rawValue }
+}
+
+/// An actor's name: a directory entry's, or an address as a URI (`mailto:`, `tel:`).
+package struct PrincipalID: ByteName {
+    package let rawValue: String
+    package init(_ rawValue: String) { self.rawValue = rawValue }
 }
 
 /// A team's name.
-package struct TeamID: RawRepresentable, Hashable, Comparable, Sendable, CustomStringConvertible {
-    /// At most `CaseLimits.nameBytesMax` bytes of UTF-8.
+package struct TeamID: ByteName {
     package let rawValue: String
-    /// Wraps a name.
-    package init(rawValue: String) { self.rawValue = rawValue }
-    /// Wraps a name.
     package init(_ rawValue: String) { self.rawValue = rawValue }
-    /// Equal bytes. `String`'s own equality folds composed letters by the Unicode tables of the build, so two
-    /// nodes of different builds, and SQLite beside them, could disagree.
-    package static func == (left: TeamID, right: TeamID) -> Bool {
-        left.rawValue.hasSameBytes(as: right.rawValue)
-    }
-    /// Orders by Unicode scalars, the same everywhere.
-    package static func < (left: TeamID, right: TeamID) -> Bool {
-        left.rawValue.unicodeScalars.lexicographicallyPrecedes(right.rawValue.unicodeScalars)
-    }
-    /// The name.
-    package var description: String { rawValue }
 }
 
 /// A work queue's name.
-package struct QueueID: RawRepresentable, Hashable, Comparable, Sendable, CustomStringConvertible {
-    /// At most `CaseLimits.nameBytesMax` bytes of UTF-8.
+package struct QueueID: ByteName {
     package let rawValue: String
-    /// Wraps a name.
-    package init(rawValue: String) { self.rawValue = rawValue }
-    /// Wraps a name.
     package init(_ rawValue: String) { self.rawValue = rawValue }
-    /// Equal bytes. `String`'s own equality folds composed letters by the Unicode tables of the build, so two
-    /// nodes of different builds, and SQLite beside them, could disagree.
-    package static func == (left: QueueID, right: QueueID) -> Bool {
-        left.rawValue.hasSameBytes(as: right.rawValue)
-    }
-    /// Orders by Unicode scalars, the same everywhere.
-    package static func < (left: QueueID, right: QueueID) -> Bool {
-        left.rawValue.unicodeScalars.lexicographicallyPrecedes(right.rawValue.unicodeScalars)
-    }
-    /// The name.
-    package var description: String { rawValue }
 }
 
 /// The limits of what a case takes. Each is checked before anything is proposed and again in `decide`.

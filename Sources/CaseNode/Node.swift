@@ -391,8 +391,8 @@ extension NodeExit {
 
     private static func code(for error: StoreError) -> Int32 {
         switch error {
-        case .corrupt, .undecodableCommand, .gap: damaged
-        case .foreignFile, .wrongShard, .otherFormat, .newerCommand: configuration
+        case .corrupt, .gap: damaged
+        case .foreignFile, .wrongShard, .otherFormat, .undecodableCommand: configuration
         default: storage
         }
     }

@@ -37,13 +37,13 @@ extension PBCreateRequest {
         return NewCase(
             title: try Check.length(title, "title", bytesMax: CaseLimits.titleBytesMax),
             requester: try requesterModel(by: actor, directory: directory),
-            channel: try channel.model("channel"),
+            channel: try channel.optional("channel") ?? .api,
             channelInfo: try channelInfo.models("channel_info"),
             firstMessage: CaseMessage(
                 text: try Check.name(message, "message", bytesMax: CaseLimits.textBytesMax)
             ),
             queue: facts,
-            priority: try priority.model("priority") ?? .normal,
+            priority: try priority.optional("priority") ?? .normal,
             tags: try tags.names("tags"),
             fields: try fields.models("fields"),
             links: links,
@@ -328,7 +328,7 @@ extension PBUpdateAction {
                 : nil,
             requesterPhone: hasRequesterPhone
                 ? try requesterPhone.number("update.requester_phone", directory) : nil,
-            priority: try priority.model("update.priority"),
+            priority: try priority.optional("update.priority"),
             fields: try fields.models("update.fields")
         )
     }

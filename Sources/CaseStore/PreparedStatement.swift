@@ -142,6 +142,9 @@ struct PreparedStatement {
         return [UInt8](UnsafeRawBufferPointer(start: start, count: count))
     }
 
+    /// The length of the column's bytes.
+    func byteCount(_ column: Int32) -> Int { Int(sqlite3_column_bytes(handle, column)) }
+
     /// The column's text; NULL gives an empty one.
     func text(_ column: Int32) -> String { String(decoding: bytes(column), as: UTF8.self) }
 
@@ -154,7 +157,7 @@ struct PreparedStatement {
     }
 
     /// The column's value in canonical form.
-    func value<Value: BinaryCodable>(
+    func value<Value: ProtoMessage>(
         _ column: Int32,
         as type: Value.Type = Value.self
     ) throws(StoreError) -> Value {

@@ -7,9 +7,30 @@
 enum ShardSchema {
     /// "CaSh" in ASCII.
     static let applicationID: Int64 = 0x4361_5368
-    static let version: Int64 = 8
+    static let version: Int64 = 9
 
     static let format = FileFormat(applicationID: applicationID, version: version, schema: sql)
+
+    /// The columns of `cases` and `archived`.
+    private static let caseColumns = """
+        id INTEGER PRIMARY KEY,
+        status INTEGER NOT NULL,
+        priority INTEGER NOT NULL,
+        channel INTEGER NOT NULL,
+        queue TEXT NOT NULL,
+        team TEXT NOT NULL,
+        owner TEXT,
+        requester TEXT NOT NULL,
+        updated_at INTEGER NOT NULL,
+        unread INTEGER NOT NULL,
+        turn INTEGER NOT NULL,
+        queued_at INTEGER NOT NULL,
+        closed_at INTEGER,
+        shared INTEGER NOT NULL,
+        promised_at INTEGER,
+        words TEXT NOT NULL,
+        record BLOB NOT NULL
+        """
 
     static let sql = """
         CREATE TABLE meta (
@@ -23,7 +44,7 @@ enum ShardSchema {
             epoch_term INTEGER NOT NULL,
             night INTEGER NOT NULL,
             night_boundary INTEGER NOT NULL,
-            row_sequence INTEGER NOT NULL,
+            cluster_version INTEGER NOT NULL,
             feed_position INTEGER NOT NULL,
             feed_floor INTEGER NOT NULL,
             counts BLOB NOT NULL,
@@ -33,26 +54,7 @@ enum ShardSchema {
             reservations_ended INTEGER NOT NULL,
             erased_index INTEGER NOT NULL
         );
-        CREATE TABLE cases (
-            id INTEGER PRIMARY KEY,
-            status INTEGER NOT NULL,
-            priority INTEGER NOT NULL,
-            channel INTEGER NOT NULL,
-            queue TEXT NOT NULL,
-            team TEXT NOT NULL,
-            owner TEXT,
-            requester TEXT NOT NULL,
-            updated_at INTEGER NOT NULL,
-            unread INTEGER NOT NULL,
-            turn INTEGER NOT NULL,
-            queued_at INTEGER NOT NULL,
-            closed_at INTEGER,
-            shared INTEGER NOT NULL,
-            promised_at INTEGER,
-            words TEXT NOT NULL,
-            audit_seq INTEGER NOT NULL,
-            record BLOB NOT NULL
-        );
+        CREATE TABLE cases (\(caseColumns));
         CREATE INDEX cases_promised ON cases (promised_at, id) WHERE promised_at IS NOT NULL;
         CREATE INDEX cases_updated ON cases (updated_at, id);
         CREATE INDEX cases_waiting ON cases (queue, priority DESC, turn DESC, queued_at, id)
@@ -119,53 +121,28 @@ enum ShardSchema {
             figures BLOB NOT NULL,
             PRIMARY KEY (quarter, queue, team, agent, channel)
         ) WITHOUT ROWID;
-        CREATE TABLE archived (
-            id INTEGER PRIMARY KEY,
-            status INTEGER NOT NULL,
-            priority INTEGER NOT NULL,
-            channel INTEGER NOT NULL,
-            queue TEXT NOT NULL,
-            team TEXT NOT NULL,
-            owner TEXT,
-            requester TEXT NOT NULL,
-            updated_at INTEGER NOT NULL,
-            unread INTEGER NOT NULL,
-            closed_at INTEGER,
-            words TEXT NOT NULL,
-            audit_seq INTEGER NOT NULL,
-            record BLOB NOT NULL,
-            entries BLOB,
-            notes BLOB,
-            audit BLOB
-        );
+        CREATE TABLE archived (\(caseColumns));
         CREATE INDEX archived_unread ON archived (owner, id) WHERE unread = 1;
         CREATE INDEX archived_updated ON archived (updated_at, id);
         CREATE INDEX archived_requested ON archived (requester, id);
         CREATE INDEX archived_words ON archived (closed_at, id, words);
-        CREATE TABLE entries (
-            seq INTEGER PRIMARY KEY,
+        CREATE TABLE changes (
+            position INTEGER PRIMARY KEY,
+            at INTEGER NOT NULL,
             case_id INTEGER NOT NULL,
-            number INTEGER NOT NULL,
-            entry BLOB NOT NULL
+            last_entry INTEGER NOT NULL,
+            head BLOB NOT NULL,
+            names BLOB NOT NULL,
+            salt BLOB NOT NULL,
+            public BLOB NOT NULL,
+            staff BLOB NOT NULL
         );
-        CREATE UNIQUE INDEX entries_of_case ON entries (case_id, number);
-        CREATE TABLE notes (
-            seq INTEGER PRIMARY KEY,
-            case_id INTEGER NOT NULL,
-            number INTEGER NOT NULL,
-            entry BLOB NOT NULL
-        );
-        CREATE UNIQUE INDEX notes_of_case ON notes (case_id, number);
+        CREATE INDEX changes_of_case ON changes (case_id, last_entry);
         CREATE TABLE raw (
-            seq INTEGER PRIMARY KEY,
-            message BLOB NOT NULL
-        );
-        CREATE TABLE audit (
-            seq INTEGER PRIMARY KEY,
-            previous INTEGER NOT NULL,
-            position INTEGER NOT NULL,
-            actor BLOB,
-            entry BLOB NOT NULL
+            case_id INTEGER NOT NULL,
+            digest BLOB NOT NULL,
+            message BLOB NOT NULL,
+            UNIQUE (case_id, digest)
         );
         CREATE TABLE keys (
             seq INTEGER PRIMARY KEY,
@@ -197,18 +174,13 @@ enum ShardSchema {
         CREATE TABLE gone (
             principal TEXT PRIMARY KEY
         ) WITHOUT ROWID;
-        CREATE TABLE feed (
-            position INTEGER PRIMARY KEY,
-            at INTEGER NOT NULL,
-            item BLOB NOT NULL
-        );
         """
 
     /// The tables in the order in which a checksum visits them, each with the key that orders its rows.
     static let tables: [(name: String, key: String)] = [
-        ("meta", "id"), ("cases", "id"), ("archived", "id"), ("entries", "seq"), ("notes", "seq"),
-        ("raw", "seq"), ("audit", "seq"), ("keys", "seq"), ("contact_keys", "seq"),
-        ("claims", "seq"), ("gone", "principal"), ("feed", "position"),
+        ("meta", "id"), ("cases", "id"), ("archived", "id"), ("changes", "position"),
+        ("raw", "case_id, digest"), ("keys", "seq"), ("contact_keys", "seq"),
+        ("claims", "seq"), ("gone", "principal"),
         ("timers", "at, case_id, kind"), ("deliveries", "case_id, number, copy"),
         ("automatic", "address"), ("refused", "seq"), ("tallies", "queue, team, status"),
         ("service", "id"),

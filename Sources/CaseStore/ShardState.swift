@@ -23,8 +23,8 @@ package struct ShardState: Hashable, Sendable {
     package internal(set) var night: UInt64 = 0
     /// That night's boundary.
     package internal(set) var nightBoundary = Timestamp.zero
-    /// The last key given to a row of histories, raw messages and audits.
-    package internal(set) var rowSequence: UInt64 = 0
+    /// The version of formats and rules that the shard follows.
+    package internal(set) var version = ClusterVersion.first
     /// The feed's last position; the first item has 1.
     package internal(set) var feedPosition: UInt64 = 0
     /// The feed's last position that is no longer kept; 0 while all are.
@@ -61,41 +61,13 @@ package struct ShardState: Hashable, Sendable {
         counts[Int(new.rawValue)] += 1
     }
 
-    /// The next key for a row.
-    mutating func nextRowSequence() -> UInt64 {
-        rowSequence += 1
-        return rowSequence
-    }
-}
-
-/// A queue that is being removed.
-package struct ClosedQueue: Hashable, Sendable, BinaryCodable {
-    package var queue: QueueID
-    /// From then on it is open again.
-    package var until: Timestamp
-
-    init(queue: QueueID, until: Timestamp) {
-        self.queue = queue
-        self.until = until
-    }
-
-    /// Queue, instant.
-    package func encode(to writer: inout ByteWriter) {
-        writer.write(queue)
-        writer.write(until)
-    }
-
-    /// Reads what `encode` wrote.
-    package init(from reader: inout ByteReader) throws(DecodingFault) {
-        self.init(queue: try reader.value(), until: try reader.value())
-    }
 }
 
 /// Reads and writes the row of `ShardState`.
 struct StateTable {
     private static let columns = """
         shard, applied_index, applied_term, shard_time, last_case_id, epoch_incarnation, \
-        epoch_term, night, night_boundary, row_sequence, feed_position, feed_floor, counts, \
+        epoch_term, night, night_boundary, cluster_version, feed_position, feed_floor, counts, \
         configuration, retention, closed_queues, reservations_ended, erased_index
         """
     static let selectSQL = "SELECT \(columns) FROM meta WHERE id = 1"
@@ -121,13 +93,13 @@ struct StateTable {
         replace.bind(7, state.epoch.term.rawValue)
         replace.bind(8, state.night)
         replace.bind(9, state.nightBoundary)
-        replace.bind(10, state.rowSequence)
+        replace.bind(10, UInt64(state.version.rawValue))
         replace.bind(11, state.feedPosition)
         replace.bind(12, state.feedFloor)
-        replace.bind(13, state.counts.encodedBytes)
+        replace.bind(13, StatusCounts(counts: state.counts).encodedBytes)
         replace.bind(14, state.configuration)
         replace.bind(15, optional: state.retention?.encodedBytes)
-        replace.bind(16, state.closedQueues.encodedBytes)
+        replace.bind(16, ClosedQueues(queues: state.closedQueues).encodedBytes)
         replace.bind(17, state.reservationsEnded)
         replace.bind(18, state.erasedIndex.rawValue)
         try replace.run()
@@ -149,10 +121,10 @@ struct StateTable {
         state.epoch = Epoch(incarnation: select.bits(5), term: Term(select.bits(6)))
         state.night = select.bits(7)
         state.nightBoundary = select.instant(8)
-        state.rowSequence = select.bits(9)
+        state.version = ClusterVersion(rawValue: UInt32(clamping: select.bits(9)))
         state.feedPosition = select.bits(10)
         state.feedFloor = select.bits(11)
-        state.counts = try select.value(12)
+        state.counts = try select.value(12, as: StatusCounts.self).counts
         guard state.counts.count == CaseStatus.allCases.count + 1 else {
             throw .corrupt(detail: "the counts are of another number of statuses")
         }
@@ -160,7 +132,7 @@ struct StateTable {
         state.retention = select.isNull(14) ? nil : try select.value(14)
         state.reservationsEnded = select.bits(16)
         state.erasedIndex = LogIndex(select.bits(17))
-        state.closedQueues = try select.value(15)
+        state.closedQueues = try select.value(15, as: ClosedQueues.self).queues
         try ServiceTable.load(into: &state, db)
         return (ShardID(shard), state)
     }
@@ -178,10 +150,8 @@ struct ServiceTable {
     }
 
     func save(_ state: ShardState) throws(StoreError) {
-        var writer = ByteWriter(reserving: 256)
-        writer.write(service: state.service)
         replace.bind(1, state.serviceVersion)
-        replace.bind(2, writer.bytes)
+        replace.bind(2, QueueServices(state.service).encodedBytes)
         try replace.run()
     }
 
@@ -190,12 +160,6 @@ struct ServiceTable {
         defer { select.reset() }
         guard try select.step() else { return }
         state.serviceVersion = select.bits(0)
-        do {
-            var reader = ByteReader(select.bytes(1))
-            state.service = try reader.service()
-            try reader.finish()
-        } catch {
-            throw .corrupt(detail: "what customers are promised can't be read back: \(error)")
-        }
+        state.service = try select.value(1, as: QueueServices.self).byQueue
     }
 }

@@ -84,7 +84,7 @@ extension ShardWriter {
             let isErasure = step.events.contains { if case .erased = $0 { true } else { false } }
             if isErasure, let stored {
                 memory.hasErased = true
-                try history.erase(stored)
+                try history.erase(stored.record.id)
                 try deliveries.removeAll(of: stored.record.id)
                 memory.state.nextDeliveryAt = try deliveries.first()
             }
@@ -103,21 +103,13 @@ extension ShardWriter {
         let before = stored?.record.version ?? 0
         assert(step.record.version == before + 1, "one version a command")
         let count = stored?.record.entryCount ?? 0
-        let publicCount = try append(step, command, after: count)
+        memory.state.feedPosition += 1
+        try history.append(step, at: memory.state.feedPosition)
+        if memory.oldestFeedItem == nil { memory.oldestFeedItem = step.audit.at }
         if command.mail != nil {
             let isAwaited = command.actor.role.isStaff || step.audit.action == .noAnswer
             try sendMails(of: step, isAwaited: isAwaited, after: count)
         }
-        let auditKey = memory.state.nextRowSequence()
-        try audit.append(
-            SaltedAudit(
-                position: memory.state.feedPosition + 1,
-                actor: SaltedActor(command),
-                entry: step.audit
-            ),
-            key: auditKey,
-            previous: stored?.auditKey ?? 0
-        )
         memory.state.recount(from: stored?.record.status, to: step.record.status)
         if stored?.record.status != step.record.status || stored?.record.queue != step.record.queue
             || stored?.record.team != step.record.team
@@ -128,24 +120,15 @@ extension ShardWriter {
         for (key, more) in step.figures(after: stored?.record, by: command.actor) {
             memory.figures[key, default: CaseFigures()].add(more)
         }
-        let changed = StoredCase(
-            record: step.record,
-            isArchived: stored?.isArchived ?? false,
-            auditKey: auditKey
-        )
+        let changed = StoredCase(record: step.record, isArchived: stored?.isArchived ?? false)
         try save(changed, over: stored)
-        changes.append(
-            try publish(changed, step, command, old: stored, publicCount: publicCount)
-        )
+        changes.append(FeedItem(step.audit, step.names, position: memory.state.feedPosition))
     }
 
     /// Takes the customer of an erased case out of the feed, and remembers that the log has to let go of them too.
     func forget(_ id: CaseID) throws(StoreError) {
         guard let stored = try load(id), stored.record.isErased else { return }
-        for position in try history.feedPositions(of: stored)
-        where position > memory.state.feedFloor {
-            try feed.forgetCustomer(at: position)
-        }
+        try history.forgetCustomers(of: id)
         memory.hasErased = true
         memory.state.erasedIndex = memory.state.appliedIndex
     }
@@ -177,87 +160,10 @@ extension ShardWriter {
     }
 
     private func archive(_ stored: StoredCase) throws(StoreError) {
-        let packed = try history.pack(stored.record.id, auditKey: stored.auditKey)
         unwritten.drop(stored.record.id)
-        let archived = StoredCase(
-            record: stored.record,
-            isArchived: true,
-            auditKey: packed.audit == nil ? stored.auditKey : 0
-        )
-        try cases.archive(archived, packed)
+        let archived = StoredCase(record: stored.record, isArchived: true)
+        try cases.archive(archived)
         cache.insert(archived)
-    }
-
-    /// Appends the events as entries, numbered on from `count`; returns how many a requester may read.
-    private func append(
-        _ step: CaseStep,
-        _ command: CaseCommand,
-        after count: UInt64
-    ) throws(StoreError) -> UInt32 {
-        var number = count
-        var publicCount: UInt32 = 0
-        for event in step.events {
-            number += 1
-            let key = memory.state.nextRowSequence()
-            let (light, raw) = event.separatingRaw()
-            let entry = HistoryEntry(
-                number: number,
-                version: step.record.version,
-                at: memory.state.shardTime,
-                by: command.actor.id,
-                role: command.actor.role,
-                isByLink: command.actor.isByLink,
-                event: light,
-                rawKey: raw == nil ? nil : key
-            )
-            let isStaffOnly = event.isStaffOnly
-            if !isStaffOnly { publicCount += 1 }
-            try history.append(
-                entry,
-                raw: raw,
-                to: step.record.id,
-                key: key,
-                staffOnly: isStaffOnly
-            )
-        }
-        assert(number == step.record.entryCount, "the record counts its entries")
-        return publicCount
-    }
-
-    private func publish(
-        _ stored: StoredCase,
-        _ step: CaseStep,
-        _ command: CaseCommand,
-        old: StoredCase?,
-        publicCount: UInt32
-    ) throws(StoreError) -> FeedItem {
-        memory.state.feedPosition += 1
-        let after = CaseOutline(stored)
-        assert(
-            old.map { after.fits($0) == (after == CaseOutline($0)) } ?? true,
-            "every part of an outline is compared"
-        )
-        let before = old.flatMap { after.fits($0) ? nil : CaseOutline($0) }
-        let oldTimers = old?.record.timers ?? []
-        let newTimers = stored.record.timers.filter { !oldTimers.contains($0) }
-        let item = FeedItem(
-            position: memory.state.feedPosition,
-            at: memory.state.shardTime,
-            caseID: stored.record.id,
-            version: stored.record.version,
-            action: step.audit.action,
-            by: command.actor.id,
-            role: command.actor.role,
-            firstEntry: (old?.record.entryCount ?? 0) + 1,
-            entryCount: UInt32(clamping: step.events.count),
-            publicEntryCount: publicCount,
-            before: before,
-            after: after,
-            dueAt: newTimers.map(\.at).min()
-        )
-        try feed.append(item)
-        if memory.oldestFeedItem == nil { memory.oldestFeedItem = item.at }
-        return item
     }
 
     /// Claims a contact's key. The same contact again learns where it went, as far as that is known.

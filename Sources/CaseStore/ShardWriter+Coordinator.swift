@@ -41,7 +41,7 @@ extension ShardWriter {
             return try answer(count: 0, more: false)
         case .closeQueue(let queue, let until): return try close(queue, until: until)
         case .setService(let version, let queues):
-            return try setService(queues, version: version, &changes)
+            return try setService(queues.byQueue, version: version, &changes)
         case .beginDelivery(let id, let entry, let copy, let attempt, let time):
             return try beginDelivery(id, entry, copy: copy, attempt: attempt, lasting: time)
         case .endDelivery(let result): return try endDelivery(result, &changes)
@@ -131,12 +131,7 @@ extension ShardWriter {
         guard let stored = try load(id) else { return }
         let record = change(stored.record)
         guard record != stored.record else { return }
-        let amended = StoredCase(
-            record: record,
-            isArchived: stored.isArchived,
-            auditKey: stored.auditKey
-        )
-        try save(amended, over: stored)
+        try save(StoredCase(record: record, isArchived: stored.isArchived), over: stored)
     }
 
     /// Has a case call for help whose time has just run out, where its queue says so.

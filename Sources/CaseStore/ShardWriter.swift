@@ -74,14 +74,12 @@ final class ShardWriter {
     let retention: StoreRetention
     var memory: Memory
     let cases: CaseTable
-    let history: HistoryTable
-    let audit: AuditTable
+    let history: ChangeTable
     var cache = RecordCache()
     var unwritten = UnwrittenCases()
     let keys: KeyTable
     let contactKeys: KeyTable
     let claims: ClaimTable
-    let feed: FeedTable
     let timers: TimerTable
     let deliveries: DeliveryTable
     let automatic: AutomaticTable
@@ -100,13 +98,11 @@ final class ShardWriter {
     ) throws(StoreError) {
         self.shard = shard
         self.retention = retention
-        cases = try CaseTable(db)
-        audit = try AuditTable(db)
-        history = try HistoryTable(db, audit: audit)
+        cases = try CaseTable(db, version: state.version)
+        history = try ChangeTable(db)
         keys = try KeyTable(db, name: "keys")
         contactKeys = try KeyTable(db, name: "contact_keys")
         claims = try ClaimTable(db)
-        feed = try FeedTable(db)
         timers = try TimerTable(db)
         deliveries = try DeliveryTable(db)
         automatic = try AutomaticTable(db)
@@ -122,7 +118,7 @@ final class ShardWriter {
             state: state,
             gone: try GoneTable.load(db),
             oldestKey: try keys.oldest(),
-            oldestFeedItem: try feed.time(at: state.feedFloor + 1)
+            oldestFeedItem: try history.time(after: state.feedFloor)
         )
     }
 
@@ -213,9 +209,6 @@ final class ShardWriter {
     }
 
     private func decode(_ entry: CommittedEntry) throws(StoreError) -> StampedShardCommand {
-        if let version = entry.payload.first, version > StampedShardCommand.formatVersion {
-            throw .newerCommand(index: entry.index, version: version)
-        }
         do {
             return try StampedShardCommand(decoding: entry.payload)
         } catch {
@@ -235,7 +228,7 @@ final class ShardWriter {
         memory.oldestKey = try keys.oldest()
     }
 
-    /// Removes a page of the feed: what has expired, or the oldest rows where there are too many.
+    /// Raises the floor below which watches must start again: past expired rows, or past the oldest where there are too many.
     private func trimFeed() throws(StoreError) {
         let count = memory.state.feedPosition - memory.state.feedFloor
         guard count > 0, let oldest = memory.oldestFeedItem else { return }
@@ -246,13 +239,12 @@ final class ShardWriter {
             end = floor + retention.feedPageMax
         } else if oldest + lifetime + retention.feedSlack <= time {
             let expired = time + TimeSpan(milliseconds: -lifetime.milliseconds)
-            end = try feed.last(through: expired, after: floor, limit: retention.feedPageMax)
+            end = try history.last(through: expired, after: floor, limit: retention.feedPageMax)
         } else {
             return
         }
         assert(end > floor && end <= memory.state.feedPosition)
-        try feed.remove(through: end)
         memory.state.feedFloor = end
-        memory.oldestFeedItem = try feed.time(at: end + 1)
+        memory.oldestFeedItem = try history.time(after: end)
     }
 }

@@ -13,9 +13,7 @@ package enum StoreError: Error, Equatable, Sendable {
     case wrongShard(expected: ShardID, found: ShardID)
     /// Another version of the program wrote the file. Start that one; this one must not touch it.
     case otherFormat(found: Int, known: Int)
-    /// The log carries a command that this program doesn't know. Stop the replica; start a newer version.
-    case newerCommand(index: LogIndex, version: UInt8)
-    /// The log carries what is not a command. Stop the replica and restore it from another one.
+    /// The log carries a command that this program doesn't know. Stop the replica; start a newer program.
     case undecodableCommand(index: LogIndex, fault: DecodingFault)
     /// The caller skipped entries: a fault of this program. Stop the replica.
     case gap(expected: LogIndex, got: LogIndex)
@@ -37,7 +35,7 @@ package enum StoreError: Error, Equatable, Sendable {
     /// After these the store must not be written again: the state on disk is in doubt.
     var isFatal: Bool {
         switch self {
-        case .inputOutput, .corrupt, .newerCommand, .undecodableCommand, .gap, .sqlite: true
+        case .inputOutput, .corrupt, .undecodableCommand, .gap, .sqlite: true
         default: false
         }
     }
@@ -79,10 +77,8 @@ extension StoreError: CustomStringConvertible {
             "the file holds shard \(found), not shard \(expected)"
         case .otherFormat(let found, let known):
             "the file has format \(found); this program knows \(known)"
-        case .newerCommand(let index, let version):
-            "log entry \(index) has command format \(version), newer than this program"
         case .undecodableCommand(let index, let fault):
-            "log entry \(index) is not a command: \(fault)"
+            "log entry \(index) is no command that this program knows; run a newer one: \(fault)"
         case .gap(let expected, let got): "expected log entry \(expected), got \(got)"
         case .diskFull: "the disk is full; nothing was changed"
         case .inputOutput(let code, let message): "input or output failed (\(code)): \(message)"

@@ -23,9 +23,9 @@ package enum StoreLimits {
     package static let feedSlack = TimeSpan.seconds(60)
     /// Queues that are closed at a time: each is being removed by somebody.
     package static let closedQueuesMax = 64
-    /// Feed rows that are kept at most, whatever their age: about 40 MB a shard.
+    /// Rows that a watch may be behind, whatever their age: beyond that, reading the lists again is cheaper.
     package static let feedRowsMax: UInt64 = 200_000
-    /// Feed rows that one entry removes at most: about 1 ms.
+    /// Rows by which one entry raises the feed's floor at most: about 1 ms.
     package static let feedPageMax: UInt64 = 1_000
     /// A night's boundary may lie this far ahead of the stamped time: a wrong one must not push the shard's
     /// clock into the far future for ever.

@@ -57,7 +57,7 @@ package final class SystemStore: Sendable {
     static let applicationID: Int64 = 0x4361_5379
     static let format = FileFormat(
         applicationID: applicationID,
-        version: 4,
+        version: 5,
         schema: """
             CREATE TABLE meta (
                 id INTEGER PRIMARY KEY CHECK (id = 1),

@@ -14,19 +14,6 @@ extension BinaryCodable where Self: RawRepresentable, RawValue == UInt8 {
     }
 }
 
-extension BinaryCodable where Self: RawRepresentable, RawValue == String {
-    /// The text.
-    @inlinable public func encode(to writer: inout ByteWriter) { writer.write(rawValue) }
-
-    /// Faults on a text that the type doesn't take.
-    @inlinable public init(from reader: inout ByteReader) throws(DecodingFault) {
-        guard let value = Self(rawValue: try reader.string()) else {
-            throw reader.fault("a text is no \(Self.self)")
-        }
-        self = value
-    }
-}
-
 extension BinaryCodable where Self: RawRepresentable, RawValue == UInt64 {
     /// LEB128.
     @inlinable public func encode(to writer: inout ByteWriter) { writer.write(rawValue) }
@@ -170,14 +157,4 @@ extension ByteReader {
         return number
     }
 
-    /// Reads the version byte that comes first in a stored format; faults on every other than this program writes.
-    @inlinable public mutating func formatVersion(
-        _ known: UInt8,
-        of what: StaticString
-    ) throws(DecodingFault) {
-        let version = try byte()
-        guard version == known else {
-            throw fault("\(what) of format \(version); this program knows \(known)")
-        }
-    }
 }

@@ -1,14 +1,9 @@
-/// The canonical binary form that replicated commands and log records share.
+/// The positional binary form of frames that never gain a field: Raft's messages, log records, sealed tokens, input of digests.
+/// Commands, rows and questions use `ProtoWriter`.
 ///
-/// Promise: one value has one encoding, on every machine and in every run. Integers are LEB128
-/// varints (signed ones zigzag), strings and bytes carry a varint length, an optional a presence byte,
-/// an array a count. Rejected: Protocol Buffers here, because its specification does not promise equal
-/// bytes for equal messages and these bytes are hashed into idempotency records and audit chains.
-///
-/// Inlinable, since these are the calls that every command, row and record is made of: the callers' own
-/// modules specialise them, and no metadata is looked up while a command is applied.
-@frozen
-public struct ByteWriter: Sendable {
+/// One value has one encoding. Integers are LEB128 varints (signed ones zigzag), strings and bytes carry a varint length, an
+/// optional a presence byte, an array a count. Inlinable, so that the callers' modules specialise it.
+@frozen public struct ByteWriter: Sendable {
     @usableFromInline var buffer: [UInt8] = []
 
     /// What was written.

@@ -26,7 +26,7 @@ extension String {
 
 extension UnsafeRawBufferPointer {
     /// Eight at a time: each command compares some dozens of short texts.
-    fileprivate func hasSameBytes(as other: UnsafeRawBufferPointer) -> Bool {
+    func hasSameBytes(as other: UnsafeRawBufferPointer) -> Bool {
         guard count == other.count else { return false }
         var place = 0
         while place + 8 <= count {
@@ -41,5 +41,20 @@ extension UnsafeRawBufferPointer {
             place += 1
         }
         return true
+    }
+}
+
+extension String? {
+    /// True if both are nil, or have the same bytes.
+    public func hasSameBytes(as other: String?) -> Bool {
+        guard let self, let other else { return self == nil && other == nil }
+        return self.hasSameBytes(as: other)
+    }
+}
+
+extension [String] {
+    /// True if the texts have the same bytes, in the same order.
+    public func hasSameBytes(as other: [String]) -> Bool {
+        elementsEqual(other) { $0.hasSameBytes(as: $1) }
     }
 }

@@ -6,7 +6,7 @@ import Testing
 @Suite struct AuditTests {
     private struct History {
         var entries: [AuditEntry] = []
-        var contents: [UInt64: AuditContent] = [:]
+        var contents: [UInt64: ChangeRow] = [:]
         var head = SHA256Digest.zero
     }
 
@@ -34,17 +34,16 @@ import Testing
             }
             record = done.record
             history.entries.append(done.audit)
-            history.contents[done.audit.version] = AuditContent(
-                actor: SaltedActor(command),
-                events: done.events
-            )
+            history.contents[done.audit.version] = done.row
             history.head = done.record.auditHead
         }
         return history
     }
 
     private func verify(_ history: History) -> AuditVerdict {
-        AuditChain.verify(history.entries, head: history.head) { history.contents[$0.version] }
+        AuditChain.verify(history.entries.map(\.encodedBytes), head: history.head) {
+            history.contents[$0.version]
+        }
     }
 
     @Test func aTrueChainHolds() {
@@ -70,9 +69,15 @@ import Testing
             ("actor", { $0.actor = PrincipalID("mallory") }),
             ("role", { $0.role = .supervisor }),
             ("action", { $0.action = .resume }),
-            ("from", { $0.from = .parked }),
-            ("to", { $0.to = .parked }),
-            ("contentHash", { $0.contentHash = other }),
+            ("isByLink", { $0.isByLink = true }),
+            ("firstEntry", { $0.firstEntry += 1 }),
+            ("entryCount", { $0.entryCount += 1 }),
+            ("publicEntryCount", { $0.publicEntryCount += 1 }),
+            ("before", { $0.before = $0.after }),
+            ("after", { $0.after.status = .parked }),
+            ("dueAt", { $0.dueAt = .zero }),
+            ("publicDigest", { $0.publicDigest = other }),
+            ("staffDigest", { $0.staffDigest = other }),
             ("previous", { $0.previous = other }),
         ]
         #expect(changes.count == Mirror(reflecting: history().entries[0]).children.count)
@@ -95,13 +100,13 @@ import Testing
     @Test func changedContentsAndSaltsShow() {
         for version in UInt64(1)...6 {
             var tampered = history()
-            tampered.contents[version]?.actor.salt[0] ^= 1
+            tampered.contents[version]?.salt[2] ^= 1
             #expect(verify(tampered) == .broken(version: version, fault: .changedContent))
             tampered = history()
-            tampered.contents[version]?.actor.origin += "8"
+            tampered.contents[version]?.staffContents += [8]
             #expect(verify(tampered) == .broken(version: version, fault: .changedContent))
             tampered = history()
-            tampered.contents[version]?.events.removeLast()
+            tampered.contents[version]?.publicContents.removeLast()
             #expect(verify(tampered) == .broken(version: version, fault: .changedContent))
         }
     }
@@ -123,9 +128,9 @@ import Testing
         var forged = history()
         forged.contents = [:]
         forged.entries[4].actor = PrincipalID("mallory")
-        forged.entries[5].previous = forged.entries[4].link
+        forged.entries[5].previous = SHA256Digest(hashing: forged.entries[4].encodedBytes)
         #expect(verify(forged) == .broken(version: 6, fault: .wrongHead))
-        forged.head = forged.entries[5].link
+        forged.head = SHA256Digest(hashing: forged.entries[5].encodedBytes)
         #expect(verify(forged) == .intact(head: forged.head, checkedContents: 0))
     }
 
@@ -133,9 +138,9 @@ import Testing
         func forge(_ change: (inout AuditEntry) -> Void) -> AuditVerdict {
             var entries = history().entries
             change(&entries[5])
-            return AuditChain.verify(entries)
+            return AuditChain.verify(entries.map(\.encodedBytes)) { _ in nil }
         }
-        #expect(forge { $0.from = .parked } == .broken(version: 6, fault: .brokenStatus))
+        #expect(forge { $0.before?.status = .parked } == .broken(version: 6, fault: .brokenStatus))
         #expect(forge { $0.at = .zero } == .broken(version: 6, fault: .timeRunsBack))
         #expect(forge { $0.caseID = Fixture.id } == .broken(version: 6, fault: .foreignEntry))
     }
@@ -153,6 +158,9 @@ import Testing
     }
 
     @Test func theEmptyChainIsThatOfNoCase() {
-        #expect(AuditChain.verify([], head: .zero) == .intact(head: .zero, checkedContents: 0))
+        #expect(
+            AuditChain.verify([], head: .zero) { _ in nil }
+                == .intact(head: .zero, checkedContents: 0)
+        )
     }
 }

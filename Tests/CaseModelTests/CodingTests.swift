@@ -53,18 +53,44 @@ import Testing
         }
     }
 
-    @Test func aNewerFormatIsRefused() {
-        var values = RandomValues(seed: 3)
-        var command = values.stamped().encodedBytes
-        var record = values.record().encodedBytes
-        #expect(command[0] == 3 && record[0] == 3)
-        command[0] = 4
-        record[0] = 4
-        #expect(throws: DecodingFault.self) { try StampedShardCommand(decoding: command) }
-        #expect(throws: DecodingFault.self) { try CaseRecord(decoding: record) }
+    /// Field 9 as a number, 8 bytes, a text and 4 bytes.
+    @Test(arguments: ["4801", "490102030405060708", "4a026869", "4d01020304"])
+    func anUnknownFieldIsRefusedByNameOrSkipped(field: String) throws {
+        let epoch = Epoch(incarnation: 1, term: Term(2))
+        let newer = epoch.encodedBytes + (try #require(Hex.decode(field)))
+        let bytes = [0x0A, UInt8(newer.count)] + newer + [0x10, 7]
+        let fault = #expect(throws: DecodingFault.self) { try Reservation(decoding: bytes) }
+        #expect(fault?.reason == "Reservation: Epoch: field 9 is unknown to this program")
+        #expect(
+            try Reservation(decoding: bytes, unknownFields: .skip)
+                == Reservation(epoch: epoch, number: 7)
+        )
     }
 
-    /// These bytes stand in logs and stores: if this fails, the data directory's format must grow.
+    @Test(arguments: [
+        ("0801", "field 2 is missing"),
+        ("1001", "field 1 is missing"),
+        ("08631001", "field 1 has a value that is unknown to this program"),
+        ("080110010801", "field 1 is out of order"),
+        ("0a001001", "field 1 has the wrong wire type"),
+        ("0881001001", "a number is longer than needed"),
+    ])
+    func wrongBytesAreNamed(bytes: String, reason: String) throws {
+        let bytes = try #require(Hex.decode(bytes))
+        let fault = #expect(throws: DecodingFault.self) { try CaseLink(decoding: bytes) }
+        #expect(fault?.reason == "CaseLink: " + reason)
+    }
+
+    @Test func missingFieldsHaveTheirDefault() throws {
+        #expect(try Requester(decoding: []) == Requester(principal: PrincipalID("")))
+    }
+
+    @Test func textsAreEqualIfTheirBytesAre() {
+        #expect(CaseMessage(text: "\u{E9}") != CaseMessage(text: "e\u{301}"))
+        #expect(CaseAction.note("\u{E9}") != .note("e\u{301}"))
+    }
+
+    /// These bytes stand in logs and stores: if this fails, a change has made existing data unreadable.
     @Test func theFormatStands() {
         let park = Fixture.command(.park(reason: "stock", until: nil), by: .owner)
         let stamped = StampedShardCommand(
@@ -80,20 +106,17 @@ import Testing
             )
         )
         let golden = [
-            "03d00f",  // Format 3; 1,000 ms.
-            "01046f6c6c6502",  // A command on a case; olle, an agent.
-            "0107737570706f72740000000000093139322e302e322e37",  // Teams ... origin.
-            "01819880a0cb98010c0573746f636b00",  // The case; park, its reason, until nil.
-            "0010070707070707070707070707070707078090e4c004",  // Version, salt, 7 days.
-            // Retention, queues, the escalation's queue, mail, two lists of copies, assignment.
-            "00000000000000",
-            "046f6c6c65022f6d016b",  // The key's principal, method, text.
+            "08e8071280010a7e",  // 1,000 ms; a command on a case.
+            "0a4b0a1c0a046f6c6c6510021a07737570706f72744a093139322e302e322e37",  // Olle, an agent: teams, origin.
+            "10819880a0cb98011a0962070a0573746f636b",  // The case; park, and its reason.
+            "2a1007070707070707070707070707070707308088b2a0026200",  // Salt, 7 days, no copies.
+            "122f0a046f6c6c6512022f6d1a016b2220",  // The key's principal, method, text, digest.
             String(repeating: "00", count: 32),
         ]
         #expect(Hex.encode(stamped.encodedBytes) == golden.joined())
     }
 
-    private func expectRoundTrip<Value: BinaryCodable & Equatable>(
+    private func expectRoundTrip<Value: ProtoMessage & Equatable>(
         _ value: Value,
         _ seed: UInt64,
         _ round: Int
@@ -110,7 +133,7 @@ import Testing
         }
     }
 
-    private func expectCanonicalOrFault<Value: BinaryCodable>(
+    private func expectCanonicalOrFault<Value: ProtoMessage>(
         _ type: Value.Type,
         _ bytes: [UInt8],
         _ seed: UInt64,

@@ -5,14 +5,13 @@ import Testing
 /// Events as a store keeps them: raw messages apart, words for search, and who may read what.
 @Suite struct ContentTests {
     @Test(arguments: UInt64(1)...32)
-    func aRawMessageComesApartAndTogether(seed: UInt64) {
+    func aRawMessageComesApart(seed: UInt64) {
         var values = RandomValues(seed: seed)
         for _ in 0..<50 {
             let event = values.event()
-            let (rest, raw) = event.separatingRaw()
+            let rest = event.withoutRaw
             #expect(rest.raw.isEmpty, "SIM_SEED=\(seed)")
-            #expect((raw == nil) == event.raw.isEmpty, "SIM_SEED=\(seed)")
-            #expect(rest.joiningRaw(raw) == event, "SIM_SEED=\(seed)")
+            #expect((rest == event) == event.raw.isEmpty, "SIM_SEED=\(seed)")
         }
     }
 

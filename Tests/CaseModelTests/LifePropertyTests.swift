@@ -50,8 +50,7 @@ private struct Life {
     var now = Fixture.now
     var record: CaseRecord?
     var nextID = Fixture.id
-    var chain: [AuditEntry] = []
-    var contents: [UInt64: AuditContent] = [:]
+    var chain: [ChangeRow] = []
     /// The naive model: when the resolve that stands began to wait, for how long it does, and what staff said last.
     var waits: Wait?
     /// The one that the customer answered last, and the least that thanks leave of it.
@@ -120,7 +119,6 @@ private struct Life {
         checkChain()
         record = nil
         chain = []
-        contents = [:]
         waits = nil
         lastWord = .zero
         answersUnderWay = 0
@@ -155,11 +153,7 @@ private struct Life {
             actions.insert(command.action.name)
             statuses.insert(step.record.status)
             record = step.record
-            chain.append(step.audit)
-            contents[step.audit.version] = AuditContent(
-                actor: SaltedActor(command),
-                events: step.events
-            )
+            chain.append(step.row)
             check(step, after: before, command)
         }
     }
@@ -307,10 +301,12 @@ private struct Life {
     private mutating func checkChain() {
         guard let record else { return }
         let whole = AuditVerdict.intact(head: record.auditHead, checkedContents: chain.count)
-        let found = AuditChain.verify(chain, head: record.auditHead) { contents[$0.version] }
+        let found = AuditChain.verify(chain.map(\.head), head: record.auditHead) {
+            chain[Int($0.version) - 1]
+        }
         if found != whole || UInt64(chain.count) != record.version { faults.append("\(found)") }
         let erased = AuditVerdict.intact(head: record.auditHead, checkedContents: 0)
-        let after = AuditChain.verify(chain, head: record.auditHead)
+        let after = AuditChain.verify(chain.map(\.head), head: record.auditHead) { _ in nil }
         if after != erased { faults.append("erased: \(after)") }
     }
 

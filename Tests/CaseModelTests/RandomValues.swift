@@ -95,7 +95,7 @@ struct RandomValues {
     }
 
     mutating func attachment() -> Attachment {
-        Attachment(fileName: text(), mediaType: text(), byteCount: number(), digest: digest())
+        Attachment(fileName: text(), mediaType: text(), byteCount: number(), sha256: digest())
     }
 
     mutating func interaction() -> Interaction {
@@ -274,7 +274,7 @@ struct RandomValues {
         let hours = OpeningHours(
             text: text(),
             zone: text(),
-            week: flag() ? [] : .init(repeating: [opening], count: 7),
+            week: flag() ? [] : .init(repeating: .init([opening]), count: 7),
             holidays: [Int64(below(100))],
             offsets: [OpeningHours.Offset(from: time(), ahead: .seconds(3_600))]
         )
@@ -466,7 +466,7 @@ struct RandomValues {
                 lasting: maybe { .seconds(Int64($0.below(100))) }
             )
         case 12: .endReservations(epoch: epoch(), through: number())
-        case 13: .setService(version: number(), [queue(): service()])
+        case 13: .setService(version: number(), QueueServices([queue(): service()]))
         case 14: .retryDeliveries(of: maybe { $0.caseID() }, limit: limit())
         case 15: .refuseMail(key: text(), RefusedMail(from: text(), reason: text()))
         default: .allowAutomatic(address: text(), perHour: limit())
@@ -496,16 +496,23 @@ struct RandomValues {
     }
 
     mutating func auditEntry() -> AuditEntry {
-        AuditEntry(
+        let outline = CaseOutline(
+            status: status(),
+            queue: queue(),
+            team: TeamID(text()),
+            priority: .high,
+            queuedAt: time()
+        )
+        return AuditEntry(
             caseID: caseID(),
             version: number(),
             at: time(),
             actor: principal(),
             role: role(),
-            action: action(),
-            from: maybe { $0.status() },
-            to: status(),
-            contentHash: digest(),
+            action: .park,
+            before: flag() ? outline : nil,
+            after: outline,
+            publicDigest: maybe { $0.digest() },
             previous: digest()
         )
     }

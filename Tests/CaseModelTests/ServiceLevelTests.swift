@@ -152,10 +152,10 @@ import Testing
     @Test func openingTimeSkipsNightsAndHolidays() {
         // 1970-01-01 was a Thursday. Two hours ahead of UTC, and one from the Saturday on.
         let hours = OpeningHours(
-            week: [[OpeningHours.Opening]](
-                repeating: [.init(from: 480, to: 720), .init(from: 780, to: 1_020)],
+            week: [OpeningHours.Day](
+                repeating: .init([.init(from: 480, to: 720), .init(from: 780, to: 1_020)]),
                 count: 5
-            ) + [[], []],
+            ) + [.init(), .init()],
             holidays: [1],
             offsets: [
                 .init(from: .zero, ahead: .seconds(7_200)),

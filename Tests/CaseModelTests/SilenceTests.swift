@@ -8,7 +8,7 @@ import Testing
     /// A Thursday, at three in the afternoon: day 20,790 since 1970.
     private static let thursday = Timestamp(rawValue: 20_790 * 86_400_000 + 15 * 3_600_000)
     private static let hours = OpeningHours(
-        week: (0..<7).map { $0 < 5 ? [OpeningHours.Opening(from: 480, to: 1_020)] : [] },
+        week: (0..<7).map { .init($0 < 5 ? [OpeningHours.Opening(from: 480, to: 1_020)] : []) },
         holidays: [20_795]
     )
 

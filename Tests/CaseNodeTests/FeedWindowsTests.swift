@@ -1,8 +1,8 @@
-import CaseModel
 import ClusterPrimitives
 import Testing
 
 @testable import CaseFeatures
+@testable import CaseModel
 @testable import CaseNode
 @testable import CaseStore
 @testable import ShardRuntime
@@ -20,7 +20,7 @@ private final class Feed {
             team: TeamID("support"),
             at: .zero
         )
-        let outline = CaseOutline(StoredCase(record: record, isArchived: false, auditKey: 1))
+        let outline = CaseOutline(record)
         for _ in 0..<count {
             items.append(
                 FeedItem(

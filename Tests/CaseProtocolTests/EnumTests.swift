@@ -13,13 +13,13 @@ import Testing
 
     @Test func statuses() throws {
         for status in CaseStatus.allCases {
-            #expect(try PBCaseStatus(status).model("f") == status)
+            #expect(try PBCaseStatus(status).required("f") == status)
         }
         #expect(Set(CaseStatus.allCases.map { PBCaseStatus($0).rawValue }).count == 10)
         for number in [0, 11, -1, 256 + 1] {
             #expect(
                 fault { () throws(RequestFault) in
-                    _ = try PBCaseStatus.UNRECOGNIZED(number).model("f")
+                    _ = try PBCaseStatus.UNRECOGNIZED(number).required("f") as CaseStatus
                 } == "f",
                 "\(number)"
             )
@@ -28,42 +28,44 @@ import Testing
     }
 
     @Test func roles() throws {
-        for role in Role.allCases { #expect(try PBRole(role).model("f") == role) }
+        for role in Role.allCases { #expect(try PBRole(role).required("f") == role) }
         #expect(PBRole.allCases.count == Role.allCases.count + 1)
         for role in [PBRole.unspecified, .UNRECOGNIZED(9), .UNRECOGNIZED(-3)] {
-            #expect(fault { () throws(RequestFault) in _ = try role.model("f") } == "f")
+            #expect(fault { () throws(RequestFault) in _ = try role.required("f") as Role } == "f")
         }
     }
 
     @Test func priorities() throws {
         for priority in Priority.allCases {
-            #expect(try PBPriority(priority).model("f") == priority)
+            #expect(try PBPriority(priority).required("f") == priority)
         }
         #expect(PBPriority.allCases.count == Priority.allCases.count + 1)
-        #expect(try PBPriority.unspecified.model("f") == nil)
+        #expect(try PBPriority.unspecified.optional("f") == Priority?.none)
         #expect(
             fault { () throws(RequestFault) in
-                _ = try PBPriority.UNRECOGNIZED(5).model("f")
+                _ = try PBPriority.UNRECOGNIZED(5).required("f") as Priority
             } == "f"
         )
     }
 
     @Test func channels() throws {
-        for channel in Channel.allCases { #expect(try PBChannel(channel).model("f") == channel) }
+        for channel in Channel.allCases { #expect(try PBChannel(channel).required("f") == channel) }
         #expect(PBChannel.allCases.count == Channel.allCases.count + 1)
-        #expect(try PBChannel.unspecified.model("f") == .api)
+        #expect(try PBChannel.unspecified.optional("f") == Channel?.none)
         #expect(
             fault { () throws(RequestFault) in
-                _ = try PBChannel.UNRECOGNIZED(300).model("f")
+                _ = try PBChannel.UNRECOGNIZED(300).required("f") as Channel
             } == "f"
         )
     }
 
     @Test func linkKinds() throws {
-        for kind in LinkKind.allCases { #expect(try PBLinkKind(kind).model("f") == kind) }
+        for kind in LinkKind.allCases { #expect(try PBLinkKind(kind).required("f") == kind) }
         #expect(PBLinkKind.allCases.count == LinkKind.allCases.count + 1)
         for kind in [PBLinkKind.unspecified, .UNRECOGNIZED(4)] {
-            #expect(fault { () throws(RequestFault) in _ = try kind.model("f") } == "f")
+            #expect(
+                fault { () throws(RequestFault) in _ = try kind.required("f") as LinkKind } == "f"
+            )
         }
     }
 

@@ -171,7 +171,7 @@ import Testing
             fileName: "a.png",
             mediaType: "image/png",
             byteCount: 7,
-            digest: SHA256Digest(hashing: [1])
+            sha256: SHA256Digest(hashing: [1])
         )
         let interaction = Interaction(
             channel: .email,
@@ -187,7 +187,7 @@ import Testing
         #expect(found.interaction.map(\.name) == ["channel", "key", "sent-at", "from"])
         #expect(found.interaction.map(\.value).first == "email")
         #expect(found.attachments.map(\.fileName) == ["a.png"])
-        #expect(Array(found.attachments[0].sha256) == attachment.digest.bytes)
+        #expect(Array(found.attachments[0].sha256) == attachment.sha256.bytes)
         #expect(found.attachments[0].byteCount == 7)
     }
 

@@ -80,11 +80,16 @@ import Testing
     @Test func aNewerCommandStopsTheReplica() throws {
         let fixture = try ShardFixture()
         try fixture.succeed(People.kim, newCase())
-        let version = StampedShardCommand.formatVersion + 1
-        fixture.log.add(payload: [version, 1, 2, 3])
-        #expect(throws: StoreError.newerCommand(index: LogIndex(2), version: version)) {
-            try fixture.applyPending()
-        }
+        let known = StampedShardCommand(
+            at: .zero,
+            command: .closeQueue(People.queue.id, until: nil)
+        )
+        fixture.log.add(payload: known.encodedBytes + [15 << 3, 1])
+        let error = #expect(throws: StoreError.self) { try fixture.applyPending() }
+        #expect(
+            error?.description.hasSuffix("StampedShardCommand: field 15 is unknown to this program")
+                == true
+        )
         #expect(fixture.store.appliedIndex == LogIndex(1))
     }
 
@@ -93,7 +98,7 @@ import Testing
         let made = try fixture.succeed(People.kim, newCase())
         let before = try fixture.store.replicaChecksum()
         fixture.log.add(command(People.boss, .note("lost with its batch"), on: made.id))
-        fixture.log.add(payload: [StampedShardCommand.formatVersion, 0xFF])
+        fixture.log.add(payload: [8, 0xFF])
         #expect {
             try fixture.applyPending()
         } throws: { error in

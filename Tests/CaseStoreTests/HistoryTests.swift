@@ -187,21 +187,31 @@ import Testing
         }
     }
 
-    @Test func aChangedRowIsNoticed() throws {
+    @Test(arguments: [
+        "staff = CAST(replace(staff, 'was', 'is ') AS BLOB)", "staff = x''", "public = staff",
+        "salt = x'', staff = x''", "names = x'1a0178'",
+    ])
+    func aChangedRowIsNoticed(change: String) throws {
         let fixture = try ShardFixture()
         let id = try fixture.succeed(People.kim, newCase()).id
         try fixture.succeed(People.anna, .note("as it was"), on: id)
         try fixture.store.file.write { db throws(StoreError) in
-            let select = try PreparedStatement(db, "SELECT seq, entry FROM notes")
-            _ = try select.step()
-            let seq = select.bits(0)
-            var entry = try select.value(1, as: HistoryEntry.self)
-            select.reset()
-            entry.event = .noteAdded(text: "as it was not", interaction: nil)
-            let update = try PreparedStatement(db, "UPDATE notes SET entry = ? WHERE seq = ?")
-            update.bind(1, entry.encodedBytes)
-            update.bind(2, seq)
-            try update.run()
+            try PreparedStatement(db, "UPDATE changes SET \(change) WHERE position = 2").run()
+        }
+        let verdict = try fixture.store.read { reader throws(StoreError) in try reader.verify(id) }
+        #expect(verdict == .broken(version: 2, fault: .changedContent))
+    }
+
+    @Test func aChangedRawMessageIsNoticed() throws {
+        let fixture = try ShardFixture()
+        let id = try fixture.succeed(People.kim, newCase()).id
+        try fixture.succeed(
+            People.anna,
+            .attachInteraction(Interaction(channel: .call, raw: [1]), text: ""),
+            on: id
+        )
+        try fixture.store.file.write { db throws(StoreError) in
+            try PreparedStatement(db, "UPDATE raw SET message = x'02'").run()
         }
         let verdict = try fixture.store.read { reader throws(StoreError) in try reader.verify(id) }
         #expect(verdict == .broken(version: 2, fault: .changedContent))
@@ -243,7 +253,7 @@ import Testing
         let page = try fixture.store.read { reader throws(StoreError) in
             try reader.entries(of: id, limit: 1_000, includeStaff: true)
         }
-        let bytes = page.reduce(0) { $0 + $1.encodedBytes.count }
+        let bytes = page.reduce(0) { $0 + $1.event.encodedBytes.count }
         #expect(bytes <= StoreLimits.readPageBytesMax)
         #expect(page.count > 25)
     }

@@ -34,7 +34,7 @@ import Testing
         if let requester = maybe([People.kim.id, People.lee.id], &random) {
             query.requesters = [requester]
         }
-        query.needsHelpIn = maybe([[], [People.queue.id]], &random)
+        query.needsHelpIn = maybe([[], [People.queue.id]], &random).map { QueueList($0) }
         query.channel = maybe([.email, .chat], &random)
         query.tag = maybe(["vip"], &random)
         query.updatedSince = maybe([noon + .days(3)], &random)
@@ -53,7 +53,7 @@ import Testing
                 return false
             }
             if query.sort == .due, record.promisedAt == nil { return false }
-            if let queues = query.needsHelpIn,
+            if let queues = query.needsHelpIn?.queues,
                 record.needsHelpSince == nil || !queues.contains(record.queue)
             {
                 return false
@@ -167,7 +167,7 @@ import Testing
     /// Another node that holds the shard looks for the same.
     @Test func queriesTravelWhole() throws {
         var query = CaseQuery(scope: People.boss)
-        query.needsHelpIn = [People.queue.id]
+        query.needsHelpIn = QueueList([People.queue.id])
         query.isUnread = true
         query.words = CaseWords("lamp")
         query.mayBeOver = true

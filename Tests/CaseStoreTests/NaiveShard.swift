@@ -117,7 +117,8 @@ struct NaiveShard {
                 return record.queue == queue && (isBinned || !ended.contains(record.status))
             }
             return swept(UInt32(live.count), false)
-        case .setService(let version, let queues):
+        case .setService(let version, let all):
+            let queues = all.byQueue
             guard version > service.version else { return swept(0, false) }
             var count: UInt32 = 0
             for queue in queues.keys.sorted() {

@@ -118,13 +118,13 @@ import Testing
         #expect(Array(after.prefix(before.count)) == before)
         #expect(after.count == before.count + 1)
         let counts = try fixture.store.read { reader throws(StoreError) -> [Int64] in
-            try ["cases", "entries", "notes", "audit", "archived"].map { table throws(StoreError) in
+            try ["cases", "archived"].map { table throws(StoreError) in
                 let select = try PreparedStatement(reader.db, "SELECT count(*) FROM \(table)")
                 defer { select.reset() }
                 return try select.step() ? select.integer(0) : -1
             }
         }
-        #expect(counts == [0, 0, 0, 0, 1])
+        #expect(counts == [0, 1])
         try fixture.store.read { reader throws(StoreError) in
             #expect(try reader.raw(of: id, entry: 1, includeStaff: false) == Array("raw mail".utf8))
             let shown = try reader.entries(of: id, limit: 100, includeStaff: false)

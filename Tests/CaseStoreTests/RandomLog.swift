@@ -217,7 +217,10 @@ struct RandomLog {
                 team: pick([People.team, People.team, People.otherTeam])
             )
             let version = naive.service.version + UInt64.random(in: 0...2, using: &random)
-            return .setService(version: version, chance(of: 80) ? [People.queue.id: service] : [:])
+            return .setService(
+                version: version,
+                QueueServices(chance(of: 80) ? [People.queue.id: service] : [:])
+            )
         case 11:
             let number = naive.reservationsEnded + UInt64.random(in: 0...3, using: &random)
             return .endReservations(epoch: epoch, through: number)

@@ -16,7 +16,7 @@ import Testing
             at: noon
         )
         record.version = version
-        return StoredCase(record: record, isArchived: false, auditKey: version)
+        return StoredCase(record: record, isArchived: false)
     }
 
     @Test(arguments: UInt64(1)...8)
@@ -31,7 +31,7 @@ import Testing
             let asked = stored(UInt64.random(in: 0..<900, using: &random)).record.id
             guard let found = cache.find(asked) else { continue }
             #expect(found.record.version == newest[asked], "SIM_SEED=\(seed)")
-            #expect(found.auditKey == newest[asked], "SIM_SEED=\(seed)")
+            #expect(found.record.version == newest[asked], "SIM_SEED=\(seed)")
         }
     }
 

@@ -66,11 +66,15 @@ import Testing
                 let found = try reader.record(record.id)
                 #expect(found == record, "SIM_SEED=\(seed) \(record.id)")
                 let entries = try reader.entries(of: record.id, limit: 1_000, includeStaff: true)
-                let events = try entries.map { entry throws(StoreError) -> CaseEvent in
-                    let raw = try reader.raw(of: record.id, entry: entry.number, includeStaff: true)
-                    return entry.event.joiningRaw(raw)
+                let raws = try entries.map { entry throws(StoreError) in
+                    try reader.raw(of: record.id, entry: entry.number, includeStaff: true) ?? []
                 }
-                #expect(events == naive.events[record.id], "SIM_SEED=\(seed) \(record.id)")
+                let events = naive.events[record.id] ?? []
+                #expect(raws == events.map(\.raw), "SIM_SEED=\(seed) \(record.id)")
+                #expect(
+                    entries.map(\.event) == events.map(\.withoutRaw),
+                    "SIM_SEED=\(seed) \(record.id)"
+                )
                 guard case .intact = try reader.verify(record.id) else {
                     Issue.record("SIM_SEED=\(seed) the chain of \(record.id) is broken")
                     continue

@@ -71,7 +71,7 @@ import Testing
         func promise(_ hours: Int64, version: UInt64) throws {
             let levels = [ServiceLevel(.solution, within: .seconds(hours * 3_600))]
             let service = [People.queue.id: QueueService(levels: levels)]
-            try fixture.apply(.setService(version: version, service))
+            try fixture.apply(.setService(version: version, QueueServices(service)))
         }
         try promise(10, version: 1)
         let id = try fixture.succeed(People.kim, newCase()).id

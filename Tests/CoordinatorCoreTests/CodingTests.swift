@@ -93,7 +93,8 @@ import Testing
         .invalid(field: "f", reason: "r"), .tooLong(field: "f", limit: 300),
         .tooMany(field: "f", limit: 300), .inUse(field: "f", id: "i", by: "b"), .lastAdmin,
         .versionUnknown(to: node, known: 1), .keyReused, .staleEpoch(current: epoch),
-        .notDue(boundary: TestCluster.start), .wrongNight(expected: 300),
+        .directoryChanged(current: 4), .notDue(boundary: TestCluster.start),
+        .wrongNight(expected: 300),
         .nightRunning(number: 300), .nightIncomplete(shardsMissing: 16),
     ]
 
@@ -121,8 +122,8 @@ import Testing
 
     /// Every tag from the first on, without a gap: a case that is forgotten in a list above shows.
     @Test func theListsHoldEveryCase() {
-        #expect(Self.commands.map { $0.encodedBytes[0] }.sorted() == (1...27).map { UInt8($0) })
-        #expect(Self.refusals.map { $0.encodedBytes[0] } == (1...17).map { UInt8($0) })
+        #expect(Self.commands.map(\.fieldNumber).sorted() == (1...27).map { UInt8($0) })
+        #expect(Self.refusals.map(\.fieldNumber).sorted() == (1...18).map { UInt8($0) })
     }
 
     @Test(arguments: refusals.indices)
@@ -134,7 +135,7 @@ import Testing
 
     @Test func aNewerFormatStopsTheNode() {
         var bytes = Self.stamped(.raiseClusterVersion(1)).encodedBytes
-        bytes[0] += 1
+        bytes += [15 << 3, 1]
         #expect(throws: DecodingFault.self) { try StampedSystemCommand(decoding: bytes) }
         #expect(throws: DecodingFault.self) { try SystemCommand(decoding: [24]) }
         #expect(throws: DecodingFault.self) { try SystemCommand(decoding: [0]) }

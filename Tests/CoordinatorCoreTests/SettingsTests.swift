@@ -38,7 +38,10 @@ import Testing
         #expect(settings.value(of: "feed-retention") == "1h")
         #expect(settings.countryCode == "46")
         #expect(settings.value(of: "nothing") == nil)
-        #expect(try ClusterSettings(decoding: settings.encodedBytes) == settings)
+        #expect(
+            try ClusterSettings(rawValue: SettingValues(decoding: settings.rawValue.encodedBytes))
+                == settings
+        )
         #expect(try cluster.reloaded().settings == settings)
         cluster.must(.setSettings([NamedValue("night", "")]))
         #expect(cluster.state.settings.night == .daily(minute: 120))

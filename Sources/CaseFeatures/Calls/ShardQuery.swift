@@ -1,118 +1,143 @@
 import CaseProtocol
 import CaseStore
 import ClusterPrimitives
+import RPC
 import SwiftProtobuf
 
 /// A read of one shard: a function over one snapshot, run at a node that has a replica. The question and its answer are
-/// all that travels, in one round trip.
+/// all that travels, in one round trip. `queries.proto` declares and numbers the questions.
 ///
 /// The caller's rights are part of the question. A `WireError` that `read` throws is the caller's answer.
-protocol ShardQuery: BinaryCodable, Sendable {
+protocol ShardQuery: ProtoMessage, Sendable {
     associatedtype Answer: Sendable
+
+    /// The query's number in `ShardQuestion`.
+    static var fieldNumber: UInt64 { get }
 
     /// Reads on a thread for readers; must not wait for anything.
     func read(_ shard: ShardReader) throws -> Answer
 
-    /// Writes an answer in the form that travels between nodes.
-    static func write(_ answer: Answer, to writer: inout ByteWriter) throws
-    /// Reads what `write` wrote.
-    static func answer(from reader: inout ByteReader) throws -> Answer
+    /// Writes an answer for another node. Provided for single, optional and repeated values.
+    static func write(_ answer: Answer, to writer: inout ProtoWriter)
+    /// Reads the answer that `write` wrote.
+    static func answer(from reader: inout ProtoReader) throws(DecodingFault) -> Answer
 }
 
-extension ShardQuery where Answer: BinaryCodable {
-    static func write(_ answer: Answer, to writer: inout ByteWriter) { writer.write(answer) }
-    static func answer(from reader: inout ByteReader) throws -> Answer { try reader.value() }
-}
-
-extension ShardQuery where Answer: SwiftProtobuf.Message {
-    static func write(_ answer: Answer, to writer: inout ByteWriter) throws {
-        writer.write(try answer.serializedBytes() as [UInt8])
-    }
-
-    static func answer(from reader: inout ByteReader) throws -> Answer {
-        try Answer(serializedBytes: try reader.data())
-    }
-}
+/// The fields of the message that answers a question.
+private let (failureField, answerField): (UInt64, UInt64) = (1, 2)
 
 extension ShardQuery {
-    /// Names the query between nodes.
-    private static var name: String { "\(Self.self)" }
+    static func write(_ answer: some ProtoValue, to writer: inout ProtoWriter) {
+        writer.plain(answerField, answer)
+    }
+    static func write(_ answer: (some ProtoValue)?, to writer: inout ProtoWriter) {
+        writer.optional(answerField, answer)
+    }
+    static func write(_ answer: [some ProtoValue], to writer: inout ProtoWriter) {
+        writer.repeated(answerField, answer)
+    }
 
-    /// The query as another node gets it.
+    static func answer<Value: ProtoValue>(
+        from reader: inout ProtoReader
+    ) throws(DecodingFault) -> Value { try reader.plain(answerField) }
+    static func answer<Value: ProtoValue>(
+        from reader: inout ProtoReader
+    ) throws(DecodingFault) -> Value? { try reader.optional(answerField) }
+    static func answer<Value: ProtoValue>(
+        from reader: inout ProtoReader
+    ) throws(DecodingFault) -> [Value] { try reader.repeated(answerField) }
+
+    /// The query as another node gets it: a `ShardQuestion`.
     var question: [UInt8] {
-        var writer = ByteWriter()
-        writer.write(Self.name)
-        writer.write(self)
+        var writer = ProtoWriter()
+        writer.put(Self.fieldNumber, self)
         return writer.bytes
     }
-}
 
-/// Every query that one node may ask another.
-private let queries: [any ShardQuery.Type] =
-    caseReads + [
-        ListCases.self, CountCases.self, ReadRecord.self, ReadKey.self, ReadClaim.self,
-        ReadContactLines.self, ReadFeed.self, ReadFeedBounds.self, ReadLetter.self,
-        ReadDispatch.self, ReadFigures.self, ListMails.self, ReadServed.self,
-        ReadLatestMail.self, ListRefusedMails.self,
-    ]
+    /// Reads for another node, and returns the bytes of the answer or of the caller's error.
+    fileprivate func encodedAnswer(_ shard: ShardReader) throws -> [UInt8] {
+        var writer = ProtoWriter()
+        do {
+            Self.write(try read(shard), to: &writer)
+        } catch let error as WireError {
+            writer.put(
+                failureField,
+                QueryFailure(code: error.code, message: error.message, detail: error.detail)
+            )
+        }
+        return writer.bytes
+    }
+
+    /// Reads another node's answer, without the fields that this program does not know.
+    /// - Throws: the other node's `WireError`, or a `DecodingFault`.
+    static func answer(in bytes: [UInt8]) throws -> Answer {
+        try ProtoReader.read(bytes, unknownFields: .skip) {
+            reader throws(DecodingFault) -> Result<Answer, WireError> in
+            guard let failure: QueryFailure = try reader.optional(failureField) else {
+                return .success(try answer(from: &reader))
+            }
+            return .failure(
+                WireError(code: failure.code, message: failure.message, detail: failure.detail)
+            )
+        }.get()
+    }
+}
 
 /// A query that came from another node.
 struct ForeignQuery: Sendable {
-    private static let types: [String: any ShardQuery.Type] = Dictionary(
-        uniqueKeysWithValues: queries.map { ("\($0)", $0) }
-    )
-
     private let query: any ShardQuery
 
-    /// - Throws: `DecodingFault` for what this program does not know.
+    /// - Throws: a fault that names the query or the field that this program does not know.
     init(_ question: [UInt8]) throws(DecodingFault) {
-        var reader = ByteReader(question)
-        let name = try reader.string()
-        guard let type = Self.types[name] else {
-            throw reader.fault("a query that this program does not know")
+        query = try ProtoReader.read(question, unknownFields: .refuse) {
+            reader throws(DecodingFault) in
+            guard let type = ShardQuestion.members[reader.field] else { throw reader.unexpected }
+            let query = try type.init(from: &reader)
+            try reader.advance()
+            return query
         }
-        query = try type.init(from: &reader)
-        try reader.finish()
     }
 
     /// The answer's bytes, or the error's.
-    func read(_ shard: ShardReader) throws -> [UInt8] { try Self.read(query, shard) }
+    func read(_ shard: ShardReader) throws -> [UInt8] { try query.encodedAnswer(shard) }
+}
 
-    private static func read<Query: ShardQuery>(
-        _ query: Query,
-        _ shard: ShardReader
-    ) throws -> [UInt8] {
-        var writer = ByteWriter()
+/// Clients' messages within the nodes' own.
+extension ProtoValue where Self: SwiftProtobuf.Message {
+    /// Length-delimited, as every message.
+    public static var wireType: WireType { .delimited }
+    /// None: the field must be there.
+    public static var protoDefault: Self? { nil }
+    /// Never.
+    public var isProtoDefault: Bool { false }
+
+    /// Writes the bytes that SwiftProtobuf makes.
+    public func write(to writer: inout ProtoWriter) {
         do {
-            let answer = try query.read(shard)
-            writer.write(true)
-            try Query.write(answer, to: &writer)
-        } catch let error as WireError {
-            writer = ByteWriter()
-            writer.write(false)
-            writer.write(UInt64(error.code))
-            writer.write(error.message)
-            writer.write(try error.detail.serializedBytes() as [UInt8])
+            (try serializedBytes() as [UInt8]).write(to: &writer)
+        } catch {
+            preconditionFailure("a proto3 message under 2 GB can be written: \(error)")
         }
-        return writer.bytes
+    }
+
+    /// Refuses unknown fields if the reader does.
+    public init(from reader: inout ProtoReader) throws(DecodingFault) {
+        let bytes = try [UInt8](from: &reader)
+        do throws(RPCStatus) {
+            self =
+                reader.unknownFields == .refuse
+                ? try MessageCoding.request(Self.self, bytes)
+                : try MessageCoding.decode(Self.self, bytes)
+        } catch {
+            throw reader.fault(error.message)
+        }
     }
 }
 
-extension ShardQuery {
-    /// Reads what `ForeignQuery.read` wrote.
-    /// - Throws: the other node's `WireError`; a fault of decoding for a newer program's form.
-    static func answer(in bytes: [UInt8]) throws -> Answer {
-        var reader = ByteReader(bytes)
-        guard try reader.bool() else {
-            let code = Int(clamping: try reader.unsigned())
-            throw WireError(
-                code: code,
-                message: try reader.string(),
-                detail: try PBErrorDetail(serializedBytes: try reader.data())
-            )
-        }
-        let answer = try answer(from: &reader)
-        try reader.finish()
-        return answer
-    }
-}
+extension PBCase: ProtoValue {}
+extension PBErrorDetail: ProtoValue {}
+extension PBGetRawResponse: ProtoValue {}
+extension PBHistoryResponse: ProtoValue {}
+extension PBMailsResponse: ProtoValue {}
+extension PBRefusedResponse: ProtoValue {}
+extension PBVerifyResponse: ProtoValue {}

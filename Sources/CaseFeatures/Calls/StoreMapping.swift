@@ -32,7 +32,7 @@ extension PBEntry {
                 actor: entry.by,
                 role: entry.role,
                 isByLink: entry.isByLink,
-                isStaffOnly: entry.event.isStaffOnly,
+                isStaffOnly: entry.isStaffOnly,
                 hasRaw: entry.hasRaw
             )
         )

@@ -65,8 +65,8 @@ struct CaseAccess: BinaryCodable {
     func encode(to writer: inout ByteWriter) {
         writer.write(byte: Self.formatVersion)
         writer.write(caseID)
-        writer.write(requester)
-        writer.write(sentTo)
+        writer.write(requester.rawValue)
+        writer.write(sentTo.rawValue)
         writer.write(expiresAt)
     }
 
@@ -75,8 +75,8 @@ struct CaseAccess: BinaryCodable {
             throw reader.fault("an unknown format of a link")
         }
         caseID = try reader.value()
-        requester = try reader.value()
-        sentTo = try reader.value()
+        requester = PrincipalID(try reader.string())
+        sentTo = PrincipalID(try reader.string())
         expiresAt = try reader.value()
     }
 }

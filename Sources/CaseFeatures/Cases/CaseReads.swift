@@ -38,10 +38,10 @@ protocol CaseRequest: Message {
     var caseID: String { get }
 }
 
-extension PBGetRequest: CaseRequest {}
-extension PBHistoryRequest: CaseRequest {}
-extension PBVerifyRequest: CaseRequest {}
-extension PBGetRawRequest: CaseRequest {}
+extension PBGetRequest: CaseRequest, ProtoValue {}
+extension PBHistoryRequest: CaseRequest, ProtoValue {}
+extension PBVerifyRequest: CaseRequest, ProtoValue {}
+extension PBGetRawRequest: CaseRequest, ProtoValue {}
 
 extension CaseRead {
     func read(_ shard: ShardReader) throws -> Answer {
@@ -51,35 +51,12 @@ extension CaseRead {
         return try answer(about: record, in: shard)
     }
 
-    func encode(to writer: inout ByteWriter) {
-        writer.write(caller)
-        writer.write(id)
-        do {
-            writer.write(try request.serializedBytes() as [UInt8])
-        } catch {
-            preconditionFailure("a request that was read can be written: \(error)")
-        }
-    }
-
-    init(from reader: inout ByteReader) throws(DecodingFault) {
-        let (caller, id): (Actor, CaseID) = (try reader.value(), try reader.value())
-        let bytes = try reader.data()
-        do {
-            self.init(caller: caller, id: id, request: try Request(serializedBytes: bytes))
-        } catch {
-            throw reader.fault("not a \(Request.protoMessageName)")
-        }
-    }
 }
 
-struct GetCase: CaseRead {
+extension GetCase: CaseRead {
     typealias Answer = PBCase
 
     static let method = CasesMethods.get
-
-    let caller: Actor
-    let id: CaseID
-    let request: PBGetRequest
 
     func answer(about record: CaseRecord, in shard: ShardReader) throws -> PBCase {
         var answer = PBCase(record, forStaff: caller.role != .requester)
@@ -132,14 +109,10 @@ extension GetHistory {
     }
 }
 
-struct GetHistory: CaseRead {
+extension GetHistory: CaseRead {
     typealias Answer = PBHistoryResponse
 
     static let method = CasesMethods.history
-
-    let caller: Actor
-    let id: CaseID
-    let request: PBHistoryRequest
 
     private var includesStaff: Bool {
         #if CASECLUSTER_FAULTS
@@ -195,14 +168,10 @@ struct GetHistory: CaseRead {
     }
 }
 
-struct VerifyCase: CaseRead {
+extension VerifyCase: CaseRead {
     typealias Answer = PBVerifyResponse
 
     static let method = CasesMethods.verify
-
-    let caller: Actor
-    let id: CaseID
-    let request: PBVerifyRequest
 
     func answer(about record: CaseRecord, in shard: ShardReader) throws -> PBVerifyResponse {
         guard caller.role != .requester else {
@@ -213,14 +182,10 @@ struct VerifyCase: CaseRead {
     }
 }
 
-struct GetRawMessage: CaseRead {
+extension GetRawMessage: CaseRead {
     typealias Answer = PBGetRawResponse
 
     static let method = CasesMethods.getRaw
-
-    let caller: Actor
-    let id: CaseID
-    let request: PBGetRawRequest
 
     func answer(about record: CaseRecord, in shard: ShardReader) throws -> PBGetRawResponse {
         let bytes = try shard.raw(
@@ -240,23 +205,11 @@ struct GetRawMessage: CaseRead {
     }
 }
 
-/// One shard's part of some counts.
-struct CountCases: ShardQuery {
-    let queries: [CaseQuery]
-
+extension CountCases: ShardQuery {
     func read(_ shard: ShardReader) throws -> [UInt64] { try shard.counts(queries) }
-
-    func encode(to writer: inout ByteWriter) { writer.write(array: queries) }
-
-    init(from reader: inout ByteReader) throws(DecodingFault) { queries = try reader.array() }
-
-    init(_ queries: [CaseQuery]) { self.queries = queries }
 }
 
-/// One shard's part of a list.
-struct ListCases: ShardQuery {
-    let query: CaseQuery
-
+extension ListCases: ShardQuery {
     /// A page of at most `PageBudget.bytesMax`, so that it fits a message.
     func read(_ shard: ShardReader) throws -> CasePage {
         var page = try shard.list(query)
@@ -270,19 +223,9 @@ struct ListCases: ShardQuery {
         }
         return page
     }
-
-    func encode(to writer: inout ByteWriter) { writer.write(query) }
-
-    init(from reader: inout ByteReader) throws(DecodingFault) { query = try reader.value() }
-
-    init(_ query: CaseQuery) { self.query = query }
 }
 
-/// Which of some customers somebody serves: that they see a case of in this shard.
-struct ReadServed: ShardQuery {
-    let caller: Actor
-    let customers: [PrincipalID]
-
+extension ReadServed: ShardQuery {
     func read(_ shard: ShardReader) throws -> [PrincipalID] {
         var query = CaseQuery(scope: caller)
         query.limit = 1
@@ -290,20 +233,5 @@ struct ReadServed: ShardQuery {
             query.requesters = [customer]
             return try !shard.list(query).records.isEmpty
         }
-    }
-
-    func encode(to writer: inout ByteWriter) {
-        writer.write(caller)
-        writer.write(array: customers)
-    }
-
-    init(from reader: inout ByteReader) throws(DecodingFault) {
-        caller = try reader.value()
-        customers = try reader.array()
-    }
-
-    init(caller: Actor, customers: [PrincipalID]) {
-        self.caller = caller
-        self.customers = customers
     }
 }

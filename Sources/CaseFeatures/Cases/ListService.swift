@@ -257,13 +257,11 @@ extension ServiceContext {
         var query = CaseQuery(scope: actor)
         do throws(RequestFault) {
             for (position, status) in request.statuses.enumerated() {
-                query.statuses.append(try status.model("statuses[\(position)]"))
+                query.statuses.append(try status.required("statuses[\(position)]"))
             }
             for (position, priority) in request.priorities.enumerated() {
                 let field = "priorities[\(position)]"
-                guard let known = try priority.model(field) else {
-                    throw RequestFault(field, "is required")
-                }
+                let known: Priority = try priority.required(field)
                 query.priorities.append(known)
             }
             if request.changedSince != 0 {
@@ -346,7 +344,7 @@ extension ServiceContext {
             guard state.principal(id)?.role == .supervisor else {
                 throw RequestFault("needs_help_from", "takes a supervisor: cases call nobody else")
             }
-            query.needsHelpIn = state.queuesCalling(id)
+            query.needsHelpIn = QueueList(state.queuesCalling(id))
         }
         if !request.requester.isEmpty {
             let found = state.requesters(named: request.requester)

@@ -133,7 +133,7 @@ struct DirectoryService: Sendable {
         let found = request.principal
         let role: Role
         do throws(RequestFault) {
-            role = try found.role.model("principal.role")
+            role = try found.role.required("principal.role")
         } catch { throw WireError(error) }
         var contacts: [String] = []
         for (position, address) in found.addresses.enumerated() {

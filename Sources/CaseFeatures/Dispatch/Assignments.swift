@@ -105,7 +105,7 @@ struct Assignments: Sendable {
         ask(.look(reader, id), by: .now(), reply)
     }
 
-    private func ask<Answer: BinaryCodable & Sendable>(
+    private func ask<Answer: ProtoMessage & Sendable>(
         _ question: CoordinatorQuestion,
         by deadline: NIODeadline,
         _ reply: @escaping @Sendable (Result<Answer, WireError>) -> Void
@@ -114,7 +114,7 @@ struct Assignments: Sendable {
             switch result {
             case .success(let bytes):
                 do {
-                    reply(.success(try Answer(decoding: bytes)))
+                    reply(.success(try Answer(decoding: bytes, unknownFields: .skip)))
                 } catch {
                     reply(.failure(.storage))
                 }

@@ -32,12 +32,12 @@ struct FiguresService: Sendable {
             guard request.days <= Self.daysMax else {
                 throw WireError.invalid("days", "must be at most \(Self.daysMax)")
             }
-            var parts: Set<FigureQuery.Part> = []
+            var parts: [FigureQuery.Part] = []
             for (place, part) in request.by.enumerated() {
                 guard let part = FigureQuery.Part(rawValue: UInt8(clamping: part.rawValue)) else {
                     throw WireError.invalid("by[\(place)]", "is not known here")
                 }
-                parts.insert(part)
+                if !parts.contains(part) { parts.append(part) }
             }
             let zone = ZoneFiles.rules(named: context.system.machine.state.settings.zone) ?? .utc
             let days = zone.days(Int(max(1, request.days)), through: context.clock.now())
@@ -46,7 +46,9 @@ struct FiguresService: Sendable {
             context.queryAll(ReadFigures(query), for: reply.context) { result in
                 reply.answer(result) { shards throws(WireError) in
                     var all: [FigureGroup: CaseFigures] = [:]
-                    for shard in shards { all.merge(shard) { $0.sum(with: $1) } }
+                    for row in shards.joined() {
+                        all[row.group, default: CaseFigures()].add(row.figures)
+                    }
                     all.countBacklog(periods: bounds.count - 1)
                     guard all.count <= Self.rowsMax else { throw Self.tooMany }
                     let rows = all.map { group, figures in
@@ -60,52 +62,12 @@ struct FiguresService: Sendable {
     }
 }
 
-/// One shard's part of the figures.
-struct ReadFigures: ShardQuery {
-    let query: FigureQuery
-
-    init(_ query: FigureQuery) { self.query = query }
-
-    func read(_ shard: ShardReader) throws -> [FigureGroup: CaseFigures] {
+extension ReadFigures: ShardQuery {
+    func read(_ shard: ShardReader) throws -> [FigureRow] {
         guard let found = try shard.figures(query, groupsMax: FiguresService.rowsMax) else {
             throw FiguresService.tooMany
         }
-        return found
-    }
-
-    func encode(to writer: inout ByteWriter) {
-        writer.write(array: query.bounds)
-        writer.write(array: FigureQuery.Part.allCases.filter { query.parts.contains($0) })
-    }
-
-    init(from reader: inout ByteReader) throws(DecodingFault) {
-        query = FigureQuery(bounds: try reader.array(), parts: Set(try reader.array()))
-    }
-
-    static func write(_ answer: [FigureGroup: CaseFigures], to writer: inout ByteWriter) {
-        writer.write(array: Array(answer)) {
-            $0.write(UInt64($1.key.period))
-            $0.write(optional: $1.key.queue)
-            $0.write(optional: $1.key.team)
-            $0.write(optional: $1.key.agent)
-            $0.write(optional: $1.key.channel)
-            $0.write($1.value)
-        }
-    }
-
-    static func answer(from reader: inout ByteReader) throws -> [FigureGroup: CaseFigures] {
-        let rows = try reader.array { (reader) throws(DecodingFault) in
-            let group = FigureGroup(
-                period: Int(clamping: try reader.unsigned()),
-                queue: try reader.optional(),
-                team: try reader.optional(),
-                agent: try reader.optional(),
-                channel: try reader.optional()
-            )
-            let figures: CaseFigures = try reader.value()
-            return (group, figures)
-        }
-        return Dictionary(rows) { $0.sum(with: $1) }
+        return found.map { FigureRow(group: $0.key, figures: $0.value) }
     }
 }
 
@@ -124,14 +86,6 @@ extension [FigureGroup: CaseFigures] {
                 backlog.add(change ?? Backlog(), times: -1)
             }
         }
-    }
-}
-
-extension CaseFigures {
-    fileprivate func sum(with other: CaseFigures) -> CaseFigures {
-        var sum = self
-        sum.add(other)
-        return sum
     }
 }
 

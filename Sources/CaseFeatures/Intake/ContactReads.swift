@@ -5,79 +5,25 @@ import ClusterPrimitives
 
 // What a contact on its way to its case asks of shards.
 
-struct ReadRecord: ShardQuery {
-    let id: CaseID
-
+extension ReadRecord: ShardQuery {
     func read(_ shard: ShardReader) throws -> CaseRecord? { try shard.record(id) }
-
-    static func write(_ answer: CaseRecord?, to writer: inout ByteWriter) {
-        writer.write(optional: answer)
-    }
-
-    static func answer(from reader: inout ByteReader) throws -> CaseRecord? {
-        try reader.optional()
-    }
-
-    func encode(to writer: inout ByteWriter) { writer.write(id) }
-
-    init(from reader: inout ByteReader) throws(DecodingFault) { id = try reader.value() }
-
-    init(_ id: CaseID) { self.id = id }
 }
 
-/// What was answered under a contact's key.
-struct ReadKey: ShardQuery {
-    let scope: IdempotencyScope
-
+extension ReadKey: ShardQuery {
     func read(_ shard: ShardReader) throws -> KeyLookup {
         try shard.keyResult(scope, byIntake: true)
     }
-
-    func encode(to writer: inout ByteWriter) { writer.write(scope) }
-
-    init(from reader: inout ByteReader) throws(DecodingFault) { scope = try reader.value() }
-
-    init(_ scope: IdempotencyScope) { self.scope = scope }
 }
 
-/// The case that a claimed contact went to.
-struct ReadClaim: ShardQuery {
-    let key: String
-    let channel: PrincipalID
-
+extension ReadClaim: ShardQuery {
     func read(_ shard: ShardReader) throws -> CaseID? {
         try shard.claim(key: ShardCommand.digest(ofName: key), channel: channel)?.caseID
     }
-
-    static func write(_ answer: CaseID?, to writer: inout ByteWriter) {
-        writer.write(optional: answer)
-    }
-
-    static func answer(from reader: inout ByteReader) throws -> CaseID? { try reader.optional() }
-
-    func encode(to writer: inout ByteWriter) {
-        writer.write(key)
-        writer.write(channel)
-    }
-
-    init(from reader: inout ByteReader) throws(DecodingFault) {
-        self.init(key: try reader.string(), channel: try reader.value())
-    }
-
-    init(key: String, channel: PrincipalID) {
-        self.key = key
-        self.channel = channel
-    }
 }
 
-/// The lines that a case has of a contact which came in several parts.
-struct ReadContactLines: ShardQuery {
+extension ReadContactLines: ShardQuery {
     /// Pages of a history that are searched. What stands behind them is not found, and comes a second time.
     private static let pagesMax = 20
-
-    let id: CaseID
-    /// The contact's.
-    let key: String
 
     func read(_ shard: ShardReader) throws -> [String] {
         var lines: [String] = []
@@ -97,27 +43,10 @@ struct ReadContactLines: ShardQuery {
         }
         return lines
     }
-
-    func encode(to writer: inout ByteWriter) {
-        writer.write(id)
-        writer.write(key)
-    }
-
-    init(from reader: inout ByteReader) throws(DecodingFault) {
-        self.init(id: try reader.value(), key: try reader.string())
-    }
-
-    init(id: CaseID, key: String) {
-        self.id = id
-        self.key = key
-    }
 }
 
-/// Reads one shard's part of the mails that became no case.
-struct ListRefusedMails: ShardQuery {
+extension ListRefusedMails: ShardQuery {
     typealias Answer = PBRefusedResponse
-
-    let limit: Int
 
     func read(_ shard: ShardReader) throws -> PBRefusedResponse {
         let mails = try shard.refusedMails(limit: limit)
@@ -131,29 +60,14 @@ struct ListRefusedMails: ShardQuery {
             }
         }
     }
-
-    func encode(to writer: inout ByteWriter) { writer.write(UInt64(limit)) }
-
-    init(from reader: inout ByteReader) throws(DecodingFault) {
-        limit = Int(clamping: try reader.unsigned())
-    }
-
-    init(limit: Int) { self.limit = limit }
 }
 
-/// The latest mail that went out from the cases of some requesters.
-struct ReadLatestMail: ShardQuery {
+extension ReadLatestMail: ShardQuery {
     /// Cases that are looked at, those that changed last.
     private static let casesMax = 20
+
     /// Entries of each that are looked at: more than five days bring.
     private static let entriesMax: UInt64 = 400
-
-    /// In lower case; empty for all.
-    let addresses: [String]
-    let requesters: [PrincipalID]
-    /// The one case; nil for all.
-    let id: CaseID?
-    let since: Timestamp
 
     func read(_ shard: ShardReader) throws -> Interaction? {
         var cases: [CaseRecord] = []
@@ -187,40 +101,6 @@ struct ReadLatestMail: ShardQuery {
     private func isFor(_ mail: Interaction) -> Bool {
         addresses.isEmpty
             || ([mail.sentTo] + mail.copies).contains { addresses.contains($0.lowercased()) }
-    }
-
-    static func write(_ answer: Interaction?, to writer: inout ByteWriter) {
-        writer.write(optional: answer)
-    }
-
-    static func answer(from reader: inout ByteReader) throws -> Interaction? {
-        try reader.optional()
-    }
-
-    func encode(to writer: inout ByteWriter) {
-        writer.write(array: addresses)
-        writer.write(array: requesters)
-        writer.write(optional: id)
-        writer.write(since)
-    }
-
-    init(from reader: inout ByteReader) throws(DecodingFault) {
-        addresses = try reader.array()
-        requesters = try reader.array()
-        id = try reader.optional()
-        since = try reader.value()
-    }
-
-    init(
-        to addresses: [String] = [],
-        requesters: [PrincipalID] = [],
-        of id: CaseID? = nil,
-        since: Timestamp = .zero
-    ) {
-        self.addresses = addresses
-        self.requesters = requesters
-        self.id = id
-        self.since = since
     }
 }
 

@@ -49,7 +49,7 @@ extension IntakeJob {
         let named = report.mails.compactMap { SentMail(messageID: $0) }
             .first { $0.entry > 0 && sent.contains($0) }
         if let named { return named }
-        guard let latest = try await context.query(ReadLatestMail(of: id), of: shard),
+        guard let latest = try await context.query(ReadLatestMail(id: id), of: shard),
             var mail = SentMail(messageID: latest.externalKey)
         else { return nil }
         // The copy's own address is named before those that stand in the mail's header.
@@ -70,7 +70,7 @@ extension IntakeJob {
         }
         guard !names.isEmpty else { return nil }
         let since = context.clock.now() + TimeSpan(milliseconds: -Self.addressTime.milliseconds)
-        let latest = ReadLatestMail(to: addresses, requesters: names, since: since)
+        let latest = ReadLatestMail(addresses: addresses, requesters: names, since: since)
         let found = try await context.queryAll(latest).compactMap(\.self)
         return found.max { $0.sentAt < $1.sentAt }
             .flatMap { SentMail(messageID: $0.externalKey)?.caseID }

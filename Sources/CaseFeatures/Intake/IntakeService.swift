@@ -242,7 +242,7 @@ extension IncomingContact {
                     fileName: $0.fileName,
                     mediaType: $0.mediaType,
                     byteCount: UInt64($0.byteCount),
-                    digest: $0.digest
+                    sha256: $0.digest
                 )
             },
             raw: raw

@@ -4,83 +4,7 @@ import CaseStore
 import ClusterPrimitives
 import CoordinatorCore
 
-/// A text to a customer, with what its mail needs of the case.
-struct Letter: Sendable, BinaryCodable {
-    let record: CaseRecord
-    let text: String
-    /// Message-ID, time and addresses.
-    let mail: Interaction
-    /// As `SentMail.copy`: whose mail this is.
-    let copy: UInt32
-    /// Where the mail that it answers was sent to: the queue may have several addresses.
-    let writtenTo: [String]
-    /// The mails of the case before it that the customer knows, the oldest first.
-    let references: [String]
-    /// It belongs to the talk with the customer: staff wrote it, or a timer in their name. An acknowledgement does not.
-    let isAnswer: Bool
-    /// No person sent it.
-    let isAutomatic: Bool
-    /// The notice that an AI agent wrote the mail; nil where a person did.
-    let notice: String?
-    /// It brings the solution of a case that waits for the customer's word.
-    let solves: Bool
-    /// The customer's, as far as their first contact says.
-    let language: String?
-
-    func encode(to writer: inout ByteWriter) {
-        writer.write(record)
-        writer.write(text)
-        writer.write(mail)
-        writer.write(UInt64(copy))
-        writer.write(array: writtenTo)
-        writer.write(array: references)
-        writer.write(isAnswer)
-        writer.write(isAutomatic)
-        writer.write(optional: notice)
-        writer.write(solves)
-        writer.write(optional: language)
-    }
-
-    init(from reader: inout ByteReader) throws(DecodingFault) {
-        record = try reader.value()
-        text = try reader.string()
-        mail = try reader.value()
-        copy = try reader.unsigned32()
-        writtenTo = try reader.array()
-        references = try reader.array()
-        isAnswer = try reader.bool()
-        isAutomatic = try reader.bool()
-        notice = try reader.optional()
-        solves = try reader.bool()
-        language = try reader.optional()
-    }
-
-    init(
-        record: CaseRecord,
-        text: String,
-        mail: Interaction,
-        copy: UInt32,
-        writtenTo: [String],
-        references: [String],
-        isAnswer: Bool,
-        isAutomatic: Bool,
-        notice: String?,
-        solves: Bool,
-        language: String?
-    ) {
-        self.record = record
-        self.text = text
-        self.mail = mail
-        self.copy = copy
-        self.writtenTo = writtenTo
-        self.references = references
-        self.isAnswer = isAnswer
-        self.isAutomatic = isAutomatic
-        self.notice = notice
-        self.solves = solves
-        self.language = language
-    }
-
+extension Letter {
     /// Where it goes; empty where the entry has no such copy.
     var recipient: String {
         guard copy > 0 else { return mail.sentTo }
@@ -142,16 +66,12 @@ struct Letter: Sendable, BinaryCodable {
     }
 }
 
-/// Reads the text that an entry sends to the customer; nil where it sends none, or was erased.
-struct ReadLetter: ShardQuery {
+extension ReadLetter: ShardQuery {
     /// Entries before it in which mails are looked for: more than a thread has.
     private static let entriesMax: UInt64 = 400
+
     /// Mails that it names: the first one, which began the thread, and the latest.
     private static let referencesMax = 20
-
-    let id: CaseID
-    let entry: UInt64
-    let copy: UInt32
 
     func read(_ shard: ShardReader) throws -> Letter? {
         guard let record = try shard.record(id), entry > 0,
@@ -216,31 +136,5 @@ struct ReadLetter: ShardQuery {
             .filter { $0.channel == .email && $0.externalKey.contains("@") }
             .filter { !$0.sentTo.isEmpty || SentMail(messageID: $0.externalKey) == nil }
             .map(\.externalKey)
-    }
-
-    static func write(_ answer: Letter?, to writer: inout ByteWriter) {
-        writer.write(optional: answer)
-    }
-
-    static func answer(from reader: inout ByteReader) throws -> Letter? { try reader.optional() }
-
-    func encode(to writer: inout ByteWriter) {
-        writer.write(id)
-        writer.write(entry)
-        writer.write(UInt64(copy))
-    }
-
-    init(from reader: inout ByteReader) throws(DecodingFault) {
-        self.init(
-            id: try reader.value(),
-            entry: try reader.unsigned(),
-            copy: try reader.unsigned32()
-        )
-    }
-
-    init(id: CaseID, entry: UInt64, copy: UInt32) {
-        self.id = id
-        self.entry = entry
-        self.copy = copy
     }
 }

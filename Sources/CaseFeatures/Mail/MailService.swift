@@ -83,11 +83,8 @@ struct MailService: Sendable {
     }
 }
 
-/// One shard's part of the mails that wait.
-struct ListMails: ShardQuery {
+extension ListMails: ShardQuery {
     typealias Answer = PBMailsResponse
-
-    let limit: Int
 
     func read(_ shard: ShardReader) throws -> PBMailsResponse {
         let (mails, count) = try shard.waitingDeliveries(limit: limit)
@@ -96,14 +93,6 @@ struct ListMails: ShardQuery {
             $0.count = UInt64(count)
         }
     }
-
-    func encode(to writer: inout ByteWriter) { writer.write(UInt64(limit)) }
-
-    init(from reader: inout ByteReader) throws(DecodingFault) {
-        limit = Int(clamping: try reader.unsigned())
-    }
-
-    init(limit: Int) { self.limit = limit }
 }
 
 extension PBDelivery {

@@ -93,7 +93,7 @@ where Machine.Command == ShardCommand, Machine.Answer == ShardResult {
             guard case .success(let bytes) = answer, !isStopped.withLock({ $0 }) else { return }
             let absences: Absences
             do {
-                absences = try Absences(decoding: bytes)
+                absences = try Absences(decoding: bytes, unknownFields: .skip)
             } catch {
                 // A newer program answers: it is understood once this node is as new.
                 return

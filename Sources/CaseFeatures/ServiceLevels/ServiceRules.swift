@@ -44,7 +44,7 @@ struct ServiceRules: Sendable {
         _ service: [QueueID: QueueService],
         _ context: ServiceContext
     ) async throws {
-        let command = ShardCommand.setService(version: version, service)
+        let command = ShardCommand.setService(version: version, QueueServices(service))
         while case .swept(_, true, _) = try await context.propose(command, to: shard) {}
     }
 

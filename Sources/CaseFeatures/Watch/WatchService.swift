@@ -149,9 +149,9 @@ final class WatchService: ShardListener {
 
     private func decode(_ bytes: [UInt8]) throws(WireError) -> PBWatchRequest {
         do {
-            return try PBWatchRequest(serializedBytes: bytes)
+            return try MessageCoding.request(PBWatchRequest.self, bytes)
         } catch {
-            throw WireError.invalid("request", "is not a WatchRequest")
+            throw WireError.invalid("request", error.message)
         }
     }
 

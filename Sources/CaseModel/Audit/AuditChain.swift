@@ -1,20 +1,5 @@
 import ClusterPrimitives
 
-/// What an audit entry's hash was taken over, as long as no erasure dropped it.
-package struct AuditContent: Hashable, Sendable {
-    package var actor: SaltedActor
-    /// The command's events, with their raw messages (`CaseEvent.joiningRaw`).
-    package var events: [CaseEvent]
-
-    package init(actor: SaltedActor, events: [CaseEvent]) {
-        self.actor = actor
-        self.events = events
-    }
-
-    /// What the entry should have recorded.
-    package var hash: SHA256Digest { AuditEntry.contentHash(of: events, by: actor) }
-}
-
 /// What is wrong with a case's audit chain. Never repaired: report it, and compare replicas and backups.
 package enum AuditFault: Hashable, Sendable {
     /// An entry is of another case.
@@ -48,26 +33,28 @@ package enum AuditChain {
     /// Where an entry doesn't follow the one before it, either may have been changed: it is the later one if
     /// that isn't what its own follower (or the head) recorded either, otherwise the earlier one.
     /// - Parameters:
-    ///   - entries: the whole chain, from version 1.
+    ///   - heads: the whole chain from version 1, as the bytes that are stored.
     ///   - head: the case's `auditHead`; without it a cut end or a change of the last entry goes unnoticed.
-    ///   - content: what the entry's hash was taken over; nil where it was erased.
+    ///   - row: reads the rest of an entry's row; nil where it was erased.
     /// - Returns: intact, with the last link; or the first entry that doesn't hold, and why.
-    package static func verify(
-        _ entries: [AuditEntry],
+    package static func verify<Failure>(
+        _ heads: [[UInt8]],
         head: SHA256Digest? = nil,
-        content: (AuditEntry) -> AuditContent? = { _ in nil }
-    ) -> AuditVerdict {
+        row: (AuditEntry) throws(Failure) -> ChangeRow?
+    ) throws(Failure) -> AuditVerdict {
+        let entries = heads.map(decoded)
         var last: AuditEntry?
         var link = SHA256Digest.zero
         var checked = 0
         for (position, entry) in entries.enumerated() {
             let expected = UInt64(position) + 1
+            guard let entry else { return .broken(version: expected, fault: .brokenLink) }
             guard entry.version == expected else {
                 return .broken(version: expected, fault: .wrongVersion(found: entry.version))
             }
-            let ownLink = entry.link
+            let ownLink = SHA256Digest(hashing: heads[position])
             guard entry.previous == link else {
-                let recorded = position + 1 < entries.count ? entries[position + 1].previous : head
+                let recorded = position + 1 < entries.count ? entries[position + 1]?.previous : head
                 let earlierChanged = position > 0 && recorded == ownLink
                 return .broken(
                     version: earlierChanged ? expected - 1 : expected,
@@ -77,10 +64,8 @@ package enum AuditChain {
             if let last, let fault = fault(in: entry, after: last) {
                 return .broken(version: expected, fault: fault)
             }
-            if let content = content(entry) {
-                guard entry.contentHash == content.hash,
-                    entry.actor == content.actor.name(as: entry.role)
-                else {
+            if let row = try row(entry) {
+                guard row.fits(entry) else {
                     return .broken(version: expected, fault: .changedContent)
                 }
                 checked += 1
@@ -94,7 +79,12 @@ package enum AuditChain {
         return .intact(head: link, checkedContents: checked)
     }
 
-    /// What a forger who recomputed the links may still have missed.
+    /// Nil for damaged bytes, which the verdict reports.
+    private static func decoded(_ head: [UInt8]) -> AuditEntry? {
+        do { return try AuditEntry(decoding: head) } catch { return nil }
+    }
+
+    /// Finds contradictions that a forger who recomputed the links may have missed.
     private static func fault(in entry: AuditEntry, after last: AuditEntry) -> AuditFault? {
         guard entry.caseID == last.caseID else { return .foreignEntry }
         guard entry.from == last.to else { return .brokenStatus }

@@ -8,8 +8,72 @@ package struct CaseStep: Hashable, Sendable {
     package var events: [CaseEvent]
     /// The new link of its audit chain, taken over `events` and the command's salt.
     package var audit: AuditEntry
-    /// What the client learns.
-    package var receipt: CaseReceipt
+    /// The customers that the link leaves out.
+    package var names: CustomerNames
+    /// Link, names and events as they are stored.
+    package var row = ChangeRow()
+    /// The raw messages that the row names.
+    package var raws: [RawMessage]
+
+    /// The client's answer.
+    package var receipt: CaseReceipt {
+        CaseReceipt(
+            id: record.id,
+            version: record.version,
+            status: record.status,
+            owner: record.owner,
+            at: audit.at
+        )
+    }
+
+    /// Makes the row that leads from `before` to `after`, and links it into the case's chain.
+    fileprivate init(
+        _ command: CaseCommand,
+        _ events: [CaseEvent],
+        from before: CaseRecord?,
+        to after: consuming CaseRecord
+    ) {
+        let (actor, sorted) = (SaltedActor(command), SortedEvents(events))
+        record = after
+        self.events = events
+        raws = sorted.raws
+        names = CustomerNames(
+            requester: record.requester.principal,
+            actor: command.actor.role == .requester ? actor.id : nil
+        )
+        row.salt = actor.encodedBytes
+        row.publicContents = sorted.forCustomer.encodedBytes
+        row.staffContents = sorted.forStaff.encodedBytes
+        audit = AuditEntry(
+            caseID: record.id,
+            version: record.version,
+            at: record.updatedAt,
+            actor: actor.name(as: command.actor.role),
+            role: command.actor.role,
+            isByLink: command.actor.isByLink,
+            action: command.action.name,
+            firstEntry: record.entryCount - UInt64(events.count) + 1,
+            entryCount: UInt32(events.count),
+            publicEntryCount: UInt32(sorted.forCustomer.items.count),
+            after: CaseOutline(record),
+            publicDigest: row.digest(of: row.publicContents),
+            staffDigest: row.digest(of: row.staffContents),
+            previous: record.auditHead
+        )
+        var timers = record.timers
+        if let before {
+            if before.requester.principal != names.requester {
+                names.former = before.requester.principal
+            }
+            let outline = CaseOutline(before)
+            if outline != audit.after || names.former != nil { audit.before = outline }
+            if !timers.isEmpty { timers.removeAll(where: before.timers.contains) }
+        }
+        audit.dueAt = timers.map(\.at).min()
+        row.names = names.encodedBytes
+        row.head = audit.encodedBytes
+        record.auditHead = SHA256Digest(hashing: row.head)
+    }
 }
 
 extension CaseMachine {
@@ -43,53 +107,17 @@ extension CaseMachine {
         newID: CaseID?,
         _ service: [QueueID: QueueService]
     ) -> CaseStep {
-        let action = command.action.name
-        var after: CaseRecord
-        if let before {
-            after = before.applying(
-                events,
-                by: command.actor,
-                action: action,
-                at: at,
-                service: service
-            )
-        } else if let new = beginning(events, id: newID, at: at) {
-            after = new.applying(
-                events,
-                by: command.actor,
-                action: action,
-                at: at,
-                service: service
-            )
-        } else {
+        guard let start = before ?? beginning(events, id: newID, at: at) else {
             preconditionFailure("decide creates only from nothing, with an id")
         }
-        let actor = SaltedActor(command)
-        let entry = AuditEntry(
-            caseID: after.id,
-            version: after.version,
+        let after = start.applying(
+            events,
+            by: command.actor,
+            action: command.action.name,
             at: at,
-            actor: actor.name(as: command.actor.role),
-            role: command.actor.role,
-            action: action,
-            from: before?.status,
-            to: after.status,
-            contentHash: AuditEntry.contentHash(of: events, by: actor),
-            previous: after.auditHead
+            service: service
         )
-        after.auditHead = entry.link
-        return CaseStep(
-            record: after,
-            events: events,
-            audit: entry,
-            receipt: CaseReceipt(
-                id: after.id,
-                version: after.version,
-                status: after.status,
-                owner: after.owner,
-                at: at
-            )
-        )
+        return CaseStep(command, events, from: before, to: after)
     }
 
     private static func beginning(

@@ -62,7 +62,7 @@ package enum DataDirectoryError: Error, Equatable, Sendable, CustomStringConvert
 ///     store/left-0000     the node had a replica of that shard once and gave it away: see `LeftShards`
 final class DataDirectory: Sendable {
     /// The format that this program writes, and reads.
-    static let formatVersion = 3
+    static let formatVersion = 4
 
     let path: String
     let nodeID: NodeID

@@ -1,34 +1,7 @@
 import CaseModel
 import ClusterPrimitives
 
-/// In which order a list comes.
-package enum CaseSort: UInt8, BinaryCodable, CaseIterable, Sendable {
-    /// The oldest first.
-    case created = 1
-    /// The newest first.
-    case createdDescending = 2
-    /// Changed the longest ago first.
-    case updated = 3
-    /// Changed last first.
-    case updatedDescending = 4
-    /// As a queue is served: by priority, then by `CaseRecord.turn`, then by the time of waiting. Waiting
-    /// cases only.
-    case queue = 5
-    /// Whose promise is broken first. Only cases with a promise that runs.
-    case due = 6
-    /// Cases that have not ended, the newest first; then those that have, the last one to end first.
-    case liveFirst = 7
-}
-
-/// A case's place in a list: what a page token carries, and what a merge over shards compares.
-///
-/// Ascending in the list's order, whichever that is: descending parts are kept negated.
-package struct CaseSortKey: Hashable, Comparable, Sendable {
-    /// The parts, the most significant first.
-    package var parts: [Int64]
-
-    init(_ parts: [Int64]) { self.parts = parts }
-
+extension CaseSortKey: Comparable {
     /// A record's place in a list of an order.
     package init(of record: CaseRecord, in sort: CaseSort) {
         let id = Int64(record.id.rawValue)
@@ -71,59 +44,7 @@ package struct CaseSortKey: Hashable, Comparable, Sendable {
     }
 }
 
-extension CaseSortKey: BinaryCodable {
-    /// The parts with their count.
-    package func encode(to writer: inout ByteWriter) {
-        writer.write(array: parts)
-    }
-
-    /// Reads what `encode` wrote.
-    package init(from reader: inout ByteReader) throws(DecodingFault) {
-        parts = try reader.array()
-        guard parts.count <= 4 else { throw reader.fault("a sort key has \(parts.count) parts") }
-    }
-}
-
-/// Which cases, in which order.
-package struct CaseQuery: Hashable, Sendable {
-    /// Who asks: only what they may see, and redacted for a requester. Nil for the node's own purposes.
-    package var scope: Actor?
-    /// These; empty for all but deleted ones.
-    package var statuses: [CaseStatus] = []
-    package var queue: QueueID?
-    /// Of this team.
-    package var team: TeamID?
-    /// Of this owner.
-    package var owner: PrincipalID?
-    /// Of any of these requesters; empty for all.
-    package var requesters: [PrincipalID] = []
-    /// Any of these; empty for all.
-    package var priorities: [Priority] = []
-    /// Only those that call for help, in one of these queues; nil for all.
-    package var needsHelpIn: [QueueID]?
-    /// Whose first contact came this way.
-    package var channel: Channel?
-    package var tag: String?
-    /// Only those whose customer's last words nobody has read.
-    package var isUnread = false
-    /// With all of these in title, or the customer's name, address or number.
-    package var words: CaseWords?
-    /// Only those whose customer may want nothing more: `CaseRecord.mayBeOver`.
-    package var mayBeOver = false
-    /// Changed at or after this instant.
-    package var updatedSince: Timestamp?
-    /// Also what `scope` may not see: whoever asks so shows no more of it than they may.
-    package var includesOthers = false
-    /// In this order.
-    package var sort = CaseSort.created
-    /// After this place: the key that the page before ended with.
-    package var after: CaseSortKey?
-    /// 1...`StoreLimits.readPageMax`; others are brought into this range.
-    package var limit = 100
-
-    /// All that `scope` sees; set what narrows it.
-    package init(scope: Actor?) { self.scope = scope }
-
+extension CaseQuery {
     /// Whether a case that stands so belongs to the list, as far as an outline can tell.
     package func admits(_ outline: CaseOutline) -> Bool {
         (statuses.isEmpty || statuses.contains(outline.status))
@@ -131,7 +52,9 @@ package struct CaseQuery: Hashable, Sendable {
             && (requesters.isEmpty || requesters.contains(outline.requester))
             && (queue == nil || queue == outline.queue) && (team == nil || team == outline.team)
             && (owner == nil || owner == outline.owner)
-            && (needsHelpIn.map { outline.needsHelpSince != nil && $0.contains(outline.queue) }
+            && (needsHelpIn.map {
+                outline.needsHelpSince != nil && $0.queues.contains(outline.queue)
+            }
                 ?? true)
     }
 
@@ -145,18 +68,5 @@ package struct CaseQuery: Hashable, Sendable {
     package var isByColumns: Bool {
         tag == nil && words == nil && !mayBeOver && scope?.onlyCase == nil
             && scope?.role != .requester
-    }
-}
-
-/// One page of a list.
-package struct CasePage: Hashable, Sendable {
-    /// In the query's order.
-    package var records: [CaseRecord] = []
-    /// Where to go on; nil at the end. A page that is not full may still have a next one.
-    package var next: CaseSortKey?
-
-    package init(records: [CaseRecord] = [], next: CaseSortKey? = nil) {
-        self.records = records
-        self.next = next
     }
 }

@@ -120,3 +120,8 @@ enum TextFold {
         return plain
     }()
 }
+
+extension CaseWords: ProtoWrapper {
+    package var rawValue: String { text }
+    package init(rawValue: String) { self.init(rawValue) }
+}

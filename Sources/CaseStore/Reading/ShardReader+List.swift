@@ -282,7 +282,7 @@ struct CaseSelection {
         add("team = ?", query.team?.rawValue)
         add("owner = ?", query.owner?.rawValue)
         if !query.requesters.isEmpty { addAny("requester", query.requesters.map(\.rawValue)) }
-        if let queues = query.needsHelpIn {
+        if let queues = query.needsHelpIn?.queues {
             // As in the partial index, so that SQLite may use it.
             conditions.append("turn = \(CaseRecord.needsHelpTurn)")
             addAny("queue", queues.map(\.rawValue))

@@ -63,13 +63,15 @@ package struct ShardReader {
         guard position <= state.feedPosition else { return .ahead(last: state.feedPosition) }
         let select = try PreparedStatement(
             db,
-            "SELECT item FROM feed WHERE position > ? ORDER BY position LIMIT ?"
+            "SELECT head, names, position FROM changes WHERE position > ? ORDER BY position LIMIT ?"
         )
         defer { select.reset() }
         select.bind(1, position)
         select.bind(2, Int64(Self.page(limit)))
         var items: [FeedItem] = []
-        while try select.step() { items.append(try select.value(0)) }
+        while try select.step() {
+            items.append(try FeedItem(select.value(0), select.value(1), position: select.bits(2)))
+        }
         assert(items.first.map { $0.position == position + 1 } ?? true, "the feed has no gaps")
         return .items(items)
     }

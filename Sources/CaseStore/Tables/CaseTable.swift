@@ -7,18 +7,57 @@ import GRDB
 final class StoredCase: Sendable {
     let record: CaseRecord
     let isArchived: Bool
-    /// Under which key its newest audit entry stands; 0 while all of them are packed.
-    let auditKey: UInt64
 
-    init(record: CaseRecord, isArchived: Bool, auditKey: UInt64) {
+    init(record: CaseRecord, isArchived: Bool) {
         self.record = record
         self.isArchived = isArchived
-        self.auditKey = auditKey
     }
 }
 
+/// A column of `cases` and `archived` that repeats a part of the record, for lists and indexes.
+private struct CaseColumn: Sendable {
+    enum Value: Equatable {
+        case integer(Int64?)
+        case text(String?)
+
+        /// Texts by their bytes, as SQLite compares them.
+        static func == (left: Value, right: Value) -> Bool {
+            switch (left, right) {
+            case (.integer(let left), .integer(let right)): left == right
+            case (.text(let left), .text(let right)): left.hasSameBytes(as: right)
+            default: false
+            }
+        }
+    }
+
+    let name: String
+    /// The version whose migration adds the column.
+    var since = ClusterVersion.first
+    let value: @Sendable (StoredCase) -> Value
+
+    static let all = [
+        CaseColumn(name: "status") { .integer(Int64($0.record.status.rawValue)) },
+        CaseColumn(name: "priority") { .integer(Int64($0.record.priority.rawValue)) },
+        CaseColumn(name: "channel") { .integer(Int64($0.record.channel.rawValue)) },
+        CaseColumn(name: "queue") { .text($0.record.queue.rawValue) },
+        CaseColumn(name: "team") { .text($0.record.team.rawValue) },
+        CaseColumn(name: "owner") { .text($0.record.owner?.rawValue) },
+        CaseColumn(name: "requester") { .text($0.record.requester.principal.rawValue) },
+        CaseColumn(name: "unread") { .integer($0.record.isUnread ? 1 : 0) },
+        CaseColumn(name: "turn") { .integer(Int64($0.record.turn)) },
+        CaseColumn(name: "queued_at") { .integer($0.record.queuedAt.rawValue) },
+        CaseColumn(name: "closed_at") { .integer($0.record.closedAt?.rawValue) },
+        CaseColumn(name: "shared") { .integer($0.record.isShared ? 1 : 0) },
+        CaseColumn(name: "promised_at") { .integer($0.record.promisedAt?.rawValue) },
+        CaseColumn(name: "words") { .text(CaseWords.text(of: $0.record)) },
+    ]
+}
+
 /// The rows of live, ended and archived cases.
-struct CaseTable {
+final class CaseTable {
+    /// The version whose columns the statements name.
+    let version: ClusterVersion
+    private let columns: [CaseColumn]
     private let select: PreparedStatement
     private let selectArchived: PreparedStatement
     private let insert: PreparedStatement
@@ -33,51 +72,26 @@ struct CaseTable {
 
     private let countQueued: PreparedStatement
 
-    static let selectSQL = "SELECT record, audit_seq FROM cases WHERE id = ?"
-    static let selectArchivedSQL = "SELECT record, audit_seq FROM archived WHERE id = ?"
+    static let selectSQL = "SELECT record FROM cases WHERE id = ?"
+    static let selectArchivedSQL = "SELECT record FROM archived WHERE id = ?"
 
-    init(_ db: Database) throws(StoreError) {
+    init(_ db: Database, version: ClusterVersion) throws(StoreError) {
+        self.version = version
+        columns = CaseColumn.all.filter { $0.since <= version }
         select = try PreparedStatement(db, Self.selectSQL)
         selectArchived = try PreparedStatement(db, Self.selectArchivedSQL)
-        insert = try PreparedStatement(
-            db,
-            """
-            INSERT INTO cases (status, priority, channel, queue, team, owner, requester, \
-            updated_at, unread, turn, queued_at, closed_at, shared, promised_at, words, \
-            audit_seq, record, id)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
-            """
-        )
-        update = try PreparedStatement(
-            db,
-            """
-            UPDATE cases SET status = ?, priority = ?, channel = ?, queue = ?, team = ?, \
-            owner = ?, requester = ?, updated_at = ?, unread = ?, turn = ?, queued_at = ?, \
-            closed_at = ?, shared = ?, promised_at = ?, words = ?, audit_seq = ?, record = ? \
-            WHERE id = ?
-            """
-        )
+        let names = (["updated_at", "record"] + columns.map(\.name)).joined(separator: ", ")
+        let places = (2...columns.count + 3).map { "?\($0)" }.joined(separator: ", ")
+        let (values, set) = ("(id, \(names)) VALUES (?1, \(places))", "(\(names)) = (\(places))")
+        insert = try PreparedStatement(db, "INSERT INTO cases \(values)")
+        insertArchived = try PreparedStatement(db, "INSERT INTO archived \(values)")
+        update = try PreparedStatement(db, "UPDATE cases SET \(set) WHERE id = ?1")
+        updateArchived = try PreparedStatement(db, "UPDATE archived SET \(set) WHERE id = ?1")
         touch = try PreparedStatement(
             db,
-            "UPDATE cases SET updated_at = ?, audit_seq = ?, record = ? WHERE id = ?"
-        )
-        updateArchived = try PreparedStatement(
-            db,
-            """
-            UPDATE archived SET status = ?, priority = ?, channel = ?, queue = ?, team = ?, \
-            owner = ?, requester = ?, updated_at = ?, unread = ?, closed_at = ?, words = ?, \
-            audit_seq = ?, record = ? WHERE id = ?
-            """
+            "UPDATE cases SET updated_at = ?2, record = ?3 WHERE id = ?1"
         )
         delete = try PreparedStatement(db, "DELETE FROM cases WHERE id = ?")
-        insertArchived = try PreparedStatement(
-            db,
-            """
-            INSERT INTO archived (id, status, priority, channel, queue, team, owner, requester, \
-            updated_at, unread, closed_at, words, audit_seq, record, entries, notes, audit)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
-            """
-        )
         countQueued = try PreparedStatement(
             db,
             // Those in the bin may come back into it; what was erased has no requester.
@@ -124,100 +138,45 @@ struct CaseTable {
         defer { select.reset() }
         return StoredCase(
             record: try select.value(0),
-            isArchived: isArchived,
-            auditKey: select.bits(1)
+            isArchived: isArchived
         )
     }
 
     func insert(_ stored: StoredCase) throws(StoreError) {
         assert(!stored.isArchived, "a new case is live")
-        bindLive(insert, stored)
-        try insert.run()
+        try run(insert, stored, columns)
     }
 
     /// Puts a case in the place of `old`, the row as it is.
     func update(_ stored: StoredCase, over old: StoredCase) throws(StoreError) {
-        guard stored.isArchived else {
-            if Self.standsWhereItStood(stored.record, old.record) {
-                return try touch(stored)
-            }
-            bindLive(update, stored)
-            return try update.run()
-        }
-        bindCommon(updateArchived, stored.record, from: 1)
-        updateArchived.bind(10, stored.record.closedAt)
-        updateArchived.bind(11, CaseWords.text(of: stored.record))
-        updateArchived.bind(12, stored.auditKey)
-        updateArchived.bind(13, stored.record.encodedBytes)
-        updateArchived.bind(14, stored.record.id)
-        try updateArchived.run()
+        guard !stored.isArchived else { return try run(updateArchived, stored, columns) }
+        // SQLite rewrites the index of each column that an update names, changed or not. A comment changes none.
+        let isUnmoved = columns.allSatisfy { $0.value(stored) == $0.value(old) }
+        try run(isUnmoved ? touch : update, stored, isUnmoved ? [] : columns)
     }
 
-    /// Most commands, comments above all, leave every column alone that an index other than the one of times
-    /// has. SQLite writes an index anew for each of its columns that an update names, changed or not: six
-    /// trees instead of two.
-    private static func standsWhereItStood(_ record: CaseRecord, _ old: CaseRecord) -> Bool {
-        record.status == old.status && record.priority == old.priority
-            && record.channel == old.channel && record.queue == old.queue
-            && record.team == old.team && record.owner == old.owner
-            && record.requester == old.requester && record.title == old.title
-            && record.turn == old.turn && record.queuedAt == old.queuedAt
-            && record.closedAt == old.closedAt && record.isShared == old.isShared
-            && record.promisedAt == old.promisedAt && record.isUnread == old.isUnread
-    }
-
-    private func touch(_ stored: StoredCase) throws(StoreError) {
-        touch.bind(1, stored.record.updatedAt)
-        touch.bind(2, stored.auditKey)
-        touch.bind(3, stored.record.encodedBytes)
-        touch.bind(4, stored.record.id)
-        try touch.run()
-    }
-
-    /// Moves a case to its compact row.
-    func archive(_ stored: StoredCase, _ packed: PackedHistory) throws(StoreError) {
+    /// Moves a case's record to the archive. Its history stays where it was written.
+    func archive(_ stored: StoredCase) throws(StoreError) {
         delete.bind(1, stored.record.id)
         try delete.run()
-        insertArchived.bind(1, stored.record.id)
-        bindCommon(insertArchived, stored.record, from: 2)
-        insertArchived.bind(11, stored.record.closedAt)
-        insertArchived.bind(12, CaseWords.text(of: stored.record))
-        insertArchived.bind(13, stored.auditKey)
-        insertArchived.bind(14, stored.record.encodedBytes)
-        insertArchived.bind(15, optional: packed.entries)
-        insertArchived.bind(16, optional: packed.notes)
-        insertArchived.bind(17, optional: packed.audit)
-        try insertArchived.run()
+        try run(insertArchived, stored, columns)
     }
 
-    private func bindLive(_ statement: PreparedStatement, _ stored: StoredCase) {
-        bindCommon(statement, stored.record, from: 1)
-        statement.bind(10, Int64(stored.record.turn))
-        statement.bind(11, stored.record.queuedAt)
-        statement.bind(12, stored.record.closedAt)
-        statement.bind(13, Int64(stored.record.isShared ? 1 : 0))
-        statement.bind(14, stored.record.promisedAt)
-        statement.bind(15, CaseWords.text(of: stored.record))
-        statement.bind(16, stored.auditKey)
-        statement.bind(17, stored.record.encodedBytes)
-        statement.bind(18, stored.record.id)
-    }
-
-    /// Status to unread: nine parameters.
-    private func bindCommon(
+    private func run(
         _ statement: PreparedStatement,
-        _ record: CaseRecord,
-        from first: Int32
-    ) {
-        statement.bind(first, UInt64(record.status.rawValue))
-        statement.bind(first + 1, UInt64(record.priority.rawValue))
-        statement.bind(first + 2, UInt64(record.channel.rawValue))
-        statement.bind(first + 3, record.queue.rawValue)
-        statement.bind(first + 4, record.team.rawValue)
-        statement.bind(first + 5, record.owner?.rawValue)
-        statement.bind(first + 6, record.requester.principal.rawValue)
-        statement.bind(first + 7, record.updatedAt)
-        statement.bind(first + 8, Int64(record.isUnread ? 1 : 0))
+        _ stored: StoredCase,
+        _ columns: [CaseColumn]
+    ) throws(StoreError) {
+        statement.bind(1, stored.record.id)
+        statement.bind(2, stored.record.updatedAt)
+        statement.bind(3, stored.record.encodedBytes)
+        for (position, column) in zip(Int32(4)..., columns) {
+            switch column.value(stored) {
+            case .integer(let number): statement.bind(position, number)
+            case .text(let text): statement.bind(position, text)
+            }
+        }
+        try statement.run()
     }
 
     /// How many cases of a queue have not ended, or may come back from the bin.

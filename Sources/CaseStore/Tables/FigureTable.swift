@@ -55,58 +55,6 @@ struct FigureTable {
     }
 }
 
-/// Which figures, and by what they are parted.
-package struct FigureQuery: Hashable, Sendable {
-    /// What figures can be parted by, beside time.
-    package enum Part: UInt8, BinaryCodable, CaseIterable, Sendable {
-        /// Where cases were.
-        case queue = 1
-        /// The queue's team.
-        case team = 2
-        /// Who answered, or owned the case.
-        case agent = 3
-        /// How cases began.
-        case channel = 4
-    }
-
-    /// Where each period begins, ascending, and where the last one ends: quarters of an hour since 1970.
-    package var bounds: [Int64]
-    package var parts: Set<Part>
-
-    package init(bounds: [Int64], parts: Set<Part>) {
-        self.bounds = bounds
-        self.parts = parts
-    }
-}
-
-/// Figures of one period, and of one part where the query has parts.
-package struct FigureGroup: Hashable, Sendable {
-    /// Which of the query's periods, from 0. One more than those stands for the present: how large the backlog is.
-    package var period: Int
-    /// Nil where the query is not parted by it.
-    package var queue: QueueID?
-    /// The same.
-    package var team: TeamID?
-    /// The same; empty for what nobody of staff did.
-    package var agent: PrincipalID?
-    /// The same.
-    package var channel: Channel?
-
-    package init(
-        period: Int,
-        queue: QueueID? = nil,
-        team: TeamID? = nil,
-        agent: PrincipalID? = nil,
-        channel: Channel? = nil
-    ) {
-        self.period = period
-        self.queue = queue
-        self.team = team
-        self.agent = agent
-        self.channel = channel
-    }
-}
-
 extension ShardReader {
     /// Figures by period and part; nil for more than `groupsMax`. What nothing was counted for is left out.
     package func figures(

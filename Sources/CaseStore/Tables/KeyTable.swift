@@ -2,16 +2,6 @@ import CaseModel
 import ClusterPrimitives
 import GRDB
 
-/// What an idempotency key is known for.
-package enum KeyLookup: Hashable, Sendable {
-    /// Not used, or expired.
-    case unknown
-    /// Used with this content: the first answer.
-    case remembered(ShardResult)
-    /// Used with other content.
-    case otherContent
-}
-
 /// Remembered results, by the digest of their scope.
 ///
 /// The rows stand in the order of arrival, so that expiry takes them from the front; an index on the

@@ -407,22 +407,14 @@ package struct ClusterSettings: Hashable, Sendable {
     }
 }
 
-extension ClusterSettings: BinaryCodable {
-    /// Writes every setting by name, also those at their default: a later release's other default
-    /// must not change what a running cluster agreed on.
-    package func encode(to writer: inout ByteWriter) {
-        writer.write(array: rendered)
-    }
+extension ClusterSettings: ProtoWrapper {
+    package var rawValue: SettingValues { SettingValues(values: rendered) }
 
-    /// Reads what `encode` wrote.
-    package init(from reader: inout ByteReader) throws(DecodingFault) {
+    /// Nil if this program does not know a setting, or does not take its value.
+    package init?(rawValue: SettingValues) {
         self.init()
-        for pair in try reader.array(of: NamedValue.self) {
-            do {
-                try set(pair.name, to: pair.value)
-            } catch {
-                throw reader.fault("a setting that this program does not take")
-            }
+        for pair in rawValue.values {
+            do { try set(pair.name, to: pair.value) } catch { return nil }
         }
     }
 }

@@ -1,43 +1,8 @@
 import CaseModel
 import ClusterPrimitives
 
-/// A change of the directory or the settings that somebody made: one link of the directory's chain of evidence.
-///
-/// The chain is kept in the store alone: the state knows its length and its last hash (`SystemMeta`). What is said of
-/// customers is left out, so that the record of one can be erased: their changes name no subject and no contents.
-package struct DirectoryChange: Hashable, Sendable {
-    /// The kind of entry that was changed. The raw values are those of `RecordKind`.
-    package enum Subject: UInt8, Sendable {
-        case member = 3
-        case settings = 5
-        case team = 6
-        case queue = 7
-        case principal = 8
-        case token = 10
-        case reply = 15
-    }
-
-    /// Runs 1, 2, 3, and so on.
-    package var number: UInt64
-    package var at: Timestamp
-    package var by: PrincipalID
-    /// Their role then.
-    package var role: Role
-    /// From where: a network address.
-    package var origin: String
-    package var subject: Subject
-    /// Its name; empty for settings, and where it is a customer's.
-    package var name: String
-    /// There is no such entry any more.
-    package var isRemoval: Bool
-    /// The row before it, as the store had it; nil where there was none.
-    package var before: [UInt8]?
-    /// The row after it; nil where it was removed.
-    package var after: [UInt8]?
-    /// SHA-256 of the change before this one, with its own link; zeros for the first.
-    package var previous: SHA256Digest
-
-    /// The next change's `previous`.
+extension DirectoryChange {
+    /// The next change's `previous`. These are the stored bytes: decoding takes no others for this value.
     package var hash: SHA256Digest { SHA256Digest(hashing: encodedBytes) }
 
     /// The hash that the first change follows.
@@ -61,43 +26,6 @@ package struct DirectoryChange: Hashable, Sendable {
     }
 }
 
-extension DirectoryChange: BinaryCodable {
-    /// The fields in the order of their declaration.
-    package func encode(to writer: inout ByteWriter) {
-        writer.write(number)
-        writer.write(at)
-        writer.write(by)
-        writer.write(role)
-        writer.write(origin)
-        writer.write(byte: subject.rawValue)
-        writer.write(name)
-        writer.write(isRemoval)
-        for row in [before, after] {
-            writer.write(row != nil)
-            if let row { writer.write(row) }
-        }
-        writer.write(previous)
-    }
-
-    /// Reads what `encode` wrote.
-    package init(from reader: inout ByteReader) throws(DecodingFault) {
-        number = try reader.unsigned()
-        at = try reader.value()
-        by = try reader.value()
-        role = try reader.value()
-        origin = try reader.string()
-        guard let subject = Subject(rawValue: try reader.byte()) else {
-            throw reader.fault("a change of something unknown")
-        }
-        self.subject = subject
-        name = try reader.string()
-        isRemoval = try reader.bool()
-        before = try reader.bool() ? try reader.data() : nil
-        after = try reader.bool() ? try reader.data() : nil
-        previous = try reader.value()
-    }
-}
-
 extension DirectoryChange {
     /// Where the store has it.
     package static let recordKind = RecordKind.change.rawValue
@@ -107,12 +35,10 @@ extension DirectoryChange {
 
     /// Reads a row's value.
     package init(record value: [UInt8]) throws(DecodingFault) {
-        var reader = ByteReader(value)
-        guard try reader.byte() == SystemRecord.formatVersion else {
-            throw reader.fault("a row in a format that this program does not know")
+        guard case .change(let change) = try SystemRecord(decoding: value) else {
+            throw DecodingFault(offset: 0, reason: "the row is no change of the directory")
         }
-        self = try reader.value()
-        try reader.finish()
+        self = change
     }
 
     /// The rows before and after, read.
@@ -199,7 +125,7 @@ extension SystemState {
     mutating func recordChange(of row: ChangedRow, _ stamped: StampedSystemCommand, role: Role) {
         guard let by = stamped.by else { return }
         let after = record(of: row.subject, row.name)
-        guard row.before?.encoded != after?.encoded else { return }
+        guard row.before?.encodedBytes != after?.encodedBytes else { return }
         // Each side by itself: somebody may have become a customer, or of staff.
         let sides = [row.before, after].map { side in side.flatMap { isOfCustomer($0) ? nil : $0 } }
         let isStaffs = sides.contains { $0 != nil }
@@ -212,8 +138,8 @@ extension SystemState {
             subject: row.subject,
             name: isStaffs ? row.name : "",
             isRemoval: after == nil,
-            before: sides[0]?.encoded,
-            after: sides[1]?.encoded,
+            before: sides[0]?.encodedBytes,
+            after: sides[1]?.encodedBytes,
             previous: meta.lastChange
         )
         store(.change(change))

@@ -114,7 +114,7 @@ struct DispatchLane: Hashable, Comparable, Sendable {
         load: (PrincipalID) -> Int,
         hasOffer: (PrincipalID) -> Bool,
         hasDeclinedAll: (PrincipalID) -> Bool
-    ) -> DispatchObstacle? {
+    ) -> Obstacle? {
         let team = owners.filter { entry in
             state.agentFacts(entry.id).map(isFor) ?? false
         }
@@ -128,96 +128,5 @@ struct DispatchLane: Hashable, Comparable, Sendable {
         let idle = free.filter { !hasOffer($0.id) }
         guard !idle.isEmpty else { return .offers }
         return idle.allSatisfy { hasDeclinedAll($0.id) } ? .declined : nil
-    }
-}
-
-/// Why waiting cases can't be given to anybody. The raw values travel between nodes; never renumber.
-package enum DispatchObstacle: UInt8, Sendable, BinaryCodable {
-    /// Nobody is there whom they are for: no agent in the team, or no supervisor.
-    case nobody = 1
-    /// None of them has the skills that the queue asks for.
-    case skills = 2
-    /// None of those who could is there and takes cases.
-    case absent = 3
-    /// All of those have their maximum.
-    case full = 4
-    /// A call or chat rings at each of those.
-    case offers = 5
-    /// Each of the others declined them a moment ago, or could not get them.
-    case declined = 6
-}
-
-/// Who has how many cases, and what waits: as the coordinator knows it.
-package struct DispatchBoard: Hashable, Sendable {
-    /// Somebody who may own cases.
-    package struct Agent: Hashable, Sendable {
-        package var id: PrincipalID
-        /// Whether they are there, and take cases.
-        package var presence: Presence
-        /// Cases in assigned and open.
-        package var inHand: UInt32
-        /// The most that they are to have.
-        package var maximum: UInt32
-    }
-
-    /// Cases of one queue that wait for the same people.
-    package struct Lane: Hashable, Sendable {
-        package var queue: QueueID
-        /// Whose agents can have them; nil for supervisors.
-        package var team: TeamID?
-        /// How many wait.
-        package var waiting: UInt32
-        /// Since when the first of them waits.
-        package var oldest: Timestamp
-        /// Why nobody can have them; nil where somebody can.
-        package var obstacle: DispatchObstacle?
-    }
-
-    /// By name.
-    package var agents: [Agent] = []
-    /// By queue.
-    package var lanes: [Lane] = []
-
-    package init() {}
-}
-
-extension DispatchBoard: BinaryCodable {
-    /// Agents, lanes, each with the fields in the order of their declaration.
-    package func encode(to writer: inout ByteWriter) {
-        writer.write(array: agents) {
-            $0.write($1.id)
-            $0.write($1.presence)
-            $0.write(UInt64($1.inHand))
-            $0.write(UInt64($1.maximum))
-        }
-        writer.write(array: lanes) {
-            $0.write($1.queue)
-            $0.write(optional: $1.team)
-            $0.write(UInt64($1.waiting))
-            $0.write($1.oldest)
-            $0.write(optional: $1.obstacle)
-        }
-    }
-
-    /// Reads what `encode` wrote.
-    package init(from reader: inout ByteReader) throws(DecodingFault) {
-        self.init()
-        agents = try reader.array { (reader) throws(DecodingFault) in
-            Agent(
-                id: try reader.value(),
-                presence: try reader.value(),
-                inHand: try reader.unsigned32(),
-                maximum: try reader.unsigned32()
-            )
-        }
-        lanes = try reader.array { (reader) throws(DecodingFault) in
-            Lane(
-                queue: try reader.value(),
-                team: try reader.optional(),
-                waiting: try reader.unsigned32(),
-                oldest: try reader.value(),
-                obstacle: try reader.optional()
-            )
-        }
     }
 }

@@ -31,15 +31,11 @@ package struct ShardSet: Hashable, Sendable {
     }
 }
 
-extension ShardSet: BinaryCodable {
-    /// Writes the bits, as bytes.
-    package func encode(to writer: inout ByteWriter) { writer.write(bits) }
+extension ShardSet: ProtoWrapper {
+    package var rawValue: [UInt8] { bits }
 
-    /// Reads what `encode` wrote.
-    package init(from reader: inout ByteReader) throws(DecodingFault) {
-        bits = try reader.data()
-        guard bits.count <= ShardID.countMax / 8, bits.last != 0 else {
-            throw reader.fault("a set of shards is not in its only form")
-        }
+    package init?(rawValue: [UInt8]) {
+        guard rawValue.count <= ShardID.countMax / 8, rawValue.last != 0 else { return nil }
+        bits = rawValue
     }
 }

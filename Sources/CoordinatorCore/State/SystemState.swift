@@ -95,7 +95,7 @@ package struct SystemState: Sendable, Equatable {
         case .reply(let reply): replyTable[TextKey(reply.name)] = reply
         case .change: break
         }
-        mutations.append(SystemMutation(key: record.key, value: record.encoded))
+        mutations.append(SystemMutation(key: record.key, value: record.encodedBytes))
     }
 
     /// Takes a row out of the state and puts that onto the list of changes.

@@ -88,7 +88,7 @@ extension OpeningHours {
         self.init(
             text: text,
             zone: zone,
-            week: isAlways ? [] : week,
+            week: isAlways ? [] : week.map { Day($0) },
             holidays: closed.sorted(),
             offsets: isAlways ? [] : Self.offsets(rules, from: now)
         )

@@ -79,7 +79,7 @@ extension RPCRouter {
     ) {
         let answer: @Sendable (UnaryCall) -> Void = { call in
             do throws(RPCStatus) {
-                let request = try MessageCoding.decode(Request.self, call.message)
+                let request = try MessageCoding.request(Request.self, call.message)
                 handler(request, MessageReply(call: call))
             } catch {
                 call.fail(error)

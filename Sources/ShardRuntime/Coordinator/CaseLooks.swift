@@ -31,14 +31,3 @@ package struct CaseLooks: Sendable {
         return others.keys.sorted { $0.rawValue < $1.rawValue }
     }
 }
-
-/// Names as they travel between nodes.
-package struct LookerNames: BinaryCodable, Sendable {
-    package let names: [PrincipalID]
-
-    package init(names: [PrincipalID]) { self.names = names }
-
-    package func encode(to writer: inout ByteWriter) { writer.write(array: names) }
-
-    package init(from reader: inout ByteReader) throws(DecodingFault) { names = try reader.array() }
-}

@@ -215,7 +215,7 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
 
     private func arrive(_ answer: RemoteAnswer, _ reply: @escaping @Sendable (Outcome) -> Void) {
         do {
-            let decoded = try Machine.Answer(decoding: answer.bytes)
+            let decoded = try Machine.Answer(decoding: answer.bytes, unknownFields: .skip)
             guard group == .system else { return reply(.success(decoded)) }
             // What a caller has changed in the directory, this node must know when it calls again.
             catchUp(to: answer.applied) { _ in reply(.success(decoded)) }

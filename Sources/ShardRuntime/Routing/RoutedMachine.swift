@@ -4,7 +4,7 @@ import CoordinatorCore
 
 /// A state machine whose commands and answers travel between nodes. A command travels in the log's form with
 /// no time in it: the leader stamps it.
-package protocol RoutedMachine: StateMachine where Answer: BinaryCodable {
+package protocol RoutedMachine: StateMachine where Answer: ProtoMessage {
     /// Reads what `encode` wrote, without its stamp.
     static func decode(_ bytes: [UInt8]) throws(DecodingFault) -> Command
 

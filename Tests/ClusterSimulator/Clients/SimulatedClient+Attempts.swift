@@ -1,6 +1,7 @@
 import CaseModel
 import CaseStore
 import ClusterPrimitives
+import CoordinatorCore
 import HistoryChecker
 import NIOCore
 import ReplicaDriver

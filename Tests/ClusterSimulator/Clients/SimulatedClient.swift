@@ -65,7 +65,7 @@ final class SimulatedClient {
 
     /// Each shard knows what the queue does about silence before it has a case.
     private func tellRules(to shard: ShardID) {
-        let command = ShardCommand.setService(version: 1, Conversation.service)
+        let command = ShardCommand.setService(version: 1, QueueServices(Conversation.service))
         attempt(shard, until: world.now + 3_000_000, command) { [self] reply in
             if case .result = reply { world.book.told.insert(shard) }
             rest()

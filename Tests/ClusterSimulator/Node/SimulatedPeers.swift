@@ -1,4 +1,5 @@
 import ClusterPrimitives
+import CoordinatorCore
 import NIOCore
 import RaftCore
 import ReplicaDriver

@@ -1,0 +1,687 @@
+// Written by Protocol/generate from casecluster/node/queries.proto. Do not edit.
+
+import CaseModel
+import CaseProtocol
+import CaseStore
+import ClusterPrimitives
+import CoordinatorCore
+import ShardRuntime
+
+/// One question. Its answer is a message with a QueryFailure as field 1, or with the type named beside it as field 2.
+enum ShardQuestion {
+    static let members: [UInt64: any ShardQuery.Type] = [
+        1: GetCase.self,
+        2: GetHistory.self,
+        3: VerifyCase.self,
+        4: GetRawMessage.self,
+        5: ListCases.self,
+        6: CountCases.self,
+        7: ReadServed.self,
+        8: ReadRecord.self,
+        9: ReadKey.self,
+        10: ReadClaim.self,
+        11: ReadContactLines.self,
+        12: ReadLatestMail.self,
+        13: ListRefusedMails.self,
+        14: ReadFeed.self,
+        15: ReadFeedBounds.self,
+        16: ReadLetter.self,
+        17: ListMails.self,
+        18: ReadDispatch.self,
+        19: ReadFigures.self
+    ]
+}
+
+extension GetCase { static let fieldNumber: UInt64 = 1 }
+extension GetHistory { static let fieldNumber: UInt64 = 2 }
+extension VerifyCase { static let fieldNumber: UInt64 = 3 }
+extension GetRawMessage { static let fieldNumber: UInt64 = 4 }
+extension ListCases { static let fieldNumber: UInt64 = 5 }
+extension CountCases { static let fieldNumber: UInt64 = 6 }
+extension ReadServed { static let fieldNumber: UInt64 = 7 }
+extension ReadRecord { static let fieldNumber: UInt64 = 8 }
+extension ReadKey { static let fieldNumber: UInt64 = 9 }
+extension ReadClaim { static let fieldNumber: UInt64 = 10 }
+extension ReadContactLines { static let fieldNumber: UInt64 = 11 }
+extension ReadLatestMail { static let fieldNumber: UInt64 = 12 }
+extension ListRefusedMails { static let fieldNumber: UInt64 = 13 }
+extension ReadFeed { static let fieldNumber: UInt64 = 14 }
+extension ReadFeedBounds { static let fieldNumber: UInt64 = 15 }
+extension ReadLetter { static let fieldNumber: UInt64 = 16 }
+extension ListMails { static let fieldNumber: UInt64 = 17 }
+extension ReadDispatch { static let fieldNumber: UInt64 = 18 }
+extension ReadFigures { static let fieldNumber: UInt64 = 19 }
+
+/// The error that the client gets in place of an answer.
+package struct QueryFailure: Hashable, Sendable, ProtoMessage {
+    /// gRPC's status code.
+    package var code: Int
+    package var message: String
+    package var detail: PBErrorDetail
+
+    package init(
+        code: Int,
+        message: String = "",
+        detail: PBErrorDetail
+    ) {
+        self.code = code
+        self.message = message
+        self.detail = detail
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.detail)
+        writer.plain(2, self.message)
+        writer.plain(1, self.code)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.code = try reader.plain(1)
+        self.message = try reader.plain(2)
+        self.detail = try reader.plain(3)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.code == right.code else { return false }
+        guard left.message.hasSameBytes(as: right.message) else { return false }
+        guard left.detail == right.detail else { return false }
+        return true
+    }
+}
+
+package struct GetCase: Hashable, Sendable, ProtoMessage {
+    package var caller: Actor
+    package var id: CaseID
+    package var request: PBGetRequest
+
+    package init(
+        caller: Actor,
+        id: CaseID,
+        request: PBGetRequest
+    ) {
+        self.caller = caller
+        self.id = id
+        self.request = request
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.request)
+        writer.plain(2, self.id)
+        writer.plain(1, self.caller)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.caller = try reader.plain(1)
+        self.id = try reader.plain(2)
+        self.request = try reader.plain(3)
+    }
+}
+
+package struct GetHistory: Hashable, Sendable, ProtoMessage {
+    package var caller: Actor
+    package var id: CaseID
+    package var request: PBHistoryRequest
+
+    package init(
+        caller: Actor,
+        id: CaseID,
+        request: PBHistoryRequest
+    ) {
+        self.caller = caller
+        self.id = id
+        self.request = request
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.request)
+        writer.plain(2, self.id)
+        writer.plain(1, self.caller)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.caller = try reader.plain(1)
+        self.id = try reader.plain(2)
+        self.request = try reader.plain(3)
+    }
+}
+
+package struct VerifyCase: Hashable, Sendable, ProtoMessage {
+    package var caller: Actor
+    package var id: CaseID
+    package var request: PBVerifyRequest
+
+    package init(
+        caller: Actor,
+        id: CaseID,
+        request: PBVerifyRequest
+    ) {
+        self.caller = caller
+        self.id = id
+        self.request = request
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.request)
+        writer.plain(2, self.id)
+        writer.plain(1, self.caller)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.caller = try reader.plain(1)
+        self.id = try reader.plain(2)
+        self.request = try reader.plain(3)
+    }
+}
+
+package struct GetRawMessage: Hashable, Sendable, ProtoMessage {
+    package var caller: Actor
+    package var id: CaseID
+    package var request: PBGetRawRequest
+
+    package init(
+        caller: Actor,
+        id: CaseID,
+        request: PBGetRawRequest
+    ) {
+        self.caller = caller
+        self.id = id
+        self.request = request
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.request)
+        writer.plain(2, self.id)
+        writer.plain(1, self.caller)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.caller = try reader.plain(1)
+        self.id = try reader.plain(2)
+        self.request = try reader.plain(3)
+    }
+}
+
+/// One shard's part of a list.
+package struct ListCases: Hashable, Sendable, ProtoMessage {
+    package var query: CaseQuery
+
+    package init(
+        _ query: CaseQuery
+    ) {
+        self.query = query
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.query)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.query = try reader.plain(1)
+    }
+}
+
+/// One shard's part of some counts.
+package struct CountCases: Hashable, Sendable, ProtoMessage {
+    package var queries: [CaseQuery]
+
+    package init(
+        _ queries: [CaseQuery] = []
+    ) {
+        self.queries = queries
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.queries)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.queries = try reader.repeated(1)
+    }
+}
+
+/// Which of some customers somebody serves: that they see a case of in this shard.
+package struct ReadServed: Hashable, Sendable, ProtoMessage {
+    package var caller: Actor
+    package var customers: [PrincipalID]
+
+    package init(
+        caller: Actor,
+        customers: [PrincipalID] = []
+    ) {
+        self.caller = caller
+        self.customers = customers
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(2, self.customers)
+        writer.plain(1, self.caller)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.caller = try reader.plain(1)
+        self.customers = try reader.repeated(2)
+    }
+}
+
+package struct ReadRecord: Hashable, Sendable, ProtoMessage {
+    package var id: CaseID
+
+    package init(
+        _ id: CaseID
+    ) {
+        self.id = id
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.id = try reader.plain(1)
+    }
+}
+
+/// Reads the result that is remembered under a contact's key.
+package struct ReadKey: Hashable, Sendable, ProtoMessage {
+    package var scope: IdempotencyScope
+
+    package init(
+        _ scope: IdempotencyScope
+    ) {
+        self.scope = scope
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.scope)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.scope = try reader.plain(1)
+    }
+}
+
+/// The case that a claimed contact went to.
+package struct ReadClaim: Hashable, Sendable, ProtoMessage {
+    package var key: String
+    package var channel: PrincipalID
+
+    package init(
+        key: String = "",
+        channel: PrincipalID
+    ) {
+        self.key = key
+        self.channel = channel
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.channel)
+        writer.plain(1, self.key)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.key = try reader.plain(1)
+        self.channel = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.key.hasSameBytes(as: right.key) else { return false }
+        guard left.channel == right.channel else { return false }
+        return true
+    }
+}
+
+/// The lines that a case has of a contact which came in several parts.
+package struct ReadContactLines: Hashable, Sendable, ProtoMessage {
+    package var id: CaseID
+    /// The contact's.
+    package var key: String
+
+    package init(
+        id: CaseID,
+        key: String = ""
+    ) {
+        self.id = id
+        self.key = key
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.key)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.id = try reader.plain(1)
+        self.key = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id == right.id else { return false }
+        guard left.key.hasSameBytes(as: right.key) else { return false }
+        return true
+    }
+}
+
+/// The latest mail that went out from the cases of some requesters.
+package struct ReadLatestMail: Hashable, Sendable, ProtoMessage {
+    /// In lower case; empty for all.
+    package var addresses: [String]
+    package var requesters: [PrincipalID]
+    /// The one case; nil for all.
+    package var id: CaseID?
+    package var since: Timestamp
+
+    package init(
+        addresses: [String] = [],
+        requesters: [PrincipalID] = [],
+        id: CaseID? = nil,
+        since: Timestamp = .zero
+    ) {
+        self.addresses = addresses
+        self.requesters = requesters
+        self.id = id
+        self.since = since
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.since)
+        writer.optional(3, self.id)
+        writer.repeated(2, self.requesters)
+        writer.repeated(1, self.addresses)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.addresses = try reader.repeated(1)
+        self.requesters = try reader.repeated(2)
+        self.id = try reader.optional(3)
+        self.since = try reader.plain(4)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.addresses.hasSameBytes(as: right.addresses) else { return false }
+        guard left.requesters == right.requesters else { return false }
+        guard left.id == right.id else { return false }
+        guard left.since == right.since else { return false }
+        return true
+    }
+}
+
+/// Reads one shard's part of the mails that became no case.
+package struct ListRefusedMails: Hashable, Sendable, ProtoMessage {
+    package var limit: Int
+
+    package init(
+        limit: Int
+    ) {
+        self.limit = limit
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.limit)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.limit = try reader.plain(1)
+    }
+}
+
+/// A page of a shard's feed.
+package struct ReadFeed: Hashable, Sendable, ProtoMessage {
+    /// The last position that the reader has.
+    package var after: UInt64
+
+    package init(
+        after: UInt64 = 0
+    ) {
+        self.after = after
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.after)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.after = try reader.plain(1)
+    }
+}
+
+/// The part of a shard's feed that is kept.
+package struct ReadFeedBounds: Hashable, Sendable, ProtoMessage {
+    package struct Answer: Hashable, Sendable, ProtoMessage {
+        /// The last position that is no longer kept.
+        package var floor: UInt64
+        /// The last position.
+        package var last: UInt64
+
+        package init(
+            floor: UInt64 = 0,
+            last: UInt64 = 0
+        ) {
+            self.floor = floor
+            self.last = last
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(2, self.last)
+            writer.plain(1, self.floor)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+            self.floor = try reader.plain(1)
+            self.last = try reader.plain(2)
+        }
+    }
+
+
+    package init(
+    ) {
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+    }
+}
+
+/// Reads the text that an entry sends to the customer; nil where it sends none, or was erased.
+package struct ReadLetter: Hashable, Sendable, ProtoMessage {
+    package var id: CaseID
+    package var entry: UInt64
+    package var copy: UInt32
+
+    package init(
+        id: CaseID,
+        entry: UInt64 = 0,
+        copy: UInt32 = 0
+    ) {
+        self.id = id
+        self.entry = entry
+        self.copy = copy
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.copy)
+        writer.plain(2, self.entry)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.id = try reader.plain(1)
+        self.entry = try reader.plain(2)
+        self.copy = try reader.plain(3)
+    }
+}
+
+/// A text to a customer, with what its mail needs of the case.
+package struct Letter: Hashable, Sendable, ProtoMessage {
+    package var record: CaseRecord
+    package var text: String
+    /// Message-ID, time and addresses.
+    package var mail: Interaction
+    /// As `SentMail.copy`: whose mail this is.
+    package var copy: UInt32
+    /// Where the mail that it answers was sent to: the queue may have several addresses.
+    package var writtenTo: [String]
+    /// The mails of the case before it that the customer knows, the oldest first.
+    package var references: [String]
+    /// It belongs to the talk with the customer: staff wrote it, or a timer in their name. An acknowledgement does not.
+    package var isAnswer: Bool
+    /// No person sent it.
+    package var isAutomatic: Bool
+    /// The notice that an AI agent wrote the mail; nil where a person did.
+    package var notice: String?
+    /// It brings the solution of a case that waits for the customer's word.
+    package var solves: Bool
+    /// The customer's, as far as their first contact says.
+    package var language: String?
+
+    package init(
+        record: CaseRecord,
+        text: String = "",
+        mail: Interaction,
+        copy: UInt32 = 0,
+        writtenTo: [String] = [],
+        references: [String] = [],
+        isAnswer: Bool = false,
+        isAutomatic: Bool = false,
+        notice: String? = nil,
+        solves: Bool = false,
+        language: String? = nil
+    ) {
+        self.record = record
+        self.text = text
+        self.mail = mail
+        self.copy = copy
+        self.writtenTo = writtenTo
+        self.references = references
+        self.isAnswer = isAnswer
+        self.isAutomatic = isAutomatic
+        self.notice = notice
+        self.solves = solves
+        self.language = language
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(11, self.language)
+        writer.plain(10, self.solves)
+        writer.optional(9, self.notice)
+        writer.plain(8, self.isAutomatic)
+        writer.plain(7, self.isAnswer)
+        writer.repeated(6, self.references)
+        writer.repeated(5, self.writtenTo)
+        writer.plain(4, self.copy)
+        writer.plain(3, self.mail)
+        writer.plain(2, self.text)
+        writer.plain(1, self.record)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.record = try reader.plain(1)
+        self.text = try reader.plain(2)
+        self.mail = try reader.plain(3)
+        self.copy = try reader.plain(4)
+        self.writtenTo = try reader.repeated(5)
+        self.references = try reader.repeated(6)
+        self.isAnswer = try reader.plain(7)
+        self.isAutomatic = try reader.plain(8)
+        self.notice = try reader.optional(9)
+        self.solves = try reader.plain(10)
+        self.language = try reader.optional(11)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.record == right.record else { return false }
+        guard left.text.hasSameBytes(as: right.text) else { return false }
+        guard left.mail == right.mail else { return false }
+        guard left.copy == right.copy else { return false }
+        guard left.writtenTo.hasSameBytes(as: right.writtenTo) else { return false }
+        guard left.references.hasSameBytes(as: right.references) else { return false }
+        guard left.isAnswer == right.isAnswer else { return false }
+        guard left.isAutomatic == right.isAutomatic else { return false }
+        guard left.notice.hasSameBytes(as: right.notice) else { return false }
+        guard left.solves == right.solves else { return false }
+        guard left.language.hasSameBytes(as: right.language) else { return false }
+        return true
+    }
+}
+
+/// One shard's part of the mails that wait.
+package struct ListMails: Hashable, Sendable, ProtoMessage {
+    package var limit: Int
+
+    package init(
+        limit: Int
+    ) {
+        self.limit = limit
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.limit)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.limit = try reader.plain(1)
+    }
+}
+
+/// A shard's cases as the dispatcher needs them.
+package struct ReadDispatch: Hashable, Sendable, ProtoMessage {
+    package var place: DispatchPlace
+
+    package init(
+        place: DispatchPlace
+    ) {
+        self.place = place
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.place)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.place = try reader.plain(1)
+    }
+}
+
+/// One shard's part of the figures.
+package struct ReadFigures: Hashable, Sendable, ProtoMessage {
+    package var query: FigureQuery
+
+    package init(
+        _ query: FigureQuery
+    ) {
+        self.query = query
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.query)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.query = try reader.plain(1)
+    }
+}
+
+/// The figures of one group.
+package struct FigureRow: Hashable, Sendable, ProtoMessage {
+    package var group: FigureGroup
+    package var figures: CaseFigures
+
+    package init(
+        group: FigureGroup,
+        figures: CaseFigures
+    ) {
+        self.group = group
+        self.figures = figures
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.figures)
+        writer.plain(1, self.group)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.group = try reader.plain(1)
+        self.figures = try reader.plain(2)
+    }
+}

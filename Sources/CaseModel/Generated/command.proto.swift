@@ -1,0 +1,1792 @@
+// Written by Protocol/generate from casecluster/node/command.proto. Do not edit.
+
+import ClusterPrimitives
+
+/// A file that came with a message. Its bytes are in the raw message.
+package struct Attachment: Hashable, Sendable, ProtoMessage {
+    /// As named by the sender.
+    package var fileName: String
+    /// A media type.
+    package var mediaType: String
+    /// Size in bytes.
+    package var byteCount: UInt64
+    /// SHA-256 of the bytes, 32 bytes.
+    package var sha256: SHA256Digest
+
+    package init(
+        fileName: String = "",
+        mediaType: String = "",
+        byteCount: UInt64 = 0,
+        sha256: SHA256Digest
+    ) {
+        self.fileName = fileName
+        self.mediaType = mediaType
+        self.byteCount = byteCount
+        self.sha256 = sha256
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.sha256)
+        writer.plain(3, self.byteCount)
+        writer.plain(2, self.mediaType)
+        writer.plain(1, self.fileName)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.fileName = try reader.plain(1)
+        self.mediaType = try reader.plain(2)
+        self.byteCount = try reader.plain(3)
+        self.sha256 = try reader.plain(4)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.fileName.hasSameBytes(as: right.fileName) else { return false }
+        guard left.mediaType.hasSameBytes(as: right.mediaType) else { return false }
+        guard left.byteCount == right.byteCount else { return false }
+        guard left.sha256 == right.sha256 else { return false }
+        return true
+    }
+}
+
+/// The actions' names, as the table, the audit and the protocol spell them.
+package enum ActionName: UInt8, CaseIterable, Sendable, ProtoWrapper {
+    package typealias RawValue = UInt8
+
+    case create = 1
+    case createAsOwner = 2
+    case comment = 3
+    case automaticReply = 4
+    case note = 5
+    case assign = 6
+    case accept = 7
+    case decline = 8
+    case assignToMe = 9
+    case escalate = 10
+    case callForHelp = 11
+    case park = 12
+    case requestInfo = 13
+    case waitForExternal = 14
+    case resume = 15
+    case proposeSolution = 16
+    case acceptSolution = 17
+    case rejectSolution = 18
+    case reopen = 19
+    case close = 20
+    case transferToQueue = 21
+    case transferToAgent = 22
+    case reassign = 23
+    case release = 24
+    case delete = 25
+    case update = 26
+    case addTag = 27
+    case removeTag = 28
+    case link = 29
+    case attachInteraction = 30
+    case submitSurvey = 31
+    case closeByTimer = 32
+    case archive = 33
+    case delivered = 34
+    case deliveryFailed = 35
+    case serviceLevel = 36
+    case restore = 37
+    case erase = 38
+    case withdraw = 39
+    case draft = 40
+    case thanks = 41
+    case answerWithoutTaking = 42
+    case remind = 43
+    case noAnswer = 44
+    case markRead = 45
+    case helped = 46
+    case takeBack = 47
+    case followQueue = 48
+}
+
+/// A command on one case, as it is proposed and replicated.
+package struct CaseCommand: Hashable, Sendable, ProtoMessage {
+    package var actor: Actor
+    /// The case; nil for a create.
+    package var target: CaseID?
+    package var action: CaseAction
+    /// The version it was decided on; another one is refused.
+    package var expectedVersion: UInt64?
+    /// 16 random bytes that the contents' hashes are salted with.
+    package var salt: [UInt8]
+    /// The reopen window in force (used by a resolve).
+    package var reopenWindow: TimeSpan
+    /// How long keys are remembered, and the feed kept, from here on; nil where the command leaves it.
+    package var retention: Retention?
+    /// Queues in which an owner's public comment makes the case pending. Sorted.
+    package var queuesWhereCommentPends: [QueueID]
+    /// The queue that an escalation names, if that is not the case's own.
+    package var escalationQueue: QueueFacts?
+    /// Public texts leave by mail; nil where the cluster sends none.
+    package var mail: MailFacts?
+    /// Of a command that gives somebody a case.
+    package var assignment: AssignmentFacts?
+    /// Of a public text that leaves by mail.
+    package var copies: CopyChoice
+
+    package init(
+        actor: Actor,
+        target: CaseID? = nil,
+        action: CaseAction,
+        expectedVersion: UInt64? = nil,
+        salt: [UInt8] = [],
+        reopenWindow: TimeSpan = .days(7),
+        retention: Retention? = nil,
+        queuesWhereCommentPends: [QueueID] = [],
+        escalationQueue: QueueFacts? = nil,
+        mail: MailFacts? = nil,
+        assignment: AssignmentFacts? = nil,
+        copies: CopyChoice = CopyChoice()
+    ) {
+        self.actor = actor
+        self.target = target
+        self.action = action
+        self.expectedVersion = expectedVersion
+        self.salt = salt
+        self.reopenWindow = reopenWindow
+        self.retention = retention
+        self.queuesWhereCommentPends = queuesWhereCommentPends
+        self.escalationQueue = escalationQueue
+        self.mail = mail
+        self.assignment = assignment
+        self.copies = copies
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(12, self.copies)
+        writer.optional(11, self.assignment)
+        writer.optional(10, self.mail)
+        writer.optional(9, self.escalationQueue)
+        writer.repeated(8, self.queuesWhereCommentPends)
+        writer.optional(7, self.retention)
+        writer.plain(6, self.reopenWindow)
+        writer.plain(5, self.salt)
+        writer.optional(4, self.expectedVersion)
+        writer.plain(3, self.action)
+        writer.optional(2, self.target)
+        writer.plain(1, self.actor)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.actor = try reader.plain(1)
+        self.target = try reader.optional(2)
+        self.action = try reader.plain(3)
+        self.expectedVersion = try reader.optional(4)
+        self.salt = try reader.plain(5)
+        self.reopenWindow = try reader.plain(6)
+        self.retention = try reader.optional(7)
+        self.queuesWhereCommentPends = try reader.repeated(8)
+        self.escalationQueue = try reader.optional(9)
+        self.mail = try reader.optional(10)
+        self.assignment = try reader.optional(11)
+        self.copies = try reader.plain(12)
+    }
+}
+
+/// An action that somebody wants carried out on a case.
+package enum CaseAction: Hashable, Sendable, ProtoMessage {
+    /// Makes a case.
+    case create(NewCase)
+    /// A public comment: by the requester, staff, or (by intake) a third party.
+    case comment(CaseMessage)
+    /// A supervisor's public comment on a case that waits on.
+    case answerWithoutTaking(String)
+    /// An automatic reply, by intake: kept as a note, changes no status.
+    case automaticReply(CaseMessage)
+    /// An internal note.
+    case note(String)
+    /// An AI agent's suggested answer: a person sends it, or not.
+    case draft(String)
+    /// Gives it to an agent.
+    case assign(AgentFacts, reason: String = "")
+    /// The owner starts.
+    case accept
+    /// The owner hands an offer back.
+    case decline(reason: String)
+    /// The actor takes it: from the queue, or over from an AI agent or somebody who is not at work.
+    case assignToMe
+    /// Hands it up; an AI agent's summary becomes a note.
+    case escalate(reason: String, target: EscalationTarget, summary: String)
+    /// The system calls for help: a promise is broken, or the case is urgent.
+    case callForHelp(HelpReason)
+    /// A supervisor says that the help has come.
+    case helped
+    /// On hold for internal input, perhaps until an instant.
+    case park(reason: String, until: Timestamp?)
+    /// Asks the requester, publicly. Where the queue says that silence solves, it can be kept open here.
+    case requestInfo(question: String, keepsOpen: Bool = false)
+    /// Waits for somebody outside.
+    case waitForExternal(party: String, reason: String)
+    /// Back to work.
+    case resume
+    /// A solution: a note for staff, a message for the requester.
+    case proposeSolution(note: String, message: String)
+    /// The requester is content, and may say more.
+    case acceptSolution(words: String = "")
+    /// The requester is not.
+    case rejectSolution(reason: String)
+    /// The customer's answer to a solution, or after the end, was a thank-you: it stands as before.
+    case thanks
+    /// Staff have read what the customer wrote beside "It works".
+    case markRead
+    /// Back from resolved.
+    case reopen(reason: String)
+    /// Ends it; notes are for staff (a requester gives none).
+    case close(notes: String)
+    /// Moves it to another queue.
+    case transferToQueue(QueueFacts, reason: String)
+    /// Takes it back from the queue to which the actor moved it a moment ago.
+    case takeBack
+    /// Its queue went to another team, and it goes along.
+    case followQueue(TeamID)
+    /// Moves it to another agent.
+    case transferToAgent(AgentFacts, reason: String)
+    /// A supervisor moves it to anybody.
+    case reassign(AgentFacts, reason: String)
+    /// The owner was removed from the directory.
+    case release(note: String)
+    /// Puts it into the bin.
+    case delete(reason: String)
+    /// Takes it out of the bin, as it was.
+    case restore
+    /// Erases what it says, for good.
+    case erase(reason: String)
+    /// The requester ends it and takes it off their page.
+    case withdraw
+    /// Changes fields.
+    case update(FieldUpdate)
+    case addTag(String)
+    /// Removes a tag.
+    case removeTag(String)
+    /// Points at another case.
+    case link(CaseLink)
+    /// Adds a contact that needs no answer: a recorded call, a chat.
+    case attachInteraction(Interaction, text: String)
+    /// The requester's word after the end.
+    case submitSurvey(Survey)
+    /// The coordinator closes what nobody answered; `asOf` is the sweep's instant.
+    case closeByTimer(asOf: Timestamp)
+    /// The coordinator reminds a customer who hasn't answered.
+    case remind
+    /// Nothing came that it was waiting for: back to work, or solved.
+    case noAnswer
+    /// The coordinator archives what was closed before the night's boundary.
+    case archive(boundary: Timestamp)
+    /// The relay has taken a mail to the customer.
+    case delivered(DeliveryReport)
+    /// It did not, or the mail came back.
+    case deliveryFailed(DeliveryReport)
+    /// Marks a promise as nearly late, or late.
+    case serviceLevel(ServiceGoal)
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .create: 1
+        case .comment: 3
+        case .answerWithoutTaking: 42
+        case .automaticReply: 4
+        case .note: 5
+        case .draft: 40
+        case .assign: 6
+        case .accept: 7
+        case .decline: 8
+        case .assignToMe: 9
+        case .escalate: 10
+        case .callForHelp: 11
+        case .helped: 46
+        case .park: 12
+        case .requestInfo: 13
+        case .waitForExternal: 14
+        case .resume: 15
+        case .proposeSolution: 16
+        case .acceptSolution: 17
+        case .rejectSolution: 18
+        case .thanks: 41
+        case .markRead: 45
+        case .reopen: 19
+        case .close: 20
+        case .transferToQueue: 21
+        case .takeBack: 47
+        case .followQueue: 48
+        case .transferToAgent: 22
+        case .reassign: 23
+        case .release: 24
+        case .delete: 25
+        case .restore: 37
+        case .erase: 38
+        case .withdraw: 39
+        case .update: 26
+        case .addTag: 27
+        case .removeTag: 28
+        case .link: 29
+        case .attachInteraction: 30
+        case .submitSurvey: 31
+        case .closeByTimer: 32
+        case .remind: 43
+        case .noAnswer: 44
+        case .archive: 33
+        case .delivered: 34
+        case .deliveryFailed: 35
+        case .serviceLevel: 36
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .create(let value1):
+            writer.put(1, value1)
+        case .comment(let value3):
+            writer.put(3, value3)
+        case .answerWithoutTaking(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(42, since: end)
+        case .automaticReply(let value4):
+            writer.put(4, value4)
+        case .note(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(5, since: end)
+        case .draft(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(40, since: end)
+        case .assign(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(6, since: end)
+        case .accept:
+            let end = writer.count
+            writer.nest(7, since: end)
+        case .decline(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(8, since: end)
+        case .assignToMe:
+            let end = writer.count
+            writer.nest(9, since: end)
+        case .escalate(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(10, since: end)
+        case .callForHelp(let value11):
+            writer.put(11, value11)
+        case .helped:
+            let end = writer.count
+            writer.nest(46, since: end)
+        case .park(let value1, let value2):
+            let end = writer.count
+            writer.optional(2, value2)
+            writer.plain(1, value1)
+            writer.nest(12, since: end)
+        case .requestInfo(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(13, since: end)
+        case .waitForExternal(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(14, since: end)
+        case .resume:
+            let end = writer.count
+            writer.nest(15, since: end)
+        case .proposeSolution(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(16, since: end)
+        case .acceptSolution(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(17, since: end)
+        case .rejectSolution(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(18, since: end)
+        case .thanks:
+            let end = writer.count
+            writer.nest(41, since: end)
+        case .markRead:
+            let end = writer.count
+            writer.nest(45, since: end)
+        case .reopen(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(19, since: end)
+        case .close(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(20, since: end)
+        case .transferToQueue(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(21, since: end)
+        case .takeBack:
+            let end = writer.count
+            writer.nest(47, since: end)
+        case .followQueue(let value48):
+            writer.put(48, value48)
+        case .transferToAgent(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(22, since: end)
+        case .reassign(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(23, since: end)
+        case .release(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(24, since: end)
+        case .delete(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(25, since: end)
+        case .restore:
+            let end = writer.count
+            writer.nest(37, since: end)
+        case .erase(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(38, since: end)
+        case .withdraw:
+            let end = writer.count
+            writer.nest(39, since: end)
+        case .update(let value26):
+            writer.put(26, value26)
+        case .addTag(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(27, since: end)
+        case .removeTag(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(28, since: end)
+        case .link(let value29):
+            writer.put(29, value29)
+        case .attachInteraction(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(30, since: end)
+        case .submitSurvey(let value31):
+            writer.put(31, value31)
+        case .closeByTimer(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(32, since: end)
+        case .remind:
+            let end = writer.count
+            writer.nest(43, since: end)
+        case .noAnswer:
+            let end = writer.count
+            writer.nest(44, since: end)
+        case .archive(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(33, since: end)
+        case .delivered(let value34):
+            writer.put(34, value34)
+        case .deliveryFailed(let value35):
+            writer.put(35, value35)
+        case .serviceLevel(let value36):
+            writer.put(36, value36)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        switch reader.field {
+        case 1:
+            self = .create(try reader.take())
+        case 3:
+            self = .comment(try reader.take())
+        case 42:
+            let outer = try reader.enter()
+            self = .answerWithoutTaking(try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 4:
+            self = .automaticReply(try reader.take())
+        case 5:
+            let outer = try reader.enter()
+            self = .note(try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 40:
+            let outer = try reader.enter()
+            self = .draft(try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 6:
+            let outer = try reader.enter()
+            self = .assign(try reader.plain(1), reason: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 7:
+            let outer = try reader.enter()
+            self = .accept
+            try reader.leave(outer)
+            try reader.advance()
+        case 8:
+            let outer = try reader.enter()
+            self = .decline(reason: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 9:
+            let outer = try reader.enter()
+            self = .assignToMe
+            try reader.leave(outer)
+            try reader.advance()
+        case 10:
+            let outer = try reader.enter()
+            self = .escalate(reason: try reader.plain(1), target: try reader.plain(2), summary: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 11:
+            self = .callForHelp(try reader.take())
+        case 46:
+            let outer = try reader.enter()
+            self = .helped
+            try reader.leave(outer)
+            try reader.advance()
+        case 12:
+            let outer = try reader.enter()
+            self = .park(reason: try reader.plain(1), until: try reader.optional(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 13:
+            let outer = try reader.enter()
+            self = .requestInfo(question: try reader.plain(1), keepsOpen: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 14:
+            let outer = try reader.enter()
+            self = .waitForExternal(party: try reader.plain(1), reason: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 15:
+            let outer = try reader.enter()
+            self = .resume
+            try reader.leave(outer)
+            try reader.advance()
+        case 16:
+            let outer = try reader.enter()
+            self = .proposeSolution(note: try reader.plain(1), message: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 17:
+            let outer = try reader.enter()
+            self = .acceptSolution(words: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 18:
+            let outer = try reader.enter()
+            self = .rejectSolution(reason: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 41:
+            let outer = try reader.enter()
+            self = .thanks
+            try reader.leave(outer)
+            try reader.advance()
+        case 45:
+            let outer = try reader.enter()
+            self = .markRead
+            try reader.leave(outer)
+            try reader.advance()
+        case 19:
+            let outer = try reader.enter()
+            self = .reopen(reason: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 20:
+            let outer = try reader.enter()
+            self = .close(notes: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 21:
+            let outer = try reader.enter()
+            self = .transferToQueue(try reader.plain(1), reason: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 47:
+            let outer = try reader.enter()
+            self = .takeBack
+            try reader.leave(outer)
+            try reader.advance()
+        case 48:
+            self = .followQueue(try reader.take())
+        case 22:
+            let outer = try reader.enter()
+            self = .transferToAgent(try reader.plain(1), reason: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 23:
+            let outer = try reader.enter()
+            self = .reassign(try reader.plain(1), reason: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 24:
+            let outer = try reader.enter()
+            self = .release(note: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 25:
+            let outer = try reader.enter()
+            self = .delete(reason: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 37:
+            let outer = try reader.enter()
+            self = .restore
+            try reader.leave(outer)
+            try reader.advance()
+        case 38:
+            let outer = try reader.enter()
+            self = .erase(reason: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 39:
+            let outer = try reader.enter()
+            self = .withdraw
+            try reader.leave(outer)
+            try reader.advance()
+        case 26:
+            self = .update(try reader.take())
+        case 27:
+            let outer = try reader.enter()
+            self = .addTag(try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 28:
+            let outer = try reader.enter()
+            self = .removeTag(try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 29:
+            self = .link(try reader.take())
+        case 30:
+            let outer = try reader.enter()
+            self = .attachInteraction(try reader.plain(1), text: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 31:
+            self = .submitSurvey(try reader.take())
+        case 32:
+            let outer = try reader.enter()
+            self = .closeByTimer(asOf: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 43:
+            let outer = try reader.enter()
+            self = .remind
+            try reader.leave(outer)
+            try reader.advance()
+        case 44:
+            let outer = try reader.enter()
+            self = .noAnswer
+            try reader.leave(outer)
+            try reader.advance()
+        case 33:
+            let outer = try reader.enter()
+            self = .archive(boundary: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 34:
+            self = .delivered(try reader.take())
+        case 35:
+            self = .deliveryFailed(try reader.take())
+        case 36:
+            self = .serviceLevel(try reader.take())
+        default: throw reader.unexpected
+        }
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.fieldNumber == right.fieldNumber else { return false }
+        switch (left, right) {
+        case (.create(let left1), .create(let right1)): return left1 == right1
+        case (.comment(let left3), .comment(let right3)): return left3 == right3
+        case (.answerWithoutTaking(let left1), .answerWithoutTaking(let right1)): return left1.hasSameBytes(as: right1)
+        case (.automaticReply(let left4), .automaticReply(let right4)): return left4 == right4
+        case (.note(let left1), .note(let right1)): return left1.hasSameBytes(as: right1)
+        case (.draft(let left1), .draft(let right1)): return left1.hasSameBytes(as: right1)
+        case (.assign(let left1, let left2), .assign(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
+        case (.decline(let left1), .decline(let right1)): return left1.hasSameBytes(as: right1)
+        case (.escalate(let left1, let left2, let left3), .escalate(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2 == right2 && left3.hasSameBytes(as: right3)
+        case (.callForHelp(let left11), .callForHelp(let right11)): return left11 == right11
+        case (.park(let left1, let left2), .park(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.requestInfo(let left1, let left2), .requestInfo(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.waitForExternal(let left1, let left2), .waitForExternal(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
+        case (.proposeSolution(let left1, let left2), .proposeSolution(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
+        case (.acceptSolution(let left1), .acceptSolution(let right1)): return left1.hasSameBytes(as: right1)
+        case (.rejectSolution(let left1), .rejectSolution(let right1)): return left1.hasSameBytes(as: right1)
+        case (.reopen(let left1), .reopen(let right1)): return left1.hasSameBytes(as: right1)
+        case (.close(let left1), .close(let right1)): return left1.hasSameBytes(as: right1)
+        case (.transferToQueue(let left1, let left2), .transferToQueue(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
+        case (.followQueue(let left48), .followQueue(let right48)): return left48 == right48
+        case (.transferToAgent(let left1, let left2), .transferToAgent(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
+        case (.reassign(let left1, let left2), .reassign(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
+        case (.release(let left1), .release(let right1)): return left1.hasSameBytes(as: right1)
+        case (.delete(let left1), .delete(let right1)): return left1.hasSameBytes(as: right1)
+        case (.erase(let left1), .erase(let right1)): return left1.hasSameBytes(as: right1)
+        case (.update(let left26), .update(let right26)): return left26 == right26
+        case (.addTag(let left1), .addTag(let right1)): return left1.hasSameBytes(as: right1)
+        case (.removeTag(let left1), .removeTag(let right1)): return left1.hasSameBytes(as: right1)
+        case (.link(let left29), .link(let right29)): return left29 == right29
+        case (.attachInteraction(let left1, let left2), .attachInteraction(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
+        case (.submitSurvey(let left31), .submitSurvey(let right31)): return left31 == right31
+        case (.closeByTimer(let left1), .closeByTimer(let right1)): return left1 == right1
+        case (.archive(let left1), .archive(let right1)): return left1 == right1
+        case (.delivered(let left34), .delivered(let right34)): return left34 == right34
+        case (.deliveryFailed(let left35), .deliveryFailed(let right35)): return left35 == right35
+        case (.serviceLevel(let left36), .serviceLevel(let right36)): return left36 == right36
+        default: return true
+        }
+    }
+}
+
+/// The caller, with the rights that a node checked against one version of the directory.
+package struct Actor: Hashable, Sendable, ProtoMessage {
+    package var id: PrincipalID
+    package var role: Role
+    /// Sorted: a human's teams; for an AI agent the teams of its queues.
+    package var teams: [TeamID]
+    /// Sorted: an AI agent's queues; empty for others.
+    package var queues: [QueueID]
+    /// Sorted: those of an AI agent's queues that let it answer customers by itself.
+    package var sendsIn: [QueueID]
+    /// A requester's other names: the verified addresses and numbers of its entry, as URIs. Sorted.
+    package var aliases: [PrincipalID]
+    /// The one case that a mail of ours has led to: the link in it opens no other, and an answer to it, which a channel
+    /// brings, belongs there.
+    package var onlyCase: CaseID?
+    /// The directory that says so.
+    package var directoryVersion: UInt64
+    /// From where: a network address, or a channel and its key. For the audit.
+    package var origin: String
+
+    package init(
+        id: PrincipalID,
+        role: Role,
+        teams: [TeamID] = [],
+        queues: [QueueID] = [],
+        sendsIn: [QueueID] = [],
+        aliases: [PrincipalID] = [],
+        onlyCase: CaseID? = nil,
+        directoryVersion: UInt64 = 0,
+        origin: String = ""
+    ) {
+        self.id = id
+        self.role = role
+        self.teams = teams
+        self.queues = queues
+        self.sendsIn = sendsIn
+        self.aliases = aliases
+        self.onlyCase = onlyCase
+        self.directoryVersion = directoryVersion
+        self.origin = origin
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(9, self.origin)
+        writer.plain(8, self.directoryVersion)
+        writer.optional(7, self.onlyCase)
+        writer.repeated(6, self.aliases)
+        writer.repeated(5, self.sendsIn)
+        writer.repeated(4, self.queues)
+        writer.repeated(3, self.teams)
+        writer.plain(2, self.role)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.id = try reader.plain(1)
+        self.role = try reader.plain(2)
+        self.teams = try reader.repeated(3)
+        self.queues = try reader.repeated(4)
+        self.sendsIn = try reader.repeated(5)
+        self.aliases = try reader.repeated(6)
+        self.onlyCase = try reader.optional(7)
+        self.directoryVersion = try reader.plain(8)
+        self.origin = try reader.plain(9)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id == right.id else { return false }
+        guard left.role == right.role else { return false }
+        guard left.teams == right.teams else { return false }
+        guard left.queues == right.queues else { return false }
+        guard left.sendsIn == right.sendsIn else { return false }
+        guard left.aliases == right.aliases else { return false }
+        guard left.onlyCase == right.onlyCase else { return false }
+        guard left.directoryVersion == right.directoryVersion else { return false }
+        guard left.origin.hasSameBytes(as: right.origin) else { return false }
+        return true
+    }
+}
+
+package struct NewCase: Hashable, Sendable, ProtoMessage {
+    /// Empty gets the default title.
+    package var title: String
+    package var requester: Requester
+    package var channel: Channel
+    /// The address, number, widget and the like.
+    package var channelInfo: [NamedValue]
+    package var firstMessage: CaseMessage
+    /// Where it waits.
+    package var queue: QueueFacts
+    package var priority: Priority
+    /// At most `CaseLimits.tagsMax`.
+    package var tags: [String]
+    /// At most `CaseLimits.fieldsMax`.
+    package var fields: [NamedValue]
+    /// A case that this one continues or belongs to.
+    package var links: [CaseLink]
+    /// The creator owns it and starts at once (an agent on a call, an AI agent).
+    package var asOwner: Bool
+    /// Further queues, of other teams, that the contact was sent to: see `CaseRecord.alsoFor`.
+    package var alsoFor: [QueueFacts]
+    /// The text that is mailed to the customer at once; empty for none.
+    package var acknowledgement: String
+
+    package init(
+        title: String = "",
+        requester: Requester,
+        channel: Channel,
+        channelInfo: [NamedValue] = [],
+        firstMessage: CaseMessage,
+        queue: QueueFacts,
+        priority: Priority = .normal,
+        tags: [String] = [],
+        fields: [NamedValue] = [],
+        links: [CaseLink] = [],
+        asOwner: Bool = false,
+        alsoFor: [QueueFacts] = [],
+        acknowledgement: String = ""
+    ) {
+        self.title = title
+        self.requester = requester
+        self.channel = channel
+        self.channelInfo = channelInfo
+        self.firstMessage = firstMessage
+        self.queue = queue
+        self.priority = priority
+        self.tags = tags
+        self.fields = fields
+        self.links = links
+        self.asOwner = asOwner
+        self.alsoFor = alsoFor
+        self.acknowledgement = acknowledgement
+    }
+
+    /// A copy of the fields that the customer may read.
+    package var customerFields: Self {
+        Self(
+            title: title,
+            requester: requester,
+            channel: channel,
+            channelInfo: channelInfo,
+            firstMessage: firstMessage,
+            queue: queue,
+            priority: priority,
+            links: links,
+            asOwner: asOwner
+        )
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(13, self.acknowledgement)
+        writer.repeated(12, self.alsoFor)
+        writer.plain(11, self.asOwner)
+        writer.repeated(10, self.links)
+        writer.repeated(9, self.fields)
+        writer.repeated(8, self.tags)
+        writer.plain(7, self.priority)
+        writer.plain(6, self.queue)
+        writer.plain(5, self.firstMessage)
+        writer.repeated(4, self.channelInfo)
+        writer.plain(3, self.channel)
+        writer.plain(2, self.requester)
+        writer.plain(1, self.title)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.title = try reader.plain(1)
+        self.requester = try reader.plain(2)
+        self.channel = try reader.plain(3)
+        self.channelInfo = try reader.repeated(4)
+        self.firstMessage = try reader.plain(5)
+        self.queue = try reader.plain(6)
+        self.priority = try reader.plain(7)
+        self.tags = try reader.repeated(8)
+        self.fields = try reader.repeated(9)
+        self.links = try reader.repeated(10)
+        self.asOwner = try reader.plain(11)
+        self.alsoFor = try reader.repeated(12)
+        self.acknowledgement = try reader.plain(13)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.title.hasSameBytes(as: right.title) else { return false }
+        guard left.requester == right.requester else { return false }
+        guard left.channel == right.channel else { return false }
+        guard left.channelInfo == right.channelInfo else { return false }
+        guard left.firstMessage == right.firstMessage else { return false }
+        guard left.queue == right.queue else { return false }
+        guard left.priority == right.priority else { return false }
+        guard left.tags.hasSameBytes(as: right.tags) else { return false }
+        guard left.fields == right.fields else { return false }
+        guard left.links == right.links else { return false }
+        guard left.asOwner == right.asOwner else { return false }
+        guard left.alsoFor == right.alsoFor else { return false }
+        guard left.acknowledgement.hasSameBytes(as: right.acknowledgement) else { return false }
+        return true
+    }
+}
+
+/// Changes of fields; nil leaves a field as it is.
+package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
+    /// Also by the requester.
+    package var title: String?
+    /// Also by the requester: name, address, phone.
+    package var requesterName: String?
+    /// Also by the requester.
+    package var requesterAddress: String?
+    /// Also by the requester.
+    package var requesterPhone: String?
+    /// Staff only.
+    package var priority: Priority?
+    /// Staff only: set these; an empty value removes the field.
+    package var fields: [NamedValue]
+
+    package init(
+        title: String? = nil,
+        requesterName: String? = nil,
+        requesterAddress: String? = nil,
+        requesterPhone: String? = nil,
+        priority: Priority? = nil,
+        fields: [NamedValue] = []
+    ) {
+        self.title = title
+        self.requesterName = requesterName
+        self.requesterAddress = requesterAddress
+        self.requesterPhone = requesterPhone
+        self.priority = priority
+        self.fields = fields
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(6, self.fields)
+        writer.optional(5, self.priority)
+        writer.optional(4, self.requesterPhone)
+        writer.optional(3, self.requesterAddress)
+        writer.optional(2, self.requesterName)
+        writer.optional(1, self.title)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.title = try reader.optional(1)
+        self.requesterName = try reader.optional(2)
+        self.requesterAddress = try reader.optional(3)
+        self.requesterPhone = try reader.optional(4)
+        self.priority = try reader.optional(5)
+        self.fields = try reader.repeated(6)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.title.hasSameBytes(as: right.title) else { return false }
+        guard left.requesterName.hasSameBytes(as: right.requesterName) else { return false }
+        guard left.requesterAddress.hasSameBytes(as: right.requesterAddress) else { return false }
+        guard left.requesterPhone.hasSameBytes(as: right.requesterPhone) else { return false }
+        guard left.priority == right.priority else { return false }
+        guard left.fields == right.fields else { return false }
+        return true
+    }
+}
+
+/// Something somebody said to somebody, public unless it stands in a note.
+package struct CaseMessage: Hashable, Sendable, ProtoMessage {
+    /// The text, at most `CaseLimits.textBytesMax` bytes.
+    package var text: String
+    /// The contact that brought it, if one did.
+    package var interaction: Interaction?
+    /// The author's address, if the actor is not the author.
+    package var from: String
+
+    package init(
+        text: String = "",
+        interaction: Interaction? = nil,
+        from: String = ""
+    ) {
+        self.text = text
+        self.interaction = interaction
+        self.from = from
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.from)
+        writer.optional(2, self.interaction)
+        writer.plain(1, self.text)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.text = try reader.plain(1)
+        self.interaction = try reader.optional(2)
+        self.from = try reader.plain(3)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.text.hasSameBytes(as: right.text) else { return false }
+        guard left.interaction == right.interaction else { return false }
+        guard left.from.hasSameBytes(as: right.from) else { return false }
+        return true
+    }
+}
+
+/// One communication event: an e-mail, a chat, a call.
+package struct Interaction: Hashable, Sendable, ProtoMessage {
+    package var channel: Channel
+    /// Message-ID, chat id, call id: unique within the channel; may be empty for `api`.
+    package var externalKey: String
+    /// When it was sent or began, by its own word; zero if unknown.
+    package var sentAt: Timestamp
+    /// Participants, direction, duration, recording and the like.
+    package var info: [NamedValue]
+    package var attachments: [Attachment]
+    /// The raw message, at most `CaseLimits.rawBytesMax` bytes; may be empty.
+    package var raw: [UInt8]
+    /// Where our side sent it; empty for what came in.
+    package var sentTo: String
+
+    package init(
+        channel: Channel,
+        externalKey: String = "",
+        sentAt: Timestamp = .zero,
+        info: [NamedValue] = [],
+        attachments: [Attachment] = [],
+        raw: [UInt8] = [],
+        sentTo: String = ""
+    ) {
+        self.channel = channel
+        self.externalKey = externalKey
+        self.sentAt = sentAt
+        self.info = info
+        self.attachments = attachments
+        self.raw = raw
+        self.sentTo = sentTo
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.sentTo)
+        writer.plain(6, self.raw)
+        writer.repeated(5, self.attachments)
+        writer.repeated(4, self.info)
+        writer.plain(3, self.sentAt)
+        writer.plain(2, self.externalKey)
+        writer.plain(1, self.channel)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.channel = try reader.plain(1)
+        self.externalKey = try reader.plain(2)
+        self.sentAt = try reader.plain(3)
+        self.info = try reader.repeated(4)
+        self.attachments = try reader.repeated(5)
+        self.raw = try reader.plain(6)
+        self.sentTo = try reader.plain(7)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.channel == right.channel else { return false }
+        guard left.externalKey.hasSameBytes(as: right.externalKey) else { return false }
+        guard left.sentAt == right.sentAt else { return false }
+        guard left.info == right.info else { return false }
+        guard left.attachments == right.attachments else { return false }
+        guard left.raw == right.raw else { return false }
+        guard left.sentTo.hasSameBytes(as: right.sentTo) else { return false }
+        return true
+    }
+}
+
+/// Changes that staff make to whom an answer goes in copy.
+package struct CopyChoice: Hashable, Sendable, ProtoMessage {
+    /// Mail addresses that get it too.
+    package var added: [String]
+    /// Those that the customer had in copy and that get it no more.
+    package var removed: [String]
+
+    package init(
+        added: [String] = [],
+        removed: [String] = []
+    ) {
+        self.added = added
+        self.removed = removed
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(2, self.removed)
+        writer.repeated(1, self.added)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.added = try reader.repeated(1)
+        self.removed = try reader.repeated(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.added.hasSameBytes(as: right.added) else { return false }
+        guard left.removed.hasSameBytes(as: right.removed) else { return false }
+        return true
+    }
+}
+
+/// An agent as the directory had them when the command was checked.
+package struct AgentFacts: Hashable, Sendable, ProtoMessage {
+    /// The agent.
+    package var id: PrincipalID
+    /// Agent, supervisor or AI agent.
+    package var role: Role
+    /// Sorted.
+    package var teams: [TeamID]
+    /// Is there, and takes cases.
+    package var isAvailable: Bool
+
+    package init(
+        id: PrincipalID,
+        role: Role,
+        teams: [TeamID] = [],
+        isAvailable: Bool = true
+    ) {
+        self.id = id
+        self.role = role
+        self.teams = teams
+        self.isAvailable = isAvailable
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.isAvailable)
+        writer.repeated(3, self.teams)
+        writer.plain(2, self.role)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.id = try reader.plain(1)
+        self.role = try reader.plain(2)
+        self.teams = try reader.repeated(3)
+        self.isAvailable = try reader.plain(4)
+    }
+}
+
+/// A case's owner, as the coordinator knew them when a colleague asked for the case.
+package struct OwnerFacts: Hashable, Sendable, ProtoMessage {
+    /// The owner.
+    package var id: PrincipalID
+    /// Is at work, or has typed on this case a moment ago: keeps it.
+    package var isThere: Bool
+
+    package init(
+        id: PrincipalID,
+        isThere: Bool = false
+    ) {
+        self.id = id
+        self.isThere = isThere
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.isThere)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.id = try reader.plain(1)
+        self.isThere = try reader.plain(2)
+    }
+}
+
+/// The coordinator's and the directory's facts for a command that gives a case an owner.
+package struct AssignmentFacts: Hashable, Sendable, ProtoMessage {
+    /// Whether they may have one more; nil where that doesn't matter.
+    package var room: Room?
+    /// The owner from whom the case is taken over.
+    package var owner: OwnerFacts?
+    /// How long a call or chat rings at them; nil for ever.
+    package var offerTime: TimeSpan?
+
+    package init(
+        room: Room? = nil,
+        owner: OwnerFacts? = nil,
+        offerTime: TimeSpan? = nil
+    ) {
+        self.room = room
+        self.owner = owner
+        self.offerTime = offerTime
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(3, self.offerTime)
+        writer.optional(2, self.owner)
+        writer.optional(1, self.room)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.room = try reader.optional(1)
+        self.owner = try reader.optional(2)
+        self.offerTime = try reader.optional(3)
+    }
+}
+
+/// Whether whoever is to own a case may have one more.
+package enum Room: Hashable, Sendable, ProtoMessage {
+    /// There is a place, kept until the command was carried out or refused.
+    case reserved(Reservation)
+    /// They have so many, which is their maximum.
+    case full(maximum: UInt32)
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .reserved: 1
+        case .full: 2
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .reserved(let value1):
+            writer.put(1, value1)
+        case .full(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(2, since: end)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        switch reader.field {
+        case 1:
+            self = .reserved(try reader.take())
+        case 2:
+            let outer = try reader.enter()
+            self = .full(maximum: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        default: throw reader.unexpected
+        }
+    }
+}
+
+/// A place with whoever is to own a case. The coordinator gives each out once, and takes back what nobody used.
+package struct Reservation: Hashable, Sendable, ProtoMessage {
+    /// Of the coordinator that gave it out.
+    package var epoch: Epoch
+    /// Each coordinator counts from 1.
+    package var number: UInt64
+
+    package init(
+        epoch: Epoch,
+        number: UInt64 = 0
+    ) {
+        self.epoch = epoch
+        self.number = number
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.number)
+        writer.plain(1, self.epoch)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.epoch = try reader.plain(1)
+        self.number = try reader.plain(2)
+    }
+}
+
+/// The coordinator's epoch, which fences its commands. A restore from backup makes a new incarnation.
+package struct Epoch: Hashable, Sendable, ProtoMessage {
+    /// Grows with every restore.
+    package var incarnation: UInt64
+    /// The system group's term.
+    package var term: Term
+
+    package init(
+        incarnation: UInt64 = 0,
+        term: Term
+    ) {
+        self.incarnation = incarnation
+        self.term = term
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.term)
+        writer.plain(1, self.incarnation)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.incarnation = try reader.plain(1)
+        self.term = try reader.plain(2)
+    }
+}
+
+/// The facts from which Message-IDs of outgoing mail are made.
+package struct MailFacts: Hashable, Sendable, ProtoMessage {
+    /// The centre's mail domain, which Message-IDs end with.
+    package var domain: String
+    /// The cluster's. After a restore from a backup another text may have the same number.
+    package var incarnation: UInt64
+
+    package init(
+        domain: String = "",
+        incarnation: UInt64 = 0
+    ) {
+        self.domain = domain
+        self.incarnation = incarnation
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.incarnation)
+        writer.plain(1, self.domain)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.domain = try reader.plain(1)
+        self.incarnation = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.domain.hasSameBytes(as: right.domain) else { return false }
+        guard left.incarnation == right.incarnation else { return false }
+        return true
+    }
+}
+
+/// How a mail to a customer ended.
+package struct DeliveryReport: Hashable, Sendable, ProtoMessage {
+    /// The entry whose text it was.
+    package var entry: UInt64
+    /// To which address.
+    package var recipient: String
+    /// Why it did not arrive; empty if it did, as far as the relay knows.
+    package var failure: String
+    /// The case has waited for it: the first word about an answer of staff. Not an acknowledgement, nor what comes back
+    /// after the relay had taken it.
+    package var isAwaited: Bool
+    /// Staff wrote it, and no machine.
+    package var isAnswer: Bool
+
+    package init(
+        entry: UInt64 = 0,
+        recipient: String = "",
+        failure: String = "",
+        isAwaited: Bool = false,
+        isAnswer: Bool = false
+    ) {
+        self.entry = entry
+        self.recipient = recipient
+        self.failure = failure
+        self.isAwaited = isAwaited
+        self.isAnswer = isAnswer
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.isAnswer)
+        writer.plain(4, self.isAwaited)
+        writer.plain(3, self.failure)
+        writer.plain(2, self.recipient)
+        writer.plain(1, self.entry)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.entry = try reader.plain(1)
+        self.recipient = try reader.plain(2)
+        self.failure = try reader.plain(3)
+        self.isAwaited = try reader.plain(4)
+        self.isAnswer = try reader.plain(5)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.entry == right.entry else { return false }
+        guard left.recipient.hasSameBytes(as: right.recipient) else { return false }
+        guard left.failure.hasSameBytes(as: right.failure) else { return false }
+        guard left.isAwaited == right.isAwaited else { return false }
+        guard left.isAnswer == right.isAnswer else { return false }
+        return true
+    }
+}
+
+/// How long a shard keeps what may be asked for again: the settings `key-retention` and `feed-retention`.
+package struct Retention: Hashable, Sendable, ProtoMessage {
+    /// Results under idempotency keys.
+    package var keys: TimeSpan
+    /// The feed's items.
+    package var feed: TimeSpan
+
+    package init(
+        keys: TimeSpan,
+        feed: TimeSpan
+    ) {
+        self.keys = keys
+        self.feed = feed
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.feed)
+        writer.plain(1, self.keys)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.keys = try reader.plain(1)
+        self.feed = try reader.plain(2)
+    }
+}
+
+/// The answer to an accepted command.
+package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
+    package var id: CaseID
+    /// Its version after the command.
+    package var version: UInt64
+    /// Its status after the command.
+    package var status: CaseStatus
+    /// Its owner after the command.
+    package var owner: PrincipalID?
+    /// When, by the shard's time.
+    package var at: Timestamp
+
+    package init(
+        id: CaseID,
+        version: UInt64 = 0,
+        status: CaseStatus,
+        owner: PrincipalID? = nil,
+        at: Timestamp
+    ) {
+        self.id = id
+        self.version = version
+        self.status = status
+        self.owner = owner
+        self.at = at
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.at)
+        writer.optional(4, self.owner)
+        writer.plain(3, self.status)
+        writer.plain(2, self.version)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.id = try reader.plain(1)
+        self.version = try reader.plain(2)
+        self.status = try reader.plain(3)
+        self.owner = try reader.optional(4)
+        self.at = try reader.plain(5)
+    }
+}
+
+/// Why a command was not carried out: a rule said no. The same on every replica, and remembered; don't retry.
+package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
+    /// No such case, or one that this actor may not see.
+    case notFound
+    /// Not in this status.
+    case wrongStatus(action: ActionName, status: CaseStatus)
+    /// Not in this role.
+    case wrongRole(action: ActionName, role: Role)
+    /// Not by the link in a mail, which reads its case, answers and rates: sign in, or ask the centre.
+    case notByLink(action: ActionName)
+    /// Only its owner may.
+    case notOwner(action: ActionName)
+    /// Not this requester's case.
+    case notRequester
+    /// The case belongs to another team or queue.
+    case wrongTeam(team: TeamID)
+    /// Something that must be said was not.
+    case missing(field: String)
+    /// Something is wrong with what was said.
+    case invalid(field: String, reason: String)
+    /// More than `limit` (bytes or items).
+    case tooLong(field: String, limit: UInt32)
+    /// The case changed meanwhile; decide again on `current`.
+    case staleVersion(current: UInt64)
+    /// The agent to give it to can't have it: gone, away, another team, wrong role.
+    case unsuitableAgent(id: PrincipalID, reason: String)
+    /// Was handed up to a supervisor.
+    case needsSupervisor
+    /// More cases than the agent may have.
+    case overLimit(agent: PrincipalID, maximum: UInt32)
+    /// The time has not come.
+    case notDue(dueAt: Timestamp)
+    /// Was done before, and can be done once.
+    case alreadyDone(action: ActionName)
+    /// The idempotency key was used with other content.
+    case keyReused
+    /// A coordinator of an older epoch.
+    case staleEpoch
+    /// They own it and are at work: ask them, or a supervisor.
+    case ownerAtWork(PrincipalID)
+    /// The queue is being removed. Not remembered: the same command a moment later finds it open, or gone.
+    case queueClosed(QueueID)
+    /// An AI agent writes drafts there, and people send them: the queue doesn't let it answer by itself.
+    case draftsOnly(QueueID)
+    /// The customer would never read it: neither a mail address nor a page of their own is known.
+    case noWay(action: ActionName)
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .notFound: 1
+        case .wrongStatus: 2
+        case .wrongRole: 3
+        case .notByLink: 4
+        case .notOwner: 5
+        case .notRequester: 6
+        case .wrongTeam: 7
+        case .missing: 8
+        case .invalid: 9
+        case .tooLong: 10
+        case .staleVersion: 11
+        case .unsuitableAgent: 12
+        case .needsSupervisor: 13
+        case .overLimit: 14
+        case .notDue: 15
+        case .alreadyDone: 16
+        case .keyReused: 17
+        case .staleEpoch: 18
+        case .ownerAtWork: 19
+        case .queueClosed: 20
+        case .draftsOnly: 21
+        case .noWay: 22
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .notFound:
+            let end = writer.count
+            writer.nest(1, since: end)
+        case .wrongStatus(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(2, since: end)
+        case .wrongRole(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(3, since: end)
+        case .notByLink(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(4, since: end)
+        case .notOwner(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(5, since: end)
+        case .notRequester:
+            let end = writer.count
+            writer.nest(6, since: end)
+        case .wrongTeam(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(7, since: end)
+        case .missing(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(8, since: end)
+        case .invalid(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(9, since: end)
+        case .tooLong(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(10, since: end)
+        case .staleVersion(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(11, since: end)
+        case .unsuitableAgent(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(12, since: end)
+        case .needsSupervisor:
+            let end = writer.count
+            writer.nest(13, since: end)
+        case .overLimit(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(14, since: end)
+        case .notDue(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(15, since: end)
+        case .alreadyDone(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(16, since: end)
+        case .keyReused:
+            let end = writer.count
+            writer.nest(17, since: end)
+        case .staleEpoch:
+            let end = writer.count
+            writer.nest(18, since: end)
+        case .ownerAtWork(let value19):
+            writer.put(19, value19)
+        case .queueClosed(let value20):
+            writer.put(20, value20)
+        case .draftsOnly(let value21):
+            writer.put(21, value21)
+        case .noWay(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(22, since: end)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        switch reader.field {
+        case 1:
+            let outer = try reader.enter()
+            self = .notFound
+            try reader.leave(outer)
+            try reader.advance()
+        case 2:
+            let outer = try reader.enter()
+            self = .wrongStatus(action: try reader.plain(1), status: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 3:
+            let outer = try reader.enter()
+            self = .wrongRole(action: try reader.plain(1), role: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 4:
+            let outer = try reader.enter()
+            self = .notByLink(action: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 5:
+            let outer = try reader.enter()
+            self = .notOwner(action: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 6:
+            let outer = try reader.enter()
+            self = .notRequester
+            try reader.leave(outer)
+            try reader.advance()
+        case 7:
+            let outer = try reader.enter()
+            self = .wrongTeam(team: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 8:
+            let outer = try reader.enter()
+            self = .missing(field: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 9:
+            let outer = try reader.enter()
+            self = .invalid(field: try reader.plain(1), reason: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 10:
+            let outer = try reader.enter()
+            self = .tooLong(field: try reader.plain(1), limit: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 11:
+            let outer = try reader.enter()
+            self = .staleVersion(current: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 12:
+            let outer = try reader.enter()
+            self = .unsuitableAgent(id: try reader.plain(1), reason: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 13:
+            let outer = try reader.enter()
+            self = .needsSupervisor
+            try reader.leave(outer)
+            try reader.advance()
+        case 14:
+            let outer = try reader.enter()
+            self = .overLimit(agent: try reader.plain(1), maximum: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 15:
+            let outer = try reader.enter()
+            self = .notDue(dueAt: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 16:
+            let outer = try reader.enter()
+            self = .alreadyDone(action: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 17:
+            let outer = try reader.enter()
+            self = .keyReused
+            try reader.leave(outer)
+            try reader.advance()
+        case 18:
+            let outer = try reader.enter()
+            self = .staleEpoch
+            try reader.leave(outer)
+            try reader.advance()
+        case 19:
+            self = .ownerAtWork(try reader.take())
+        case 20:
+            self = .queueClosed(try reader.take())
+        case 21:
+            self = .draftsOnly(try reader.take())
+        case 22:
+            let outer = try reader.enter()
+            self = .noWay(action: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        default: throw reader.unexpected
+        }
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.fieldNumber == right.fieldNumber else { return false }
+        switch (left, right) {
+        case (.wrongStatus(let left1, let left2), .wrongStatus(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.wrongRole(let left1, let left2), .wrongRole(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.notByLink(let left1), .notByLink(let right1)): return left1 == right1
+        case (.notOwner(let left1), .notOwner(let right1)): return left1 == right1
+        case (.wrongTeam(let left1), .wrongTeam(let right1)): return left1 == right1
+        case (.missing(let left1), .missing(let right1)): return left1.hasSameBytes(as: right1)
+        case (.invalid(let left1, let left2), .invalid(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
+        case (.tooLong(let left1, let left2), .tooLong(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.staleVersion(let left1), .staleVersion(let right1)): return left1 == right1
+        case (.unsuitableAgent(let left1, let left2), .unsuitableAgent(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
+        case (.overLimit(let left1, let left2), .overLimit(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.notDue(let left1), .notDue(let right1)): return left1 == right1
+        case (.alreadyDone(let left1), .alreadyDone(let right1)): return left1 == right1
+        case (.ownerAtWork(let left19), .ownerAtWork(let right19)): return left19 == right19
+        case (.queueClosed(let left20), .queueClosed(let right20)): return left20 == right20
+        case (.draftsOnly(let left21), .draftsOnly(let right21)): return left21 == right21
+        case (.noWay(let left1), .noWay(let right1)): return left1 == right1
+        default: return true
+        }
+    }
+}

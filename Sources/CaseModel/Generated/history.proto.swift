@@ -1,0 +1,842 @@
+// Written by Protocol/generate from casecluster/node/history.proto. Do not edit.
+
+import ClusterPrimitives
+
+/// The head of a change's row, and one link of its case's chain of evidence. It names no customer and holds nobody's
+/// words: salted digests stand in for them, so the chain still verifies after an erasure.
+package struct AuditEntry: Hashable, Sendable, ProtoMessage {
+    package var caseID: CaseID
+    /// The case's version after the command; the first entry has 1.
+    package var version: UInt64
+    /// The shard's time.
+    package var at: Timestamp
+    /// Staff by their name, a customer by a salted digest.
+    package var actor: PrincipalID
+    package var role: Role
+    /// The command came through the link in a mail.
+    package var isByLink: Bool
+    package var action: ActionName
+    /// The number of the first history entry that the command made.
+    package var firstEntry: UInt64
+    /// The number of entries that it made.
+    package var entryCount: UInt32
+    /// The number of those that the customer may read.
+    package var publicEntryCount: UInt32
+    /// The outline before, without its requester; absent for a creation, and if the command left the outline alone.
+    package var before: CaseOutline?
+    /// The outline after, without its requester.
+    package var after: CaseOutline
+    /// The earliest timer that the command set.
+    package var dueAt: Timestamp?
+    /// SHA-256 over the stored salt and the stored public contents; absent without such contents.
+    package var publicDigest: SHA256Digest?
+    /// The same for the staff's contents.
+    package var staffDigest: SHA256Digest?
+    /// SHA-256 of the head before, as it is stored; zeros for the first.
+    package var previous: SHA256Digest
+
+    package init(
+        caseID: CaseID,
+        version: UInt64 = 0,
+        at: Timestamp,
+        actor: PrincipalID,
+        role: Role,
+        isByLink: Bool = false,
+        action: ActionName,
+        firstEntry: UInt64 = 0,
+        entryCount: UInt32 = 0,
+        publicEntryCount: UInt32 = 0,
+        before: CaseOutline? = nil,
+        after: CaseOutline,
+        dueAt: Timestamp? = nil,
+        publicDigest: SHA256Digest? = nil,
+        staffDigest: SHA256Digest? = nil,
+        previous: SHA256Digest
+    ) {
+        self.caseID = caseID
+        self.version = version
+        self.at = at
+        self.actor = actor
+        self.role = role
+        self.isByLink = isByLink
+        self.action = action
+        self.firstEntry = firstEntry
+        self.entryCount = entryCount
+        self.publicEntryCount = publicEntryCount
+        self.before = before
+        self.after = after
+        self.dueAt = dueAt
+        self.publicDigest = publicDigest
+        self.staffDigest = staffDigest
+        self.previous = previous
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(16, self.previous)
+        writer.optional(15, self.staffDigest)
+        writer.optional(14, self.publicDigest)
+        writer.optional(13, self.dueAt)
+        writer.plain(12, self.after)
+        writer.optional(11, self.before)
+        writer.plain(10, self.publicEntryCount)
+        writer.plain(9, self.entryCount)
+        writer.plain(8, self.firstEntry)
+        writer.plain(7, self.action)
+        writer.plain(6, self.isByLink)
+        writer.plain(5, self.role)
+        writer.plain(4, self.actor)
+        writer.plain(3, self.at)
+        writer.plain(2, self.version)
+        writer.plain(1, self.caseID)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.caseID = try reader.plain(1)
+        self.version = try reader.plain(2)
+        self.at = try reader.plain(3)
+        self.actor = try reader.plain(4)
+        self.role = try reader.plain(5)
+        self.isByLink = try reader.plain(6)
+        self.action = try reader.plain(7)
+        self.firstEntry = try reader.plain(8)
+        self.entryCount = try reader.plain(9)
+        self.publicEntryCount = try reader.plain(10)
+        self.before = try reader.optional(11)
+        self.after = try reader.plain(12)
+        self.dueAt = try reader.optional(13)
+        self.publicDigest = try reader.optional(14)
+        self.staffDigest = try reader.optional(15)
+        self.previous = try reader.plain(16)
+    }
+}
+
+/// The customers' names that a head leaves out. They outlive an erasure by ten seconds, so that watches can tell of it.
+package struct CustomerNames: Hashable, Sendable, ProtoMessage {
+    /// The requester after the command.
+    package var requester: PrincipalID
+    /// The requester before, if that was another one.
+    package var former: PrincipalID?
+    /// The command's author, if that was a customer.
+    package var actor: PrincipalID?
+
+    package init(
+        requester: PrincipalID,
+        former: PrincipalID? = nil,
+        actor: PrincipalID? = nil
+    ) {
+        self.requester = requester
+        self.former = former
+        self.actor = actor
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(3, self.actor)
+        writer.optional(2, self.former)
+        writer.plain(1, self.requester)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.requester = try reader.plain(1)
+        self.former = try reader.optional(2)
+        self.actor = try reader.optional(3)
+    }
+}
+
+/// The events of a command for one audience. The staff's contents hold only events that the public ones lack or abridge.
+package struct ChangeContents: Hashable, Sendable, ProtoMessage {
+    package struct Item: Hashable, Sendable, ProtoMessage {
+        /// The event's place among the command's events, from 0.
+        package var offset: UInt32
+        /// The event without its raw message.
+        package var event: CaseEvent
+        /// SHA-256 of the raw message, if this audience may read one.
+        package var rawDigest: SHA256Digest?
+
+        package init(
+            offset: UInt32 = 0,
+            event: CaseEvent,
+            rawDigest: SHA256Digest? = nil
+        ) {
+            self.offset = offset
+            self.event = event
+            self.rawDigest = rawDigest
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(3, self.rawDigest)
+            writer.plain(2, self.event)
+            writer.plain(1, self.offset)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+            self.offset = try reader.plain(1)
+            self.event = try reader.plain(2)
+            self.rawDigest = try reader.optional(3)
+        }
+    }
+
+    /// Ascending by offset.
+    package var items: [ChangeContents.Item]
+
+    package init(
+        items: [ChangeContents.Item] = []
+    ) {
+        self.items = items
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.items)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.items = try reader.repeated(1)
+    }
+}
+
+/// The parts of a case that decide who sees it and in which lists it stands; no text that anybody wrote.
+package struct CaseOutline: Hashable, Sendable, ProtoMessage {
+    package var status: CaseStatus
+    package var owner: PrincipalID?
+    /// The owner's role when it became owner.
+    package var ownerRole: Role?
+    /// Grows with every change of owner.
+    package var ownershipVersion: UInt64
+    /// Where it waits, or waited.
+    package var queue: QueueID
+    /// The queue's team.
+    package var team: TeamID
+    /// The case's customer; empty in a head, and once the case was erased.
+    package var requester: PrincipalID
+    /// They took it off their page.
+    package var isWithdrawn: Bool
+    package var priority: Priority
+    /// Since when it waits in its queue.
+    package var queuedAt: Timestamp
+    /// From whom it came back to its queue, as `CaseRecord.returnedFrom`.
+    package var returnedFrom: Role?
+    /// Rings at its owner, who must accept it in time.
+    package var isRinging: Bool
+    /// To whom it was handed up, while that holds.
+    package var escalationTarget: EscalationTarget?
+    /// Other queues that see the case while it is new.
+    package var alsoFor: [QueueFacts]
+    /// The mover, while they can take it back.
+    package var movedBy: PrincipalID?
+    /// Since when it calls for help.
+    package var needsHelpSince: Timestamp?
+
+    package init(
+        status: CaseStatus,
+        owner: PrincipalID? = nil,
+        ownerRole: Role? = nil,
+        ownershipVersion: UInt64 = 0,
+        queue: QueueID,
+        team: TeamID,
+        requester: PrincipalID = PrincipalID(""),
+        isWithdrawn: Bool = false,
+        priority: Priority,
+        queuedAt: Timestamp,
+        returnedFrom: Role? = nil,
+        isRinging: Bool = false,
+        escalationTarget: EscalationTarget? = nil,
+        alsoFor: [QueueFacts] = [],
+        movedBy: PrincipalID? = nil,
+        needsHelpSince: Timestamp? = nil
+    ) {
+        self.status = status
+        self.owner = owner
+        self.ownerRole = ownerRole
+        self.ownershipVersion = ownershipVersion
+        self.queue = queue
+        self.team = team
+        self.requester = requester
+        self.isWithdrawn = isWithdrawn
+        self.priority = priority
+        self.queuedAt = queuedAt
+        self.returnedFrom = returnedFrom
+        self.isRinging = isRinging
+        self.escalationTarget = escalationTarget
+        self.alsoFor = alsoFor
+        self.movedBy = movedBy
+        self.needsHelpSince = needsHelpSince
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(16, self.needsHelpSince)
+        writer.optional(15, self.movedBy)
+        writer.repeated(14, self.alsoFor)
+        writer.optional(13, self.escalationTarget)
+        writer.plain(12, self.isRinging)
+        writer.optional(11, self.returnedFrom)
+        writer.plain(10, self.queuedAt)
+        writer.plain(9, self.priority)
+        writer.plain(8, self.isWithdrawn)
+        writer.plain(7, self.requester)
+        writer.plain(6, self.team)
+        writer.plain(5, self.queue)
+        writer.plain(4, self.ownershipVersion)
+        writer.optional(3, self.ownerRole)
+        writer.optional(2, self.owner)
+        writer.plain(1, self.status)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.status = try reader.plain(1)
+        self.owner = try reader.optional(2)
+        self.ownerRole = try reader.optional(3)
+        self.ownershipVersion = try reader.plain(4)
+        self.queue = try reader.plain(5)
+        self.team = try reader.plain(6)
+        self.requester = try reader.plain(7)
+        self.isWithdrawn = try reader.plain(8)
+        self.priority = try reader.plain(9)
+        self.queuedAt = try reader.plain(10)
+        self.returnedFrom = try reader.optional(11)
+        self.isRinging = try reader.plain(12)
+        self.escalationTarget = try reader.optional(13)
+        self.alsoFor = try reader.repeated(14)
+        self.movedBy = try reader.optional(15)
+        self.needsHelpSince = try reader.optional(16)
+    }
+}
+
+/// A command's author, origin and salt: everything that can name a customer stands here and not in the audit entry,
+/// whose hash covers it. An erasure drops it.
+package struct SaltedActor: Hashable, Sendable, ProtoMessage {
+    /// The command's salt.
+    package var salt: [UInt8]
+    package var id: PrincipalID
+    /// From where.
+    package var origin: String
+
+    package init(
+        salt: [UInt8] = [],
+        id: PrincipalID,
+        origin: String = ""
+    ) {
+        self.salt = salt
+        self.id = id
+        self.origin = origin
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.origin)
+        writer.plain(2, self.id)
+        writer.plain(1, self.salt)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.salt = try reader.plain(1)
+        self.id = try reader.plain(2)
+        self.origin = try reader.plain(3)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.salt == right.salt else { return false }
+        guard left.id == right.id else { return false }
+        guard left.origin.hasSameBytes(as: right.origin) else { return false }
+        return true
+    }
+}
+
+/// One effect of an accepted command; each is one entry of the case's history.
+package enum CaseEvent: Hashable, Sendable, ProtoMessage {
+    /// The case exists. Carries the first message.
+    case created(NewCase)
+    /// It moved.
+    case statusChanged(from: CaseStatus, to: CaseStatus, action: ActionName, reason: String)
+    /// The owner changed; the role is the new owner's.
+    case ownerChanged(from: PrincipalID?, to: PrincipalID?, role: Role?)
+    /// It waits elsewhere.
+    case queueChanged(from: QueueID, to: QueueFacts)
+    /// A public comment, or a third party's message.
+    case commentAdded(CaseMessage, byThirdParty: Bool)
+    /// An internal note.
+    case noteAdded(text: String, interaction: Interaction?)
+    /// An AI agent wrote down what it would answer.
+    case drafted(text: String)
+    /// It was handed up.
+    case escalated(Escalation)
+    /// It is on hold.
+    case parked(reason: String, until: Timestamp?)
+    /// It waits for somebody. Where the customer's silence solves it, it waits for them so long then.
+    case waiting(PendingReason, solvedFor: TimeSpan? = nil)
+    /// It came to its owner from that status, and goes back at `until` if they have not accepted it by then.
+    case assignedFrom(CaseStatus, until: Timestamp?)
+    /// An offer was handed back.
+    case declined(by: PrincipalID)
+    /// A solution went out at `at`; the timer may close it at `dueAt`.
+    case resolved(at: Timestamp, dueAt: Timestamp)
+    /// It came back from resolved.
+    case reopened
+    case fieldChanged(name: String, from: String, to: String)
+    /// A tag came or went.
+    case tagChanged(tag: String, added: Bool)
+    /// A link came.
+    case linked(CaseLink)
+    /// A contact was added.
+    case interactionAttached(Interaction, text: String)
+    /// The requester's word.
+    case surveySubmitted(Survey)
+    /// Content is erased; who, when, why stay.
+    case erased(reason: String)
+    /// A mail to the customer arrived or failed.
+    case deliveryEnded(DeliveryReport)
+    /// A promise is nearly late, or late.
+    case serviceLevel(ServiceGoal, isLate: Bool)
+    /// It called for help.
+    case calledForHelp(HelpReason)
+    /// A supervisor said that help has come.
+    case helped
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .created: 1
+        case .statusChanged: 2
+        case .ownerChanged: 3
+        case .queueChanged: 4
+        case .commentAdded: 5
+        case .noteAdded: 6
+        case .drafted: 7
+        case .escalated: 8
+        case .parked: 9
+        case .waiting: 10
+        case .assignedFrom: 11
+        case .declined: 12
+        case .resolved: 13
+        case .reopened: 14
+        case .fieldChanged: 15
+        case .tagChanged: 16
+        case .linked: 17
+        case .interactionAttached: 18
+        case .surveySubmitted: 19
+        case .erased: 20
+        case .deliveryEnded: 21
+        case .serviceLevel: 22
+        case .calledForHelp: 23
+        case .helped: 24
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .created(let value1):
+            writer.put(1, value1)
+        case .statusChanged(let value1, let value2, let value3, let value4):
+            let end = writer.count
+            writer.plain(4, value4)
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(2, since: end)
+        case .ownerChanged(let value1, let value2, let value3):
+            let end = writer.count
+            writer.optional(3, value3)
+            writer.optional(2, value2)
+            writer.optional(1, value1)
+            writer.nest(3, since: end)
+        case .queueChanged(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(4, since: end)
+        case .commentAdded(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(5, since: end)
+        case .noteAdded(let value1, let value2):
+            let end = writer.count
+            writer.optional(2, value2)
+            writer.plain(1, value1)
+            writer.nest(6, since: end)
+        case .drafted(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(7, since: end)
+        case .escalated(let value8):
+            writer.put(8, value8)
+        case .parked(let value1, let value2):
+            let end = writer.count
+            writer.optional(2, value2)
+            writer.plain(1, value1)
+            writer.nest(9, since: end)
+        case .waiting(let value1, let value2):
+            let end = writer.count
+            writer.optional(2, value2)
+            writer.plain(1, value1)
+            writer.nest(10, since: end)
+        case .assignedFrom(let value1, let value2):
+            let end = writer.count
+            writer.optional(2, value2)
+            writer.plain(1, value1)
+            writer.nest(11, since: end)
+        case .declined(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(12, since: end)
+        case .resolved(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(13, since: end)
+        case .reopened:
+            let end = writer.count
+            writer.nest(14, since: end)
+        case .fieldChanged(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(15, since: end)
+        case .tagChanged(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(16, since: end)
+        case .linked(let value17):
+            writer.put(17, value17)
+        case .interactionAttached(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(18, since: end)
+        case .surveySubmitted(let value19):
+            writer.put(19, value19)
+        case .erased(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(20, since: end)
+        case .deliveryEnded(let value21):
+            writer.put(21, value21)
+        case .serviceLevel(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(22, since: end)
+        case .calledForHelp(let value23):
+            writer.put(23, value23)
+        case .helped:
+            let end = writer.count
+            writer.nest(24, since: end)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        switch reader.field {
+        case 1:
+            self = .created(try reader.take())
+        case 2:
+            let outer = try reader.enter()
+            self = .statusChanged(from: try reader.plain(1), to: try reader.plain(2), action: try reader.plain(3), reason: try reader.plain(4))
+            try reader.leave(outer)
+            try reader.advance()
+        case 3:
+            let outer = try reader.enter()
+            self = .ownerChanged(from: try reader.optional(1), to: try reader.optional(2), role: try reader.optional(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 4:
+            let outer = try reader.enter()
+            self = .queueChanged(from: try reader.plain(1), to: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 5:
+            let outer = try reader.enter()
+            self = .commentAdded(try reader.plain(1), byThirdParty: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 6:
+            let outer = try reader.enter()
+            self = .noteAdded(text: try reader.plain(1), interaction: try reader.optional(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 7:
+            let outer = try reader.enter()
+            self = .drafted(text: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 8:
+            self = .escalated(try reader.take())
+        case 9:
+            let outer = try reader.enter()
+            self = .parked(reason: try reader.plain(1), until: try reader.optional(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 10:
+            let outer = try reader.enter()
+            self = .waiting(try reader.plain(1), solvedFor: try reader.optional(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 11:
+            let outer = try reader.enter()
+            self = .assignedFrom(try reader.plain(1), until: try reader.optional(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 12:
+            let outer = try reader.enter()
+            self = .declined(by: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 13:
+            let outer = try reader.enter()
+            self = .resolved(at: try reader.plain(1), dueAt: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 14:
+            let outer = try reader.enter()
+            self = .reopened
+            try reader.leave(outer)
+            try reader.advance()
+        case 15:
+            let outer = try reader.enter()
+            self = .fieldChanged(name: try reader.plain(1), from: try reader.plain(2), to: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 16:
+            let outer = try reader.enter()
+            self = .tagChanged(tag: try reader.plain(1), added: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 17:
+            self = .linked(try reader.take())
+        case 18:
+            let outer = try reader.enter()
+            self = .interactionAttached(try reader.plain(1), text: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 19:
+            self = .surveySubmitted(try reader.take())
+        case 20:
+            let outer = try reader.enter()
+            self = .erased(reason: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 21:
+            self = .deliveryEnded(try reader.take())
+        case 22:
+            let outer = try reader.enter()
+            self = .serviceLevel(try reader.plain(1), isLate: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 23:
+            self = .calledForHelp(try reader.take())
+        case 24:
+            let outer = try reader.enter()
+            self = .helped
+            try reader.leave(outer)
+            try reader.advance()
+        default: throw reader.unexpected
+        }
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.fieldNumber == right.fieldNumber else { return false }
+        switch (left, right) {
+        case (.created(let left1), .created(let right1)): return left1 == right1
+        case (.statusChanged(let left1, let left2, let left3, let left4), .statusChanged(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4.hasSameBytes(as: right4)
+        case (.ownerChanged(let left1, let left2, let left3), .ownerChanged(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.queueChanged(let left1, let left2), .queueChanged(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.commentAdded(let left1, let left2), .commentAdded(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.noteAdded(let left1, let left2), .noteAdded(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.drafted(let left1), .drafted(let right1)): return left1.hasSameBytes(as: right1)
+        case (.escalated(let left8), .escalated(let right8)): return left8 == right8
+        case (.parked(let left1, let left2), .parked(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.waiting(let left1, let left2), .waiting(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.assignedFrom(let left1, let left2), .assignedFrom(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.declined(let left1), .declined(let right1)): return left1 == right1
+        case (.resolved(let left1, let left2), .resolved(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.fieldChanged(let left1, let left2, let left3), .fieldChanged(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2) && left3.hasSameBytes(as: right3)
+        case (.tagChanged(let left1, let left2), .tagChanged(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.linked(let left17), .linked(let right17)): return left17 == right17
+        case (.interactionAttached(let left1, let left2), .interactionAttached(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
+        case (.surveySubmitted(let left19), .surveySubmitted(let right19)): return left19 == right19
+        case (.erased(let left1), .erased(let right1)): return left1.hasSameBytes(as: right1)
+        case (.deliveryEnded(let left21), .deliveryEnded(let right21)): return left21 == right21
+        case (.serviceLevel(let left1, let left2), .serviceLevel(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.calledForHelp(let left23), .calledForHelp(let right23)): return left23 == right23
+        default: return true
+        }
+    }
+}
+
+/// Counts of cases. They add up over shards and times, in any order.
+package struct CaseFigures: Hashable, Sendable, ProtoMessage {
+    /// Cases that began. Less than none where more of them turned out to be thank-yous, in another queue by then.
+    package var created: Int64
+    /// Cases that were solved, again after one came back too; a call that ended its case solved it.
+    package var resolved: UInt64
+    /// Cases that ended.
+    package var closed: UInt64
+    /// Cases that came back after a solution, to be answered again.
+    package var reopened: UInt64
+    /// Of `closed`: without a transfer, a second question, or a second answer of staff.
+    package var solvedAtOnce: UInt64
+    /// Answers to a solution, or after the end, that were no more than thanks.
+    package var thanks: UInt64
+    /// Surveys that customers answered, and their ratings together.
+    package var surveys: UInt64
+    /// Ratings of all surveys together.
+    package var ratings: UInt64
+    /// Answers and solutions for which a time was promised.
+    package var promised: UInt64
+    /// Of those: that came in time.
+    package var inTime: UInt64
+    /// From a case's beginning to the first answer of a person of staff.
+    package var firstAnswer: DurationSketch
+    /// From a case's beginning to each solution.
+    package var solution: DurationSketch
+    /// How the backlog changed; of the time `FigureKey.now`, how large it is.
+    package var backlog: Backlog
+
+    package init(
+        created: Int64 = 0,
+        resolved: UInt64 = 0,
+        closed: UInt64 = 0,
+        reopened: UInt64 = 0,
+        solvedAtOnce: UInt64 = 0,
+        thanks: UInt64 = 0,
+        surveys: UInt64 = 0,
+        ratings: UInt64 = 0,
+        promised: UInt64 = 0,
+        inTime: UInt64 = 0,
+        firstAnswer: DurationSketch = DurationSketch(),
+        solution: DurationSketch = DurationSketch(),
+        backlog: Backlog = Backlog()
+    ) {
+        self.created = created
+        self.resolved = resolved
+        self.closed = closed
+        self.reopened = reopened
+        self.solvedAtOnce = solvedAtOnce
+        self.thanks = thanks
+        self.surveys = surveys
+        self.ratings = ratings
+        self.promised = promised
+        self.inTime = inTime
+        self.firstAnswer = firstAnswer
+        self.solution = solution
+        self.backlog = backlog
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(13, self.backlog)
+        writer.plain(12, self.solution)
+        writer.plain(11, self.firstAnswer)
+        writer.plain(10, self.inTime)
+        writer.plain(9, self.promised)
+        writer.plain(8, self.ratings)
+        writer.plain(7, self.surveys)
+        writer.plain(6, self.thanks)
+        writer.plain(5, self.solvedAtOnce)
+        writer.plain(4, self.reopened)
+        writer.plain(3, self.closed)
+        writer.plain(2, self.resolved)
+        writer.plain(1, self.created)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.created = try reader.plain(1)
+        self.resolved = try reader.plain(2)
+        self.closed = try reader.plain(3)
+        self.reopened = try reader.plain(4)
+        self.solvedAtOnce = try reader.plain(5)
+        self.thanks = try reader.plain(6)
+        self.surveys = try reader.plain(7)
+        self.ratings = try reader.plain(8)
+        self.promised = try reader.plain(9)
+        self.inTime = try reader.plain(10)
+        self.firstAnswer = try reader.plain(11)
+        self.solution = try reader.plain(12)
+        self.backlog = try reader.plain(13)
+    }
+}
+
+/// Lengths of time as counts by size: averages are exact, percentiles are off by 3 % at most. Two sketches add up to the
+/// sketch of all their lengths, in any order.
+package struct DurationSketch: Hashable, Sendable, ProtoMessage {
+    package struct SizeClass: Hashable, Sendable, ProtoMessage {
+        package var number: UInt64
+        package var count: UInt64
+
+        package init(
+            number: UInt64 = 0,
+            count: UInt64 = 0
+        ) {
+            self.number = number
+            self.count = count
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(2, self.count)
+            writer.plain(1, self.number)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+            self.number = try reader.plain(1)
+            self.count = try reader.plain(2)
+        }
+    }
+
+    /// How many lengths.
+    package var count: UInt64
+    /// All of them together, in milliseconds.
+    package var sum: UInt64
+    /// Counts by size class, ascending; no class is empty.
+    package var classes: [DurationSketch.SizeClass]
+
+    package init(
+        count: UInt64 = 0,
+        sum: UInt64 = 0,
+        classes: [DurationSketch.SizeClass] = []
+    ) {
+        self.count = count
+        self.sum = sum
+        self.classes = classes
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(3, self.classes)
+        writer.plain(2, self.sum)
+        writer.plain(1, self.count)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.count = try reader.plain(1)
+        self.sum = try reader.plain(2)
+        self.classes = try reader.repeated(3)
+    }
+}
+
+/// How many cases are not solved yet, by whose turn it is; of a span of time, how many more than before.
+package struct Backlog: Hashable, Sendable, ProtoMessage {
+    /// New and escalated: for staff to take.
+    package var waiting: Int64
+    /// Assigned and open: their owners'.
+    package var open: Int64
+    /// Parked and pending: somebody else's.
+    package var pending: Int64
+
+    package init(
+        waiting: Int64 = 0,
+        open: Int64 = 0,
+        pending: Int64 = 0
+    ) {
+        self.waiting = waiting
+        self.open = open
+        self.pending = pending
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.pending)
+        writer.plain(2, self.open)
+        writer.plain(1, self.waiting)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.waiting = try reader.plain(1)
+        self.open = try reader.plain(2)
+        self.pending = try reader.plain(3)
+    }
+}

@@ -1,0 +1,612 @@
+// Written by Protocol/generate from casecluster/node/shard.proto. Do not edit.
+
+import ClusterPrimitives
+
+/// A shard command with the time that the shard's leader stamped it with.
+package struct StampedShardCommand: Hashable, Sendable, ProtoMessage {
+    /// Never behind the shard's last; raised to it when applied.
+    package var at: Timestamp
+    package var command: ShardCommand
+
+    package init(
+        at: Timestamp,
+        command: ShardCommand
+    ) {
+        self.at = at
+        self.command = command
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.command)
+        writer.plain(1, self.at)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.at = try reader.plain(1)
+        self.command = try reader.plain(2)
+    }
+}
+
+/// A command of a shard's log.
+package enum ShardCommand: Hashable, Sendable, ProtoMessage {
+    /// A command on one case, remembered under its key. Indirect, since it is handed on several times before it is
+    /// encoded, and has some thirty references to count each time.
+    indirect case onCase(CaseCommand, IdempotencyScope)
+    /// Claims a contact's key in the shard that the key chooses; answers with the case if it has one by now.
+    case claim(key: String, channel: PrincipalID, contentHash: SHA256Digest)
+    /// Says which case a claimed contact went to. Final: the first record stands.
+    case recordClaim(key: String, channel: PrincipalID, caseID: CaseID)
+    /// The coordinator: close what is due at `asOf`, resume what was parked until then; a page.
+    case sweep(epoch: Epoch, asOf: Timestamp, limit: UInt32)
+    /// The coordinator: the night with this number begins; raises the shard's time to the boundary.
+    case beginNight(epoch: Epoch, night: UInt64, boundary: Timestamp)
+    /// The coordinator: archive a page of what was closed before the boundary.
+    case archivePage(epoch: Epoch, night: UInt64, boundary: Timestamp, limit: UInt32)
+    /// The directory lost somebody: release a page of what they own, and remember that they are gone.
+    case ownerGone(epoch: Epoch, principal: PrincipalID, limit: UInt32)
+    /// The directory has somebody (again): no longer gone.
+    case ownerBack(epoch: Epoch, principal: PrincipalID)
+    /// The coordinator: offers a waiting case to an agent, on the place that this reservation of the epoch keeps.
+    /// Answers 1 where they have it now.
+    case offer(epoch: Epoch, CaseID, to: AgentFacts, reservation: UInt64, lasting: TimeSpan?)
+    /// The coordinator: no place that it reserved up to this number may be used any more.
+    case endReservations(epoch: Epoch, through: UInt64)
+    /// A queue is to be removed: takes no case in before `until`, and answers how many that have not ended are in it.
+    /// Nil opens it again. It opens by itself too, so that nothing stays closed whose remover has died.
+    case closeQueue(QueueID, until: Timestamp?)
+    /// A node is about to send a mail, for the so-manieth time. Answers 1 where it may; nobody else tries before
+    /// `lasting` is over.
+    case beginDelivery(CaseID, entry: UInt64, copy: UInt32, attempt: UInt32, lasting: TimeSpan)
+    /// Records the result of that attempt.
+    case endDelivery(DeliveryResult)
+    /// Mails whose last try failed are due now: of one case, or a page of all. Answers how many.
+    case retryDeliveries(of: CaseID?, limit: UInt32)
+    /// The rules of all queues. A lower directory version than the shard knows changes nothing.
+    case setService(version: UInt64, QueueServices)
+    /// An automatic text is about to be sent to an address. Answers 1 unless it has got `perHour` in this hour.
+    case allowAutomatic(address: String, perHour: UInt32)
+    /// A mail became no case: it stands in a list of its own. Answers 1 the first time that its key is named.
+    case refuseMail(key: String, RefusedMail)
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .onCase: 1
+        case .claim: 2
+        case .recordClaim: 3
+        case .sweep: 4
+        case .beginNight: 5
+        case .archivePage: 6
+        case .ownerGone: 7
+        case .ownerBack: 8
+        case .offer: 9
+        case .endReservations: 10
+        case .closeQueue: 11
+        case .beginDelivery: 12
+        case .endDelivery: 13
+        case .retryDeliveries: 14
+        case .setService: 15
+        case .allowAutomatic: 16
+        case .refuseMail: 17
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .onCase(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(1, since: end)
+        case .claim(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(2, since: end)
+        case .recordClaim(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(3, since: end)
+        case .sweep(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(4, since: end)
+        case .beginNight(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(5, since: end)
+        case .archivePage(let value1, let value2, let value3, let value4):
+            let end = writer.count
+            writer.plain(4, value4)
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(6, since: end)
+        case .ownerGone(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(7, since: end)
+        case .ownerBack(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(8, since: end)
+        case .offer(let value1, let value2, let value3, let value4, let value5):
+            let end = writer.count
+            writer.optional(5, value5)
+            writer.plain(4, value4)
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(9, since: end)
+        case .endReservations(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(10, since: end)
+        case .closeQueue(let value1, let value2):
+            let end = writer.count
+            writer.optional(2, value2)
+            writer.plain(1, value1)
+            writer.nest(11, since: end)
+        case .beginDelivery(let value1, let value2, let value3, let value4, let value5):
+            let end = writer.count
+            writer.plain(5, value5)
+            writer.plain(4, value4)
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(12, since: end)
+        case .endDelivery(let value13):
+            writer.put(13, value13)
+        case .retryDeliveries(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.optional(1, value1)
+            writer.nest(14, since: end)
+        case .setService(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(15, since: end)
+        case .allowAutomatic(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(16, since: end)
+        case .refuseMail(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(17, since: end)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        switch reader.field {
+        case 1:
+            let outer = try reader.enter()
+            self = .onCase(try reader.plain(1), try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 2:
+            let outer = try reader.enter()
+            self = .claim(key: try reader.plain(1), channel: try reader.plain(2), contentHash: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 3:
+            let outer = try reader.enter()
+            self = .recordClaim(key: try reader.plain(1), channel: try reader.plain(2), caseID: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 4:
+            let outer = try reader.enter()
+            self = .sweep(epoch: try reader.plain(1), asOf: try reader.plain(2), limit: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 5:
+            let outer = try reader.enter()
+            self = .beginNight(epoch: try reader.plain(1), night: try reader.plain(2), boundary: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 6:
+            let outer = try reader.enter()
+            self = .archivePage(epoch: try reader.plain(1), night: try reader.plain(2), boundary: try reader.plain(3), limit: try reader.plain(4))
+            try reader.leave(outer)
+            try reader.advance()
+        case 7:
+            let outer = try reader.enter()
+            self = .ownerGone(epoch: try reader.plain(1), principal: try reader.plain(2), limit: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 8:
+            let outer = try reader.enter()
+            self = .ownerBack(epoch: try reader.plain(1), principal: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 9:
+            let outer = try reader.enter()
+            self = .offer(epoch: try reader.plain(1), try reader.plain(2), to: try reader.plain(3), reservation: try reader.plain(4), lasting: try reader.optional(5))
+            try reader.leave(outer)
+            try reader.advance()
+        case 10:
+            let outer = try reader.enter()
+            self = .endReservations(epoch: try reader.plain(1), through: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 11:
+            let outer = try reader.enter()
+            self = .closeQueue(try reader.plain(1), until: try reader.optional(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 12:
+            let outer = try reader.enter()
+            self = .beginDelivery(try reader.plain(1), entry: try reader.plain(2), copy: try reader.plain(3), attempt: try reader.plain(4), lasting: try reader.plain(5))
+            try reader.leave(outer)
+            try reader.advance()
+        case 13:
+            self = .endDelivery(try reader.take())
+        case 14:
+            let outer = try reader.enter()
+            self = .retryDeliveries(of: try reader.optional(1), limit: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 15:
+            let outer = try reader.enter()
+            self = .setService(version: try reader.plain(1), try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 16:
+            let outer = try reader.enter()
+            self = .allowAutomatic(address: try reader.plain(1), perHour: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 17:
+            let outer = try reader.enter()
+            self = .refuseMail(key: try reader.plain(1), try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        default: throw reader.unexpected
+        }
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.fieldNumber == right.fieldNumber else { return false }
+        switch (left, right) {
+        case (.onCase(let left1, let left2), .onCase(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.claim(let left1, let left2, let left3), .claim(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2 == right2 && left3 == right3
+        case (.recordClaim(let left1, let left2, let left3), .recordClaim(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2 == right2 && left3 == right3
+        case (.sweep(let left1, let left2, let left3), .sweep(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.beginNight(let left1, let left2, let left3), .beginNight(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.archivePage(let left1, let left2, let left3, let left4), .archivePage(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
+        case (.ownerGone(let left1, let left2, let left3), .ownerGone(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.ownerBack(let left1, let left2), .ownerBack(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.offer(let left1, let left2, let left3, let left4, let left5), .offer(let right1, let right2, let right3, let right4, let right5)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4 && left5 == right5
+        case (.endReservations(let left1, let left2), .endReservations(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.closeQueue(let left1, let left2), .closeQueue(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.beginDelivery(let left1, let left2, let left3, let left4, let left5), .beginDelivery(let right1, let right2, let right3, let right4, let right5)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4 && left5 == right5
+        case (.endDelivery(let left13), .endDelivery(let right13)): return left13 == right13
+        case (.retryDeliveries(let left1, let left2), .retryDeliveries(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.setService(let left1, let left2), .setService(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.allowAutomatic(let left1, let left2), .allowAutomatic(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.refuseMail(let left1, let left2), .refuseMail(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        default: return true
+        }
+    }
+}
+
+/// Under what a command's result is remembered.
+package struct IdempotencyScope: Hashable, Sendable, ProtoMessage {
+    package var principal: PrincipalID
+    /// The call's full name, as `/casecluster.v1.Cases/Create`.
+    package var method: String
+    /// At most `CaseLimits.keyBytesMax` bytes.
+    package var key: String
+    /// SHA-256 of the canonical request: the same key with another is refused.
+    package var requestHash: SHA256Digest
+
+    package init(
+        principal: PrincipalID,
+        method: String = "",
+        key: String = "",
+        requestHash: SHA256Digest
+    ) {
+        self.principal = principal
+        self.method = method
+        self.key = key
+        self.requestHash = requestHash
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.requestHash)
+        writer.plain(3, self.key)
+        writer.plain(2, self.method)
+        writer.plain(1, self.principal)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.principal = try reader.plain(1)
+        self.method = try reader.plain(2)
+        self.key = try reader.plain(3)
+        self.requestHash = try reader.plain(4)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.principal == right.principal else { return false }
+        guard left.method.hasSameBytes(as: right.method) else { return false }
+        guard left.key.hasSameBytes(as: right.key) else { return false }
+        guard left.requestHash == right.requestHash else { return false }
+        return true
+    }
+}
+
+/// The result of one attempt to send a mail.
+package struct DeliveryResult: Hashable, Sendable, ProtoMessage {
+    package enum Outcome: Hashable, Sendable, ProtoMessage {
+        /// The relay has taken it.
+        case arrived
+        /// The relay refuses it for good: its words.
+        case refused(String)
+        /// The relay could not be reached, or deferred the mail: the reason, and the pause before the next attempt.
+        case postponed(String, pause: TimeSpan)
+
+        /// The number of the member that is set.
+        package var fieldNumber: UInt8 {
+            switch self {
+            case .arrived: 1
+            case .refused: 2
+            case .postponed: 3
+            }
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            switch self {
+            case .arrived:
+                let end = writer.count
+                writer.nest(1, since: end)
+            case .refused(let value2):
+                writer.put(2, value2)
+            case .postponed(let value1, let value2):
+                let end = writer.count
+                writer.plain(2, value2)
+                writer.plain(1, value1)
+                writer.nest(3, since: end)
+            }
+        }
+
+        package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+            switch reader.field {
+            case 1:
+                let outer = try reader.enter()
+                self = .arrived
+                try reader.leave(outer)
+                try reader.advance()
+            case 2:
+                self = .refused(try reader.take())
+            case 3:
+                let outer = try reader.enter()
+                self = .postponed(try reader.plain(1), pause: try reader.plain(2))
+                try reader.leave(outer)
+                try reader.advance()
+            default: throw reader.unexpected
+            }
+        }
+
+        package static func == (left: Self, right: Self) -> Bool {
+            guard left.fieldNumber == right.fieldNumber else { return false }
+            switch (left, right) {
+            case (.refused(let left2), .refused(let right2)): return left2.hasSameBytes(as: right2)
+            case (.postponed(let left1, let left2), .postponed(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+            default: return true
+            }
+        }
+    }
+
+    package var caseID: CaseID
+    /// The entry whose text it is.
+    package var entry: UInt64
+    /// As `SentMail.copy`.
+    package var copy: UInt32
+    /// Which try.
+    package var attempt: UInt32
+    /// To which address.
+    package var recipient: String
+    package var outcome: DeliveryResult.Outcome
+    /// 16 random bytes that the contents' hashes are salted with.
+    package var salt: [UInt8]
+
+    package init(
+        caseID: CaseID,
+        entry: UInt64 = 0,
+        copy: UInt32 = 0,
+        attempt: UInt32 = 0,
+        recipient: String = "",
+        outcome: DeliveryResult.Outcome,
+        salt: [UInt8] = []
+    ) {
+        self.caseID = caseID
+        self.entry = entry
+        self.copy = copy
+        self.attempt = attempt
+        self.recipient = recipient
+        self.outcome = outcome
+        self.salt = salt
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.salt)
+        writer.plain(6, self.outcome)
+        writer.plain(5, self.recipient)
+        writer.plain(4, self.attempt)
+        writer.plain(3, self.copy)
+        writer.plain(2, self.entry)
+        writer.plain(1, self.caseID)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.caseID = try reader.plain(1)
+        self.entry = try reader.plain(2)
+        self.copy = try reader.plain(3)
+        self.attempt = try reader.plain(4)
+        self.recipient = try reader.plain(5)
+        self.outcome = try reader.plain(6)
+        self.salt = try reader.plain(7)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.caseID == right.caseID else { return false }
+        guard left.entry == right.entry else { return false }
+        guard left.copy == right.copy else { return false }
+        guard left.attempt == right.attempt else { return false }
+        guard left.recipient.hasSameBytes(as: right.recipient) else { return false }
+        guard left.outcome == right.outcome else { return false }
+        guard left.salt == right.salt else { return false }
+        return true
+    }
+}
+
+/// A mail that became no case, for whoever looks after the centre's mail. Names nobody but a mail system: an erasure
+/// would not find it.
+package struct RefusedMail: Hashable, Sendable, ProtoMessage {
+    /// The address of its sender; may be empty.
+    package var from: String
+    /// Why it was refused.
+    package var reason: String
+
+    package init(
+        from: String = "",
+        reason: String = ""
+    ) {
+        self.from = from
+        self.reason = reason
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.reason)
+        writer.plain(1, self.from)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.from = try reader.plain(1)
+        self.reason = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.from.hasSameBytes(as: right.from) else { return false }
+        guard left.reason.hasSameBytes(as: right.reason) else { return false }
+        return true
+    }
+}
+
+/// The answer to a shard command; remembered if the command has a key.
+package enum ShardResult: Hashable, Sendable, ProtoMessage {
+    /// Carried out.
+    case accepted(CaseReceipt)
+    /// Refused by rule.
+    case refused(CaseRefusal)
+    /// The key is claimed; the case it went to, if known by now.
+    case claimed(caseID: CaseID?)
+    /// A page was done: how many, whether more is due at that instant, and the next due time after.
+    case swept(count: UInt32, more: Bool, nextDueAt: Timestamp?)
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .accepted: 1
+        case .refused: 2
+        case .claimed: 3
+        case .swept: 4
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .accepted(let value1):
+            writer.put(1, value1)
+        case .refused(let value2):
+            writer.put(2, value2)
+        case .claimed(let value1):
+            let end = writer.count
+            writer.optional(1, value1)
+            writer.nest(3, since: end)
+        case .swept(let value1, let value2, let value3):
+            let end = writer.count
+            writer.optional(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(4, since: end)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        switch reader.field {
+        case 1:
+            self = .accepted(try reader.take())
+        case 2:
+            self = .refused(try reader.take())
+        case 3:
+            let outer = try reader.enter()
+            self = .claimed(caseID: try reader.optional(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 4:
+            let outer = try reader.enter()
+            self = .swept(count: try reader.plain(1), more: try reader.plain(2), nextDueAt: try reader.optional(3))
+            try reader.leave(outer)
+            try reader.advance()
+        default: throw reader.unexpected
+        }
+    }
+}
+
+/// The rules of all queues.
+package struct QueueServices: Hashable, Sendable, ProtoMessage {
+    package struct Item: Hashable, Sendable, ProtoMessage {
+        package var queue: QueueID
+        package var service: QueueService
+
+        package init(
+            queue: QueueID,
+            service: QueueService
+        ) {
+            self.queue = queue
+            self.service = service
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(2, self.service)
+            writer.plain(1, self.queue)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+            self.queue = try reader.plain(1)
+            self.service = try reader.plain(2)
+        }
+    }
+
+    /// Ascending by the bytes of the queue's name.
+    package var items: [QueueServices.Item]
+
+    package init(
+        items: [QueueServices.Item] = []
+    ) {
+        self.items = items
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.items)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.items = try reader.repeated(1)
+    }
+}

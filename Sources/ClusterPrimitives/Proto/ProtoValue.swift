@@ -1,0 +1,209 @@
+// The conformances below are documented by their protocols.
+// swift-format-ignore-file: AllPublicDeclarationsHaveDocumentation
+
+/// The layout of a field's value, as its tag says.
+@frozen public enum WireType: UInt64, Sendable {
+    case varint = 0
+    case fixed64 = 1
+    case delimited = 2
+    case fixed32 = 5
+}
+
+/// A type that a field of a message can have.
+public protocol ProtoValue {
+    static var wireType: WireType { get }
+    /// The value of a missing field; nil where the field must be there: messages, enumerations, case ids, digests.
+    static var protoDefault: Self? { get }
+    /// True if the value equals `protoDefault`.
+    var isProtoDefault: Bool { get }
+    /// Writes the value without its tag.
+    func write(to writer: inout ProtoWriter)
+    /// Reads the value behind its tag.
+    init(from reader: inout ProtoReader) throws(DecodingFault)
+}
+
+/// A message of `Protocol/casecluster/node`. `Protocol/generate` writes all conformances.
+public protocol ProtoMessage: ProtoValue {
+    /// Writes the fields, the last one first.
+    func writeFields(to writer: inout ProtoWriter)
+    /// Reads the fields, the first one first.
+    init(fields reader: inout ProtoReader) throws(DecodingFault)
+    /// The first cluster version that knows all that is set in this value.
+    var versionNeeded: ClusterVersion { get }
+    /// An invariant that the fields' types can't express and this value breaks. Decoding refuses such a value.
+    var brokenInvariant: String? { get }
+}
+
+extension ProtoMessage {
+    @inlinable public static var wireType: WireType { .delimited }
+    @inlinable public static var protoDefault: Self? { nil }
+    @inlinable public var isProtoDefault: Bool { false }
+    @inlinable public var versionNeeded: ClusterVersion { .first }
+    @inlinable public var brokenInvariant: String? { nil }
+
+    @inlinable public func write(to writer: inout ProtoWriter) {
+        let end = writer.count
+        writeFields(to: &writer)
+        writer.varint(UInt64(writer.count - end))
+    }
+
+    @inlinable public init(from reader: inout ProtoReader) throws(DecodingFault) {
+        let outer = try reader.enter()
+        try self.init(whole: &reader)
+        try reader.leave(outer)
+    }
+
+    /// The canonical bytes.
+    @inlinable public var encodedBytes: [UInt8] {
+        var writer = ProtoWriter()
+        writeFields(to: &writer)
+        return writer.bytes
+    }
+
+    /// Reads a message that takes up all of `bytes`. A fault names the field, and the messages that lead to it.
+    @inlinable public init(
+        decoding bytes: [UInt8],
+        unknownFields: ProtoReader.UnknownFields = .refuse
+    ) throws(DecodingFault) {
+        self = try ProtoReader.read(bytes, unknownFields: unknownFields) {
+            reader throws(DecodingFault) in
+            try Self(whole: &reader)
+        }
+    }
+
+    @inlinable init(whole reader: inout ProtoReader) throws(DecodingFault) {
+        do throws(DecodingFault) {
+            try self.init(fields: &reader)
+            _ = try reader.reaches(.max)
+            if let brokenInvariant { throw reader.fault(brokenInvariant) }
+        } catch {
+            throw error.inside(Self.self)
+        }
+    }
+}
+
+extension DecodingFault {
+    @usableFromInline func inside(_ message: Any.Type) -> DecodingFault {
+        DecodingFault(offset: offset, reason: "\(message): \(reason)")
+    }
+}
+
+/// A type of its own that is encoded as a plainer one: ids, times, enumerations. A `.proto` file names it with the option `swift`.
+public protocol ProtoWrapper: ProtoValue {
+    associatedtype RawValue: ProtoValue
+    var rawValue: RawValue { get }
+    init?(rawValue: RawValue)
+}
+
+extension ProtoWrapper {
+    @inlinable public static var wireType: WireType { RawValue.wireType }
+    @inlinable public static var protoDefault: Self? {
+        RawValue.protoDefault.flatMap { Self(rawValue: $0) }
+    }
+    @inlinable public var isProtoDefault: Bool { rawValue.isProtoDefault }
+    @inlinable public func write(to writer: inout ProtoWriter) { rawValue.write(to: &writer) }
+
+    @inlinable public init(from reader: inout ProtoReader) throws(DecodingFault) {
+        guard let value = Self(rawValue: try RawValue(from: &reader)) else {
+            throw reader.fault(reader.field, "has a value that is unknown to this program")
+        }
+        self = value
+    }
+}
+
+extension ProtoValue where Self: FixedWidthInteger {
+    @inlinable public static var wireType: WireType { .varint }
+    @inlinable public static var protoDefault: Self? { 0 }
+    @inlinable public var isProtoDefault: Bool { self == 0 }
+    @inlinable public func write(to writer: inout ProtoWriter) {
+        writer.varint(UInt64(truncatingIfNeeded: self))
+    }
+
+    @inlinable public init(from reader: inout ProtoReader) throws(DecodingFault) {
+        let bits = try reader.varint()
+        self.init(truncatingIfNeeded: bits)
+        guard UInt64(truncatingIfNeeded: self) == bits else {
+            throw reader.fault(reader.field, "is out of range")
+        }
+    }
+}
+
+extension UInt8: ProtoValue {}
+extension UInt16: ProtoValue {}
+extension UInt32: ProtoValue {}
+extension UInt64: ProtoValue {}
+extension Int64: ProtoValue {}
+extension Int: ProtoValue {}
+
+extension Bool: ProtoValue {
+    @inlinable public static var wireType: WireType { .varint }
+    @inlinable public static var protoDefault: Bool? { false }
+    @inlinable public var isProtoDefault: Bool { !self }
+    @inlinable public func write(to writer: inout ProtoWriter) { writer.varint(self ? 1 : 0) }
+
+    public init(from reader: inout ProtoReader) throws(DecodingFault) {
+        let number = try reader.varint()
+        guard number <= 1 else { throw reader.fault(reader.field, "is neither 0 nor 1") }
+        self = number == 1
+    }
+}
+
+extension String: ProtoValue {
+    @inlinable public static var wireType: WireType { .delimited }
+    @inlinable public static var protoDefault: String? { "" }
+    @inlinable public var isProtoDefault: Bool { isEmpty }
+
+    public func write(to writer: inout ProtoWriter) {
+        var text = self
+        text.withUTF8 { writer.delimited($0) }
+    }
+
+    public init(from reader: inout ProtoReader) throws(DecodingFault) {
+        let bytes = try reader.delimited()
+        // Repairing and comparing is faster than `String(validating:)`, which looks up generic types at run time.
+        self.init(decoding: bytes, as: UTF8.self)
+        let isIntact = withUTF8 {
+            UnsafeRawBufferPointer($0).hasSameBytes(as: UnsafeRawBufferPointer(bytes))
+        }
+        guard isIntact else { throw reader.fault(reader.field, "is not UTF-8") }
+    }
+}
+
+extension [UInt8]: ProtoValue {
+    @inlinable public static var wireType: WireType { .delimited }
+    @inlinable public static var protoDefault: [UInt8]? { [] }
+    @inlinable public var isProtoDefault: Bool { isEmpty }
+    public func write(to writer: inout ProtoWriter) {
+        withUnsafeBufferPointer { writer.delimited($0) }
+    }
+    public init(from reader: inout ProtoReader) throws(DecodingFault) {
+        self.init(try reader.delimited())
+    }
+}
+
+extension NodeID: ProtoWrapper {}
+extension Term: ProtoWrapper {}
+extension LogIndex: ProtoWrapper {}
+extension Timestamp: ProtoWrapper {}
+
+extension ShardID: ProtoWrapper {
+    public init(from reader: inout ProtoReader) throws(DecodingFault) {
+        self.init(try UInt16(from: &reader))
+        guard rawValue < Self.countMax else { throw reader.fault(reader.field, "is no shard") }
+    }
+}
+
+extension CaseID: ProtoWrapper {
+    @inlinable public static var protoDefault: CaseID? { nil }
+    @inlinable public var isProtoDefault: Bool { false }
+}
+
+extension TimeSpan: ProtoWrapper {
+    @inlinable public var rawValue: Int64 { milliseconds }
+    @inlinable public init(rawValue: Int64) { self.init(milliseconds: rawValue) }
+}
+
+extension SHA256Digest: ProtoWrapper {
+    @inlinable public var rawValue: [UInt8] { bytes }
+    @inlinable public init?(rawValue: [UInt8]) { self.init(bytes: rawValue) }
+}

@@ -1,0 +1,94 @@
+/// Writes Protocol Buffers in one canonical form: fields ascending, defaults left out, shortest varints, numbers packed.
+///
+/// The writer fills its buffer from the end, so callers give it the last field first. A nested message's length is then known
+/// when it is needed, and a large mail is not moved once for each level of nesting.
+/// Source: protobuf.dev, "Encoding".
+public struct ProtoWriter: ~Copyable {
+    @usableFromInline var buffer: UnsafeMutablePointer<UInt8>
+    /// Bytes of the buffer; at first enough for a command or a record.
+    @usableFromInline var capacity = 1_024
+    /// Unused bytes at the buffer's front.
+    @usableFromInline var free: Int
+
+    /// An empty writer.
+    public init() {
+        buffer = .allocate(capacity: capacity)
+        free = capacity
+    }
+
+    deinit { buffer.deallocate() }
+
+    /// Bytes written so far.
+    @inlinable public var count: Int { capacity &- free }
+
+    /// A copy of the bytes written so far.
+    public var bytes: [UInt8] { Array(UnsafeBufferPointer(start: buffer + free, count: count)) }
+
+    /// Writes a field, also one that has its default: the member of a `oneof`.
+    @inlinable public mutating func put<Value: ProtoValue>(_ number: UInt64, _ value: Value) {
+        value.write(to: &self)
+        varint(number << 3 | Value.wireType.rawValue)
+    }
+
+    /// Writes a plain field, unless it has its default.
+    @inlinable public mutating func plain(_ number: UInt64, _ value: some ProtoValue) {
+        if !value.isProtoDefault { put(number, value) }
+    }
+
+    /// Writes an `optional` field, unless it is nil.
+    @inlinable public mutating func optional(_ number: UInt64, _ value: (some ProtoValue)?) {
+        if let value { put(number, value) }
+    }
+
+    /// Writes a `repeated` field.
+    @inlinable public mutating func repeated<Value: ProtoValue>(_ number: UInt64, _ values: [Value])
+    {
+        guard !values.isEmpty else { return }
+        let (end, isPacked) = (count, Value.wireType == .varint)
+        for value in values.reversed() {
+            if isPacked { value.write(to: &self) } else { put(number, value) }
+        }
+        if isPacked { nest(number, since: end) }
+    }
+
+    /// Makes one field of all that was written since `count` was `end`.
+    @inlinable public mutating func nest(_ number: UInt64, since end: Int) {
+        varint(UInt64(count - end))
+        varint(number << 3 | WireType.delimited.rawValue)
+    }
+
+    @inlinable mutating func varint(_ number: UInt64) {
+        var place = claim(number < 0x80 ? 1 : (70 &- number.leadingZeroBitCount) / 7)
+        var rest = number
+        while rest >= 0x80 {
+            place.pointee = UInt8(truncatingIfNeeded: rest) | 0x80
+            place += 1
+            rest &>>= 7
+        }
+        place.pointee = UInt8(truncatingIfNeeded: rest)
+    }
+
+    @inlinable mutating func delimited(_ bytes: UnsafeBufferPointer<UInt8>) {
+        if let start = bytes.baseAddress {
+            claim(bytes.count).update(from: start, count: bytes.count)
+        }
+        varint(UInt64(bytes.count))
+    }
+
+    /// Returns room for `length` bytes in front of those written.
+    @inlinable mutating func claim(_ length: Int) -> UnsafeMutablePointer<UInt8> {
+        if length > free { grow(by: length) }
+        free &-= length
+        return buffer + free
+    }
+
+    @usableFromInline mutating func grow(by length: Int) {
+        let more = capacity + length
+        let larger = UnsafeMutablePointer<UInt8>.allocate(capacity: capacity + more)
+        (larger + free + more).update(from: buffer + free, count: count)
+        buffer.deallocate()
+        buffer = larger
+        capacity += more
+        free += more
+    }
+}

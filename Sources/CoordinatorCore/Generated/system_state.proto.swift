@@ -1,0 +1,1327 @@
+// Written by Protocol/generate from casecluster/node/system_state.proto. Do not edit.
+
+import CaseModel
+import ClusterPrimitives
+
+/// The use of a token.
+package enum TokenKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
+    package typealias RawValue = UInt8
+
+    /// A person's or a program's own.
+    case access = 1
+    /// The same, made by a node, which keeps it in its data directory.
+    case node = 2
+    /// Signs in at the desk, once. Revoked when it has.
+    case signIn = 3
+    /// A browser that is signed in.
+    case session = 4
+}
+
+/// One row, read.
+package enum SystemRecord: Hashable, Sendable, ProtoMessage {
+    case meta(SystemMeta)
+    case cluster(ClusterIdentity)
+    case member(MemberRecord)
+    case shard(ShardPlacement)
+    case settings(ClusterSettings)
+    case team(Team)
+    case queue(WorkQueue)
+    case principal(DirectoryEntry)
+    case presence(PresenceRecord)
+    case token(AccessToken)
+    case notice(OwnerNotice)
+    case night(NightRecord)
+    case result(RememberedResult)
+    /// A removed principal: the name is never given again.
+    case formerName(PrincipalID)
+    case reply(CannedReply)
+    /// Stands in the store alone.
+    case change(DirectoryChange)
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .meta: 1
+        case .cluster: 2
+        case .member: 3
+        case .shard: 4
+        case .settings: 5
+        case .team: 6
+        case .queue: 7
+        case .principal: 8
+        case .presence: 9
+        case .token: 10
+        case .notice: 11
+        case .night: 12
+        case .result: 13
+        case .formerName: 14
+        case .reply: 15
+        case .change: 16
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .meta(let value1):
+            writer.put(1, value1)
+        case .cluster(let value2):
+            writer.put(2, value2)
+        case .member(let value3):
+            writer.put(3, value3)
+        case .shard(let value4):
+            writer.put(4, value4)
+        case .settings(let value5):
+            writer.put(5, value5)
+        case .team(let value6):
+            writer.put(6, value6)
+        case .queue(let value7):
+            writer.put(7, value7)
+        case .principal(let value8):
+            writer.put(8, value8)
+        case .presence(let value9):
+            writer.put(9, value9)
+        case .token(let value10):
+            writer.put(10, value10)
+        case .notice(let value11):
+            writer.put(11, value11)
+        case .night(let value12):
+            writer.put(12, value12)
+        case .result(let value13):
+            writer.put(13, value13)
+        case .formerName(let value14):
+            writer.put(14, value14)
+        case .reply(let value15):
+            writer.put(15, value15)
+        case .change(let value16):
+            writer.put(16, value16)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        switch reader.field {
+        case 1:
+            self = .meta(try reader.take())
+        case 2:
+            self = .cluster(try reader.take())
+        case 3:
+            self = .member(try reader.take())
+        case 4:
+            self = .shard(try reader.take())
+        case 5:
+            self = .settings(try reader.take())
+        case 6:
+            self = .team(try reader.take())
+        case 7:
+            self = .queue(try reader.take())
+        case 8:
+            self = .principal(try reader.take())
+        case 9:
+            self = .presence(try reader.take())
+        case 10:
+            self = .token(try reader.take())
+        case 11:
+            self = .notice(try reader.take())
+        case 12:
+            self = .night(try reader.take())
+        case 13:
+            self = .result(try reader.take())
+        case 14:
+            self = .formerName(try reader.take())
+        case 15:
+            self = .reply(try reader.take())
+        case 16:
+            self = .change(try reader.take())
+        default: throw reader.unexpected
+        }
+    }
+}
+
+/// The counters that grow with the log: one row, written by every command.
+package struct SystemMeta: Hashable, Sendable, ProtoMessage {
+    /// The highest time that a command carried.
+    package var now: Timestamp
+    /// The highest epoch that coordinated.
+    package var epoch: Epoch
+    /// Grows with every change of the directory.
+    package var directoryVersion: UInt64
+    /// Grows with every change of members or the shard map.
+    package var mapVersion: UInt64
+    /// Links in the directory's chain of evidence.
+    package var changes: UInt64
+    /// The hash of the last one.
+    package var lastChange: SHA256Digest
+
+    package init(
+        now: Timestamp = Timestamp.zero,
+        epoch: Epoch = Epoch(incarnation: 0, term: .zero),
+        directoryVersion: UInt64 = 0,
+        mapVersion: UInt64 = 0,
+        changes: UInt64 = 0,
+        lastChange: SHA256Digest = DirectoryChange.root
+    ) {
+        self.now = now
+        self.epoch = epoch
+        self.directoryVersion = directoryVersion
+        self.mapVersion = mapVersion
+        self.changes = changes
+        self.lastChange = lastChange
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.lastChange)
+        writer.plain(5, self.changes)
+        writer.plain(4, self.mapVersion)
+        writer.plain(3, self.directoryVersion)
+        writer.plain(2, self.epoch)
+        writer.plain(1, self.now)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.now = try reader.plain(1)
+        self.epoch = try reader.plain(2)
+        self.directoryVersion = try reader.plain(3)
+        self.mapVersion = try reader.plain(4)
+        self.changes = try reader.plain(5)
+        self.lastChange = try reader.plain(6)
+    }
+}
+
+/// A cluster's identity, from its founding on.
+package struct ClusterIdentity: Hashable, Sendable, ProtoMessage {
+    /// 16 random bytes: two clusters never mistake each other.
+    package var id: [UInt8]
+    /// When it was founded.
+    package var createdAt: Timestamp
+    /// Fixed for ever: 1...1024.
+    package var shardCount: UInt32
+    /// Grows with every restore from backup.
+    package var incarnation: UInt64
+    /// The version of the replicated formats in use.
+    package var version: UInt32
+    /// 32 random bytes that only the nodes know. They seal the tokens that callers carry.
+    package var secret: [UInt8]
+
+    package init(
+        id: [UInt8] = [],
+        createdAt: Timestamp,
+        shardCount: UInt32 = 0,
+        incarnation: UInt64 = 0,
+        version: UInt32 = 0,
+        secret: [UInt8] = []
+    ) {
+        self.id = id
+        self.createdAt = createdAt
+        self.shardCount = shardCount
+        self.incarnation = incarnation
+        self.version = version
+        self.secret = secret
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.secret)
+        writer.plain(5, self.version)
+        writer.plain(4, self.incarnation)
+        writer.plain(3, self.shardCount)
+        writer.plain(2, self.createdAt)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.id = try reader.plain(1)
+        self.createdAt = try reader.plain(2)
+        self.shardCount = try reader.plain(3)
+        self.incarnation = try reader.plain(4)
+        self.version = try reader.plain(5)
+        self.secret = try reader.plain(6)
+    }
+}
+
+/// A node of the cluster.
+package struct Member: Hashable, Sendable, ProtoMessage {
+    /// The node. Never used again, also when it has left.
+    package var id: NodeID
+    /// Where other nodes reach it: `host:port`.
+    package var peerAddress: String
+    /// Where clients reach it: `host:port`.
+    package var clientAddress: String
+    /// The highest version of the cluster's formats that its program knows.
+    package var versionKnown: UInt32
+
+    package init(
+        id: NodeID,
+        peerAddress: String = "",
+        clientAddress: String = "",
+        versionKnown: UInt32 = SystemLimits.clusterVersionKnown
+    ) {
+        self.id = id
+        self.peerAddress = peerAddress
+        self.clientAddress = clientAddress
+        self.versionKnown = versionKnown
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.versionKnown)
+        writer.plain(3, self.clientAddress)
+        writer.plain(2, self.peerAddress)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.id = try reader.plain(1)
+        self.peerAddress = try reader.plain(2)
+        self.clientAddress = try reader.plain(3)
+        self.versionKnown = try reader.plain(4)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id == right.id else { return false }
+        guard left.peerAddress.hasSameBytes(as: right.peerAddress) else { return false }
+        guard left.clientAddress.hasSameBytes(as: right.clientAddress) else { return false }
+        guard left.versionKnown == right.versionKnown else { return false }
+        return true
+    }
+}
+
+package struct MemberRecord: Hashable, Sendable, ProtoMessage {
+    /// The node.
+    package var member: Member
+    /// Since when.
+    package var joinedAt: Timestamp
+    /// When it left; nil while it is active.
+    package var removedAt: Timestamp?
+    /// The node that takes its replicas over, after which it is removed; nil for a member that stays.
+    package var successor: NodeID?
+
+    package init(
+        member: Member,
+        joinedAt: Timestamp,
+        removedAt: Timestamp? = nil,
+        successor: NodeID? = nil
+    ) {
+        self.member = member
+        self.joinedAt = joinedAt
+        self.removedAt = removedAt
+        self.successor = successor
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(4, self.successor)
+        writer.optional(3, self.removedAt)
+        writer.plain(2, self.joinedAt)
+        writer.plain(1, self.member)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.member = try reader.plain(1)
+        self.joinedAt = try reader.plain(2)
+        self.removedAt = try reader.optional(3)
+        self.successor = try reader.optional(4)
+    }
+}
+
+/// Where the replicas of one shard are, and where they should be.
+package struct ShardPlacement: Hashable, Sendable, ProtoMessage {
+    package var shard: ShardID
+    /// The voters of the shard's own Raft configuration, in its order.
+    package var voters: [NodeID]
+    /// The learners of that configuration, in its order.
+    package var learners: [NodeID]
+    /// The log index of that configuration; an older report is passed over. Zero at the founding.
+    package var configurationIndex: LogIndex
+    /// Where the coordinator wants the voters: the shard's leader moves towards it.
+    package var target: [NodeID]
+
+    package init(
+        shard: ShardID,
+        voters: [NodeID] = [],
+        learners: [NodeID] = [],
+        configurationIndex: LogIndex,
+        target: [NodeID] = []
+    ) {
+        self.shard = shard
+        self.voters = voters
+        self.learners = learners
+        self.configurationIndex = configurationIndex
+        self.target = target
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(5, self.target)
+        writer.plain(4, self.configurationIndex)
+        writer.repeated(3, self.learners)
+        writer.repeated(2, self.voters)
+        writer.plain(1, self.shard)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.shard = try reader.plain(1)
+        self.voters = try reader.repeated(2)
+        self.learners = try reader.repeated(3)
+        self.configurationIndex = try reader.plain(4)
+        self.target = try reader.repeated(5)
+    }
+}
+
+/// A group of people who handle cases together.
+package struct Team: Hashable, Sendable, ProtoMessage {
+    /// Its name in commands.
+    package var id: TeamID
+    /// Its name for people; may be empty.
+    package var title: String
+
+    package init(
+        id: TeamID,
+        title: String = ""
+    ) {
+        self.id = id
+        self.title = title
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.title)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.id = try reader.plain(1)
+        self.title = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id == right.id else { return false }
+        guard left.title.hasSameBytes(as: right.title) else { return false }
+        return true
+    }
+}
+
+/// Where unassigned cases of one topic wait.
+package struct WorkQueue: Hashable, Sendable, ProtoMessage {
+    /// Its name in commands.
+    package var id: QueueID
+    /// Its name for people; may be empty.
+    package var title: String
+    package var team: TeamID
+    /// The addresses, numbers and widgets that lead here, as `ContactURI` writes them. Sorted, each once.
+    package var recipients: [String]
+    /// Skills that its cases ask for. Sorted, each once.
+    package var requiredSkills: [String]
+    /// A public comment by the owner of an open case makes it pending.
+    package var commentPends: Bool
+    /// AI agents take its new cases and answer customers, without a person having read what they say.
+    package var aiSendsUnseen: Bool
+    /// The dispatcher leaves its new cases to AI agents for `offerTime`, where they may answer.
+    package var isAIFirst: Bool
+    /// How long an offer stands that the agent doesn't accept.
+    package var offerTime: TimeSpan
+    /// New cases by mail are acknowledged.
+    package var acknowledges: Bool
+    /// Stands below each answer by mail; may have lines.
+    package var signature: String
+    /// Its promises and opening hours.
+    package var service: QueueService
+    /// How long an owner who is not there keeps a case whose customer waits, in opening time.
+    package var absentTime: TimeSpan
+    /// Supervisors whom its cases call for help; empty for all of the team. Sorted, each once.
+    package var helpers: [PrincipalID]
+
+    package init(
+        id: QueueID,
+        title: String = "",
+        team: TeamID,
+        recipients: [String] = [],
+        requiredSkills: [String] = [],
+        commentPends: Bool = false,
+        aiSendsUnseen: Bool = false,
+        isAIFirst: Bool = false,
+        offerTime: TimeSpan = SystemLimits.offerTimeDefault,
+        acknowledges: Bool = false,
+        signature: String = "",
+        service: QueueService = QueueService(),
+        absentTime: TimeSpan = SystemLimits.absentTimeDefault,
+        helpers: [PrincipalID] = []
+    ) {
+        self.id = id
+        self.title = title
+        self.team = team
+        self.recipients = recipients
+        self.requiredSkills = requiredSkills
+        self.commentPends = commentPends
+        self.aiSendsUnseen = aiSendsUnseen
+        self.isAIFirst = isAIFirst
+        self.offerTime = offerTime
+        self.acknowledges = acknowledges
+        self.signature = signature
+        self.service = service
+        self.absentTime = absentTime
+        self.helpers = helpers
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(14, self.helpers)
+        writer.plain(13, self.absentTime)
+        writer.plain(12, self.service)
+        writer.plain(11, self.signature)
+        writer.plain(10, self.acknowledges)
+        writer.plain(9, self.offerTime)
+        writer.plain(8, self.isAIFirst)
+        writer.plain(7, self.aiSendsUnseen)
+        writer.plain(6, self.commentPends)
+        writer.repeated(5, self.requiredSkills)
+        writer.repeated(4, self.recipients)
+        writer.plain(3, self.team)
+        writer.plain(2, self.title)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.id = try reader.plain(1)
+        self.title = try reader.plain(2)
+        self.team = try reader.plain(3)
+        self.recipients = try reader.repeated(4)
+        self.requiredSkills = try reader.repeated(5)
+        self.commentPends = try reader.plain(6)
+        self.aiSendsUnseen = try reader.plain(7)
+        self.isAIFirst = try reader.plain(8)
+        self.offerTime = try reader.plain(9)
+        self.acknowledges = try reader.plain(10)
+        self.signature = try reader.plain(11)
+        self.service = try reader.plain(12)
+        self.absentTime = try reader.plain(13)
+        self.helpers = try reader.repeated(14)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id == right.id else { return false }
+        guard left.title.hasSameBytes(as: right.title) else { return false }
+        guard left.team == right.team else { return false }
+        guard left.recipients.hasSameBytes(as: right.recipients) else { return false }
+        guard left.requiredSkills.hasSameBytes(as: right.requiredSkills) else { return false }
+        guard left.commentPends == right.commentPends else { return false }
+        guard left.aiSendsUnseen == right.aiSendsUnseen else { return false }
+        guard left.isAIFirst == right.isAIFirst else { return false }
+        guard left.offerTime == right.offerTime else { return false }
+        guard left.acknowledges == right.acknowledges else { return false }
+        guard left.signature.hasSameBytes(as: right.signature) else { return false }
+        guard left.service == right.service else { return false }
+        guard left.absentTime == right.absentTime else { return false }
+        guard left.helpers == right.helpers else { return false }
+        return true
+    }
+}
+
+/// A text that staff send often.
+package struct CannedReply: Hashable, Sendable, ProtoMessage {
+    /// Its name, for people to choose by; unique.
+    package var name: String
+    /// `{customer}` and `{agent}` stand for their names.
+    package var text: String
+
+    package init(
+        name: String = "",
+        text: String = ""
+    ) {
+        self.name = name
+        self.text = text
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.text)
+        writer.plain(1, self.name)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.name = try reader.plain(1)
+        self.text = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.text.hasSameBytes(as: right.text) else { return false }
+        return true
+    }
+}
+
+/// A principal of the directory: staff, an AI agent, an admin, a channel, or a requester.
+package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
+    /// The name in commands.
+    package var id: PrincipalID
+    /// In which capacity this principal acts; never `.system`.
+    package var role: Role
+    /// The name for people; may be empty.
+    package var title: String
+    /// Agents, supervisors and reviewers: sorted, each once. Empty for others.
+    package var teams: [TeamID]
+    /// AI agents: sorted, each once. Empty for others.
+    package var queues: [QueueID]
+    /// Requesters: verified addresses and numbers, as `ContactURI` writes them; sorted, each once. Empty for others.
+    package var contacts: [String]
+    /// Agents, supervisors and AI agents: what they know. Sorted, each once.
+    package var skills: [String]
+    /// The most cases in assigned and open at a time; 0 where nobody said.
+    package var caseMaximum: UInt32
+
+    package init(
+        id: PrincipalID,
+        role: Role,
+        title: String = "",
+        teams: [TeamID] = [],
+        queues: [QueueID] = [],
+        contacts: [String] = [],
+        skills: [String] = [],
+        caseMaximum: UInt32 = 0
+    ) {
+        self.id = id
+        self.role = role
+        self.title = title
+        self.teams = teams
+        self.queues = queues
+        self.contacts = contacts
+        self.skills = skills
+        self.caseMaximum = caseMaximum
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(8, self.caseMaximum)
+        writer.repeated(7, self.skills)
+        writer.repeated(6, self.contacts)
+        writer.repeated(5, self.queues)
+        writer.repeated(4, self.teams)
+        writer.plain(3, self.title)
+        writer.plain(2, self.role)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.id = try reader.plain(1)
+        self.role = try reader.plain(2)
+        self.title = try reader.plain(3)
+        self.teams = try reader.repeated(4)
+        self.queues = try reader.repeated(5)
+        self.contacts = try reader.repeated(6)
+        self.skills = try reader.repeated(7)
+        self.caseMaximum = try reader.plain(8)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id == right.id else { return false }
+        guard left.role == right.role else { return false }
+        guard left.title.hasSameBytes(as: right.title) else { return false }
+        guard left.teams == right.teams else { return false }
+        guard left.queues == right.queues else { return false }
+        guard left.contacts.hasSameBytes(as: right.contacts) else { return false }
+        guard left.skills.hasSameBytes(as: right.skills) else { return false }
+        guard left.caseMaximum == right.caseMaximum else { return false }
+        return true
+    }
+}
+
+/// A presence that somebody set.
+package struct PresenceRecord: Hashable, Sendable, ProtoMessage {
+    package var principal: PrincipalID
+    package var presence: Presence
+    /// Since when.
+    package var since: Timestamp
+    /// The person who has turned the switch last; nil for the cluster, since a call or chat was not taken in time.
+    package var by: PrincipalID?
+
+    package init(
+        principal: PrincipalID,
+        presence: Presence,
+        since: Timestamp,
+        by: PrincipalID? = nil
+    ) {
+        self.principal = principal
+        self.presence = presence
+        self.since = since
+        self.by = by
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(4, self.by)
+        writer.plain(3, self.since)
+        writer.plain(2, self.presence)
+        writer.plain(1, self.principal)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.principal = try reader.plain(1)
+        self.presence = try reader.plain(2)
+        self.since = try reader.plain(3)
+        self.by = try reader.optional(4)
+    }
+}
+
+/// A token on record.
+package struct AccessToken: Hashable, Sendable, ProtoMessage {
+    /// Its name.
+    package var id: String
+    /// SHA-256 of the secret.
+    package var secretHash: SHA256Digest
+    package var principal: PrincipalID
+    /// The principal's role when it was issued; it counts only while the principal has that role.
+    package var role: Role
+    /// When it was issued.
+    package var createdAt: Timestamp
+    /// From when it no longer counts; nil for never.
+    package var expiresAt: Timestamp?
+    /// Since when it is revoked, or used up; nil while it is not.
+    package var revokedAt: Timestamp?
+    package var kind: TokenKind
+    /// A session's: the id of the token that it was begun with.
+    package var begunWith: String
+
+    package init(
+        id: String = "",
+        secretHash: SHA256Digest,
+        principal: PrincipalID,
+        role: Role,
+        createdAt: Timestamp,
+        expiresAt: Timestamp? = nil,
+        revokedAt: Timestamp? = nil,
+        kind: TokenKind,
+        begunWith: String = ""
+    ) {
+        self.id = id
+        self.secretHash = secretHash
+        self.principal = principal
+        self.role = role
+        self.createdAt = createdAt
+        self.expiresAt = expiresAt
+        self.revokedAt = revokedAt
+        self.kind = kind
+        self.begunWith = begunWith
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(9, self.begunWith)
+        writer.plain(8, self.kind)
+        writer.optional(7, self.revokedAt)
+        writer.optional(6, self.expiresAt)
+        writer.plain(5, self.createdAt)
+        writer.plain(4, self.role)
+        writer.plain(3, self.principal)
+        writer.plain(2, self.secretHash)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.id = try reader.plain(1)
+        self.secretHash = try reader.plain(2)
+        self.principal = try reader.plain(3)
+        self.role = try reader.plain(4)
+        self.createdAt = try reader.plain(5)
+        self.expiresAt = try reader.optional(6)
+        self.revokedAt = try reader.optional(7)
+        self.kind = try reader.plain(8)
+        self.begunWith = try reader.plain(9)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id.hasSameBytes(as: right.id) else { return false }
+        guard left.secretHash == right.secretHash else { return false }
+        guard left.principal == right.principal else { return false }
+        guard left.role == right.role else { return false }
+        guard left.createdAt == right.createdAt else { return false }
+        guard left.expiresAt == right.expiresAt else { return false }
+        guard left.revokedAt == right.revokedAt else { return false }
+        guard left.kind == right.kind else { return false }
+        guard left.begunWith.hasSameBytes(as: right.begunWith) else { return false }
+        return true
+    }
+}
+
+/// Tells every shard that an owner left the directory, or came back. A `gone` notice stays when all shards know, so that
+/// a return is told; a `back` notice is dropped then.
+package struct OwnerNotice: Hashable, Sendable, ProtoMessage {
+    package enum Kind: UInt8, CaseIterable, Sendable, ProtoWrapper {
+        package typealias RawValue = UInt8
+
+        /// Left: release what they own.
+        case gone = 1
+        /// Returned: no longer gone.
+        case back = 2
+    }
+
+    package var principal: PrincipalID
+    package var kind: OwnerNotice.Kind
+    /// Tells this notice from an earlier one of the same principal: the log index of the command that made it.
+    package var generation: UInt64
+    /// The shards that were told.
+    package var shardsDone: ShardSet
+
+    package init(
+        principal: PrincipalID,
+        kind: OwnerNotice.Kind,
+        generation: UInt64 = 0,
+        shardsDone: ShardSet
+    ) {
+        self.principal = principal
+        self.kind = kind
+        self.generation = generation
+        self.shardsDone = shardsDone
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.shardsDone)
+        writer.plain(3, self.generation)
+        writer.plain(2, self.kind)
+        writer.plain(1, self.principal)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.principal = try reader.plain(1)
+        self.kind = try reader.plain(2)
+        self.generation = try reader.plain(3)
+        self.shardsDone = try reader.plain(4)
+    }
+}
+
+/// One nightly run on record: planned, each shard done, finished.
+///
+/// Invariants: numbers follow each other; boundaries rise; only the last one may be unfinished.
+package struct NightRecord: Hashable, Sendable, ProtoMessage {
+    /// 1 for the first.
+    package var number: UInt64
+    /// Cases that closed before this instant are archived; later ones belong to the next night.
+    package var boundary: Timestamp
+    /// When it was planned, by the system group's time.
+    package var plannedAt: Timestamp
+    /// The epoch of the coordinator that planned it.
+    package var epoch: Epoch
+    package var shardsDone: ShardSet
+    /// When all were done; nil while it runs.
+    package var finishedAt: Timestamp?
+
+    package init(
+        number: UInt64 = 0,
+        boundary: Timestamp,
+        plannedAt: Timestamp,
+        epoch: Epoch,
+        shardsDone: ShardSet,
+        finishedAt: Timestamp? = nil
+    ) {
+        self.number = number
+        self.boundary = boundary
+        self.plannedAt = plannedAt
+        self.epoch = epoch
+        self.shardsDone = shardsDone
+        self.finishedAt = finishedAt
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(6, self.finishedAt)
+        writer.plain(5, self.shardsDone)
+        writer.plain(4, self.epoch)
+        writer.plain(3, self.plannedAt)
+        writer.plain(2, self.boundary)
+        writer.plain(1, self.number)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.number = try reader.plain(1)
+        self.boundary = try reader.plain(2)
+        self.plannedAt = try reader.plain(3)
+        self.epoch = try reader.plain(4)
+        self.shardsDone = try reader.plain(5)
+        self.finishedAt = try reader.optional(6)
+    }
+}
+
+/// A change of the directory or the settings that somebody made: one link of the directory's chain of evidence.
+///
+/// The chain is kept in the store alone: the state knows its length and its last hash (`SystemMeta`). What is said of
+/// customers is left out, so that the record of one can be erased: their changes name no subject and no contents.
+package struct DirectoryChange: Hashable, Sendable, ProtoMessage {
+    /// The kind of entry that was changed. The raw values are those of `RecordKind`.
+    package enum Subject: UInt8, CaseIterable, Sendable, ProtoWrapper {
+        package typealias RawValue = UInt8
+
+        case member = 3
+        case settings = 5
+        case team = 6
+        case queue = 7
+        case principal = 8
+        case token = 10
+        case reply = 15
+    }
+
+    /// Runs 1, 2, 3, and so on.
+    package var number: UInt64
+    package var at: Timestamp
+    package var by: PrincipalID
+    /// Their role then.
+    package var role: Role
+    /// From where: a network address.
+    package var origin: String
+    package var subject: DirectoryChange.Subject
+    /// Its name; empty for settings, and where it is a customer's.
+    package var name: String
+    /// There is no such entry any more.
+    package var isRemoval: Bool
+    /// The row before it, as the store had it; nil where there was none.
+    package var before: [UInt8]?
+    /// The row after it; nil where it was removed.
+    package var after: [UInt8]?
+    /// SHA-256 of the change before this one, with its own link; zeros for the first.
+    package var previous: SHA256Digest
+
+    package init(
+        number: UInt64 = 0,
+        at: Timestamp,
+        by: PrincipalID,
+        role: Role,
+        origin: String = "",
+        subject: DirectoryChange.Subject,
+        name: String = "",
+        isRemoval: Bool = false,
+        before: [UInt8]? = nil,
+        after: [UInt8]? = nil,
+        previous: SHA256Digest
+    ) {
+        self.number = number
+        self.at = at
+        self.by = by
+        self.role = role
+        self.origin = origin
+        self.subject = subject
+        self.name = name
+        self.isRemoval = isRemoval
+        self.before = before
+        self.after = after
+        self.previous = previous
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(11, self.previous)
+        writer.optional(10, self.after)
+        writer.optional(9, self.before)
+        writer.plain(8, self.isRemoval)
+        writer.plain(7, self.name)
+        writer.plain(6, self.subject)
+        writer.plain(5, self.origin)
+        writer.plain(4, self.role)
+        writer.plain(3, self.by)
+        writer.plain(2, self.at)
+        writer.plain(1, self.number)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.number = try reader.plain(1)
+        self.at = try reader.plain(2)
+        self.by = try reader.plain(3)
+        self.role = try reader.plain(4)
+        self.origin = try reader.plain(5)
+        self.subject = try reader.plain(6)
+        self.name = try reader.plain(7)
+        self.isRemoval = try reader.plain(8)
+        self.before = try reader.optional(9)
+        self.after = try reader.optional(10)
+        self.previous = try reader.plain(11)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.number == right.number else { return false }
+        guard left.at == right.at else { return false }
+        guard left.by == right.by else { return false }
+        guard left.role == right.role else { return false }
+        guard left.origin.hasSameBytes(as: right.origin) else { return false }
+        guard left.subject == right.subject else { return false }
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.isRemoval == right.isRemoval else { return false }
+        guard left.before == right.before else { return false }
+        guard left.after == right.after else { return false }
+        guard left.previous == right.previous else { return false }
+        return true
+    }
+}
+
+/// A result under its key.
+package struct RememberedResult: Hashable, Sendable, ProtoMessage {
+    /// `IdempotencyScope.digest`.
+    package var digest: SHA256Digest
+    package var requestHash: SHA256Digest
+    package var at: Timestamp
+    package var result: SystemResult
+
+    package init(
+        digest: SHA256Digest,
+        requestHash: SHA256Digest,
+        at: Timestamp,
+        result: SystemResult
+    ) {
+        self.digest = digest
+        self.requestHash = requestHash
+        self.at = at
+        self.result = result
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.result)
+        writer.plain(3, self.at)
+        writer.plain(2, self.requestHash)
+        writer.plain(1, self.digest)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.digest = try reader.plain(1)
+        self.requestHash = try reader.plain(2)
+        self.at = try reader.plain(3)
+        self.result = try reader.plain(4)
+    }
+}
+
+/// The answer to a system command; remembered where the command has a scope.
+package enum SystemResult: Hashable, Sendable, ProtoMessage {
+    /// Carried out, now or by an earlier copy of the command.
+    case accepted(SystemReceipt)
+    /// Refused by rule; nothing changed.
+    case refused(SystemRefusal)
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .accepted: 1
+        case .refused: 2
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .accepted(let value1):
+            writer.put(1, value1)
+        case .refused(let value2):
+            writer.put(2, value2)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        switch reader.field {
+        case 1:
+            self = .accepted(try reader.take())
+        case 2:
+            self = .refused(try reader.take())
+        default: throw reader.unexpected
+        }
+    }
+}
+
+/// The answer to an accepted system command.
+package struct SystemReceipt: Hashable, Sendable, ProtoMessage {
+    /// When, by the system group's time.
+    package var at: Timestamp
+    /// The directory's version after the command.
+    package var directoryVersion: UInt64
+    /// The id of what was changed; empty where there is none.
+    package var subject: String
+
+    package init(
+        at: Timestamp,
+        directoryVersion: UInt64 = 0,
+        subject: String = ""
+    ) {
+        self.at = at
+        self.directoryVersion = directoryVersion
+        self.subject = subject
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.subject)
+        writer.plain(2, self.directoryVersion)
+        writer.plain(1, self.at)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.at = try reader.plain(1)
+        self.directoryVersion = try reader.plain(2)
+        self.subject = try reader.plain(3)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.at == right.at else { return false }
+        guard left.directoryVersion == right.directoryVersion else { return false }
+        guard left.subject.hasSameBytes(as: right.subject) else { return false }
+        return true
+    }
+}
+
+/// Why a system command was not carried out: a rule said no. The same on every replica; repeating it as it is gives the
+/// same answer until the state changes. Texts name fields and ids, never content.
+package enum SystemRefusal: Hashable, Sendable, ProtoMessage {
+    /// The cluster is not founded yet. Retry after it is.
+    case notInitialized
+    /// The cluster is founded already. Drop it.
+    case alreadyInitialized
+    /// The caller's role in the directory does not allow it.
+    case forbidden(role: Role)
+    /// No such thing. Correct the id.
+    case notFound(field: String, id: String)
+    /// The directory was changed since the caller read it. Read it again, and decide anew.
+    case directoryChanged(current: UInt64)
+    /// Is taken, by `id`. Choose another.
+    case exists(field: String, id: String)
+    /// Something is wrong with what was said. Correct it.
+    case invalid(field: String, reason: String)
+    /// More than `limit` bytes. Shorten it.
+    case tooLong(field: String, limit: UInt32)
+    /// More than `limit` items. Remove some first.
+    case tooMany(field: String, limit: UInt32)
+    /// Something (`by`) still refers to it. Change that first.
+    case inUse(field: String, id: String, by: String)
+    /// No admin would have a token that works: issue another first. So for the last admin, and for the last token.
+    case lastAdmin
+    /// A member's program does not know the version. Upgrade it first.
+    case versionUnknown(to: NodeID, known: UInt32)
+    /// The idempotency key was used with other content. Use a new key.
+    case keyReused
+    /// A coordinator of an older epoch. Stop coordinating.
+    case staleEpoch(current: Epoch)
+    /// The boundary has not come. Plan again when it has.
+    case notDue(boundary: Timestamp)
+    /// Not the night that comes next. Read the record and plan again.
+    case wrongNight(expected: UInt64)
+    /// The last night is not finished. Finish it first.
+    case nightRunning(number: UInt64)
+    /// Not all shards are done. Finish them first.
+    case nightIncomplete(shardsMissing: UInt32)
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .notInitialized: 1
+        case .alreadyInitialized: 2
+        case .forbidden: 3
+        case .notFound: 4
+        case .directoryChanged: 5
+        case .exists: 6
+        case .invalid: 7
+        case .tooLong: 8
+        case .tooMany: 9
+        case .inUse: 10
+        case .lastAdmin: 11
+        case .versionUnknown: 12
+        case .keyReused: 13
+        case .staleEpoch: 14
+        case .notDue: 15
+        case .wrongNight: 16
+        case .nightRunning: 17
+        case .nightIncomplete: 18
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .notInitialized:
+            let end = writer.count
+            writer.nest(1, since: end)
+        case .alreadyInitialized:
+            let end = writer.count
+            writer.nest(2, since: end)
+        case .forbidden(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(3, since: end)
+        case .notFound(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(4, since: end)
+        case .directoryChanged(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(5, since: end)
+        case .exists(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(6, since: end)
+        case .invalid(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(7, since: end)
+        case .tooLong(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(8, since: end)
+        case .tooMany(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(9, since: end)
+        case .inUse(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(10, since: end)
+        case .lastAdmin:
+            let end = writer.count
+            writer.nest(11, since: end)
+        case .versionUnknown(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(12, since: end)
+        case .keyReused:
+            let end = writer.count
+            writer.nest(13, since: end)
+        case .staleEpoch(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(14, since: end)
+        case .notDue(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(15, since: end)
+        case .wrongNight(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(16, since: end)
+        case .nightRunning(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(17, since: end)
+        case .nightIncomplete(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(18, since: end)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        switch reader.field {
+        case 1:
+            let outer = try reader.enter()
+            self = .notInitialized
+            try reader.leave(outer)
+            try reader.advance()
+        case 2:
+            let outer = try reader.enter()
+            self = .alreadyInitialized
+            try reader.leave(outer)
+            try reader.advance()
+        case 3:
+            let outer = try reader.enter()
+            self = .forbidden(role: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 4:
+            let outer = try reader.enter()
+            self = .notFound(field: try reader.plain(1), id: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 5:
+            let outer = try reader.enter()
+            self = .directoryChanged(current: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 6:
+            let outer = try reader.enter()
+            self = .exists(field: try reader.plain(1), id: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 7:
+            let outer = try reader.enter()
+            self = .invalid(field: try reader.plain(1), reason: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 8:
+            let outer = try reader.enter()
+            self = .tooLong(field: try reader.plain(1), limit: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 9:
+            let outer = try reader.enter()
+            self = .tooMany(field: try reader.plain(1), limit: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 10:
+            let outer = try reader.enter()
+            self = .inUse(field: try reader.plain(1), id: try reader.plain(2), by: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 11:
+            let outer = try reader.enter()
+            self = .lastAdmin
+            try reader.leave(outer)
+            try reader.advance()
+        case 12:
+            let outer = try reader.enter()
+            self = .versionUnknown(to: try reader.plain(1), known: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 13:
+            let outer = try reader.enter()
+            self = .keyReused
+            try reader.leave(outer)
+            try reader.advance()
+        case 14:
+            let outer = try reader.enter()
+            self = .staleEpoch(current: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 15:
+            let outer = try reader.enter()
+            self = .notDue(boundary: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 16:
+            let outer = try reader.enter()
+            self = .wrongNight(expected: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 17:
+            let outer = try reader.enter()
+            self = .nightRunning(number: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        case 18:
+            let outer = try reader.enter()
+            self = .nightIncomplete(shardsMissing: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
+        default: throw reader.unexpected
+        }
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.fieldNumber == right.fieldNumber else { return false }
+        switch (left, right) {
+        case (.forbidden(let left1), .forbidden(let right1)): return left1 == right1
+        case (.notFound(let left1, let left2), .notFound(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
+        case (.directoryChanged(let left1), .directoryChanged(let right1)): return left1 == right1
+        case (.exists(let left1, let left2), .exists(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
+        case (.invalid(let left1, let left2), .invalid(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
+        case (.tooLong(let left1, let left2), .tooLong(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.tooMany(let left1, let left2), .tooMany(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.inUse(let left1, let left2, let left3), .inUse(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2) && left3.hasSameBytes(as: right3)
+        case (.versionUnknown(let left1, let left2), .versionUnknown(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.staleEpoch(let left1), .staleEpoch(let right1)): return left1 == right1
+        case (.notDue(let left1), .notDue(let right1)): return left1 == right1
+        case (.wrongNight(let left1), .wrongNight(let right1)): return left1 == right1
+        case (.nightRunning(let left1), .nightRunning(let right1)): return left1 == right1
+        case (.nightIncomplete(let left1), .nightIncomplete(let right1)): return left1 == right1
+        default: return true
+        }
+    }
+}
+
+/// Every setting by name, also those at their default: a later release's other default must not change a running cluster.
+package struct SettingValues: Hashable, Sendable, ProtoMessage {
+    package var values: [NamedValue]
+
+    package init(
+        values: [NamedValue] = []
+    ) {
+        self.values = values
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.values)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.values = try reader.repeated(1)
+    }
+}

@@ -1,0 +1,62 @@
+import Foundation
+import SwiftProtobuf
+
+extension MessageCoding {
+    /// Decodes a request, and refuses one with a field that this program does not know: a newer client must not believe that all
+    /// of it was carried out.
+    /// - Throws: INVALID_ARGUMENT, naming the message and the field's number.
+    package static func request<Request: Message>(
+        _ type: Request.Type,
+        _ bytes: [UInt8]
+    ) throws(RPCStatus) -> Request {
+        let request = try decode(type, bytes)
+        var finder = UnknownFieldFinder()
+        do {
+            try finder.visitSingularMessageField(value: request, fieldNumber: 0)
+        } catch {
+            throw RPCStatus(outcomeOf: error)
+        }
+        return request
+    }
+}
+
+/// Walks a message and those within it, and throws at the first unknown field.
+private struct UnknownFieldFinder: Visitor {
+    mutating func visitSingularMessageField<M: Message>(value: M, fieldNumber: Int) throws {
+        let unknown = value.unknownFields.data
+        guard let last = unknown.firstIndex(where: { $0 < 0x80 }) else {
+            return try value.traverse(visitor: &self)
+        }
+        let tag = unknown[...last].reversed().reduce(UInt64(0)) { $0 << 7 | UInt64($1 & 0x7F) }
+        throw RPCStatus(
+            .invalidArgument,
+            "field \(tag >> 3) of \(M.protoMessageName) is unknown to this node: leave it out, or upgrade the cluster"
+        )
+    }
+
+    func visitSingularDoubleField(value: Double, fieldNumber: Int) {}
+    func visitSingularInt64Field(value: Int64, fieldNumber: Int) {}
+    func visitSingularUInt64Field(value: UInt64, fieldNumber: Int) {}
+    func visitSingularBoolField(value: Bool, fieldNumber: Int) {}
+    func visitSingularStringField(value: String, fieldNumber: Int) {}
+    func visitSingularBytesField(value: Data, fieldNumber: Int) {}
+    func visitSingularEnumField<E: Enum>(value: E, fieldNumber: Int) {}
+    func visitUnknown(bytes: Data) {}
+
+    // The protocol has no maps.
+    func visitMapField<Key, Value: MapValueType>(
+        fieldType: _ProtobufMap<Key, Value>.Type,
+        value: _ProtobufMap<Key, Value>.BaseType,
+        fieldNumber: Int
+    ) {}
+    func visitMapField<Key, Value>(
+        fieldType: _ProtobufEnumMap<Key, Value>.Type,
+        value: _ProtobufEnumMap<Key, Value>.BaseType,
+        fieldNumber: Int
+    ) {}
+    func visitMapField<Key, Value>(
+        fieldType: _ProtobufMessageMap<Key, Value>.Type,
+        value: _ProtobufMessageMap<Key, Value>.BaseType,
+        fieldNumber: Int
+    ) {}
+}
