@@ -52,6 +52,15 @@ extension CaseClient {
         return try await read(ClusterMethods.checksums, request, options).shards
     }
 
+    /// Raises the cluster's version. Older programs don't start afterwards. Needs an admin.
+    /// - Throws: `failedPrecondition` if a node does not answer, or does not know `version`.
+    public func upgrade(
+        to version: UInt32,
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) {
+        _ = try await command(ClusterMethods.upgrade, .with { $0.version = version }, options)
+    }
+
     /// All settings, sorted by name.
     public func settings(
         options: CaseCallOptions = CaseCallOptions()

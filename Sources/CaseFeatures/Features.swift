@@ -24,6 +24,7 @@ package final class Features: Sendable {
     private let watch: WatchService
     private let mail: MailSender
     private let rules: ServiceRules
+    private let upgrades: Upgrades
     private let absent: AbsentOwners<ShardMachine>
 
     /// - Parameters:
@@ -52,6 +53,7 @@ package final class Features: Sendable {
             logger: logger
         )
         rules = ServiceRules(context: context, log: SparseLog(logger))
+        upgrades = Upgrades(context: context, log: SparseLog(logger))
         absent = AbsentOwners(
             context.shards,
             presence: context.presence,
@@ -84,6 +86,7 @@ package final class Features: Sendable {
         directory.register(in: &router)
         ChangesService(context: context, directory: directory).register(in: &router)
         cluster.register(in: &router)
+        upgrades.register(in: &router)
         router.messageBytesMax = Self.contactBytesMax
         IntakeService(context: context).register(in: &router)
     }
@@ -93,7 +96,9 @@ package final class Features: Sendable {
     package func work() async {
         mail.start()
         absent.start()
+        async let spreading: Void = upgrades.run()
         await rules.run()
+        await spreading
         absent.stop()
         await mail.stop()
     }

@@ -9,15 +9,19 @@ package struct ShardFacts: Hashable, Sendable {
     package var candidateIsGone: Bool
     /// What customers are promised, by queue; those without a promise are missing.
     package var service: [QueueID: QueueService]
+    /// The version whose rules hold.
+    package var version: ClusterVersion
 
     package init(
         ownerIsGone: Bool = false,
         candidateIsGone: Bool = false,
-        service: [QueueID: QueueService] = [:]
+        service: [QueueID: QueueService] = [:],
+        version: ClusterVersion = .newest
     ) {
         self.ownerIsGone = ownerIsGone
         self.candidateIsGone = candidateIsGone
         self.service = service
+        self.version = version
     }
 }
 
@@ -27,7 +31,7 @@ extension CaseRefusal {
     /// Whether the same command gets the same answer for ever. The others say what was missing for a moment.
     package var isRemembered: Bool {
         switch self {
-        case .queueClosed, .staleEpoch: false
+        case .queueClosed, .staleEpoch, .needsVersion: false
         default: true
         }
     }

@@ -19,7 +19,8 @@ extension CaseRecord {
         by actor: Actor,
         action: ActionName,
         at: Timestamp,
-        service: [QueueID: QueueService] = [:]
+        service: [QueueID: QueueService] = [:],
+        under rules: ClusterVersion = .newest
     ) -> CaseRecord {
         assert(!events.isEmpty, "an accepted command changes something")
         var next = self
@@ -36,7 +37,7 @@ extension CaseRecord {
         next.setSilenceTimes(service[next.queue])
         if action == .transferToQueue { next.moved = QueueMove(of: self, by: actor.id, at: at) }
         next.setClocks(service[next.queue], at: at)
-        next.dropHelpCalls()
+        next.dropHelpCalls(under: rules)
         next.updatedAt = at
         next.entryCount += UInt64(events.count)
         next.assertInvariants()
@@ -63,6 +64,7 @@ extension CaseRecord {
         case .statusChanged(let from, let to, _, _):
             if action == .rejectSolution {
                 isRejected = true
+                if from == .resolved { helpCalls = [] }
                 waitsSince = waitsSince ?? at
             }
             enter(to, from: from, by: action, at: at)

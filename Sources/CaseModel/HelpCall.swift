@@ -30,10 +30,14 @@ extension CaseRecord {
     }
 
     /// Drops calls whose reason is gone: what was promised is done, or the case is urgent no more.
-    mutating func dropHelpCalls() {
+    mutating func dropHelpCalls(under rules: ClusterVersion) {
         guard !helpCalls.isEmpty, status != .deleted else { return }
+        // A solved case remembers that it has called, or a thank-you would alarm the supervisors again. "It does not work" does.
+        let remembers = rules >= 2 && status == .resolved && priority == .urgent
+        if remembers { endHelpCalls(.urgent) }
         helpCalls.removeAll { call in
             switch call.reason {
+            case .urgent where remembers: false
             case _ where !status.isLive: true
             case .answerLate: answerClock?.stage != .late
             case .solutionLate: solutionClock?.stage != .late

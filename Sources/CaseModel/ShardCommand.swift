@@ -33,3 +33,14 @@ extension QueueServices {
         Dictionary(items.map { ($0.queue, $0.service) }) { first, _ in first }
     }
 }
+
+extension ShardCommand {
+    /// The cluster version that the command tells its shard of, if any.
+    package var clusterVersion: ClusterVersion? {
+        switch self {
+        case .onCase(let command, _): command.clusterVersion
+        case .raiseVersion(let version): version
+        default: nil
+        }
+    }
+}

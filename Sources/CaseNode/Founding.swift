@@ -122,14 +122,20 @@ struct Founding {
         let address = parts.clientAddress
         guard !configuration.initialMembers.isEmpty else {
             return [
-                Member(id: node, peerAddress: ownPeerAddress ?? address, clientAddress: address)
+                Member(
+                    id: node,
+                    peerAddress: ownPeerAddress ?? address,
+                    clientAddress: address,
+                    versionKnown: system.machine.versionKnown
+                )
             ]
         }
         return configuration.initialMembers.map { founder in
             Member(
                 id: founder.id,
                 peerAddress: founder.peerAddress,
-                clientAddress: founder.id == node ? address : founder.peerAddress
+                clientAddress: founder.id == node ? address : founder.peerAddress,
+                versionKnown: system.machine.versionKnown
             )
         }
     }

@@ -392,7 +392,8 @@ extension NodeExit {
     private static func code(for error: StoreError) -> Int32 {
         switch error {
         case .corrupt, .gap: damaged
-        case .foreignFile, .wrongShard, .otherFormat, .undecodableCommand: configuration
+        case .foreignFile, .wrongShard, .otherFormat, .undecodableCommand, .newerVersion:
+            configuration
         default: storage
         }
     }

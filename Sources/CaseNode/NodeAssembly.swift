@@ -97,7 +97,11 @@ final class NodeAssembly: Sendable {
         recovery = ReplicaRecovery(node: directory.nodeID, log: self.log)
         let systemLocation = StoreLocation(directory: directory.storePath, name: "system")
         try recovery.finishInstallation(of: .system, at: systemLocation, .system)
-        systemStore = try SystemStore(at: systemLocation)
+        let known = ClusterVersion(rawValue: UInt32(configuration.clusterVersionMax))
+        systemStore = try SystemStore(
+            at: systemLocation,
+            configuration: StoreConfiguration(versionKnown: known)
+        )
         systemMachine = try SystemMachine(store: systemStore)
         let members = systemMachine.state
         clientAddress = Self.clientAddress(configuration, members, directory.nodeID)

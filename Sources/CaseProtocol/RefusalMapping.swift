@@ -180,6 +180,11 @@ extension WireError {
                 Code.failedPrecondition, .noWay, action.label,
                 "nobody would read it: add the customer's mail address, or call them"
             )
+        case .needsVersion(let version):
+            (
+                Code.failedPrecondition, .version, "",
+                "this needs cluster version \(version): an admin raises it with casectl cluster upgrade"
+            )
         case .staleEpoch:
             (Code.unavailable, .staleEpoch, "", "the coordinator changed just now: try again")
         }

@@ -22,6 +22,7 @@ package protocol DirectoryPage: Message {
 extension PBCreateRequest: KeyedRequest {}
 extension PBExecuteRequest: KeyedRequest {}
 extension PBSetSettingRequest: KeyedRequest {}
+extension PBUpgradeRequest: KeyedRequest {}
 extension PBSetPresenceRequest: KeyedRequest {}
 extension PBIssueTokenRequest: KeyedRequest {}
 extension PBSignInRequest: KeyedRequest {}

@@ -1,3 +1,5 @@
+import ClusterPrimitives
+
 /// The tables of a shard's file. `Protocol/store.md` explains each.
 ///
 /// Why integers in the order of arrival as keys: rows are appended at a tree's end instead of being
@@ -32,6 +34,17 @@ enum ShardSchema {
         record BLOB NOT NULL
         """
 
+    /// The statements that each version adds. They run at the log entry that raises a shard's version, never when a file is
+    /// opened: that would close the way back, and replicas would differ. Additive, and never changed once released.
+    static let migrations: [(version: ClusterVersion, sql: String)] = [
+        // Moving a queue to another team read all of a shard's cases for each page.
+        (2, "CREATE INDEX cases_of_queue ON cases (queue, team, id) WHERE \(notEnded)")
+    ]
+
+    /// Cases that have not ended, or may come back from the bin; an erased one has no requester.
+    static let notEnded = "(status BETWEEN 1 AND 7 OR status = 10 AND requester <> '')"
+
+    /// The tables of the first version.
     static let sql = """
         CREATE TABLE meta (
             id INTEGER PRIMARY KEY CHECK (id = 1),

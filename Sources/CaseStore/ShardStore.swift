@@ -47,10 +47,17 @@ package final class ShardStore: Sendable {
             configuration: configuration
         )
         let state = try Self.loadState(file, shard: shard)
+        try StoreError.require(state.version, known: configuration.versionKnown)
         published = Mutex(state)
         writer = WriterBox()
         try file.onWriter { db throws(StoreError) in
-            let open = try ShardWriter(db, shard: shard, state: state, retention: retention)
+            let open = try ShardWriter(
+                db,
+                shard: shard,
+                state: state,
+                retention: retention,
+                versionKnown: configuration.versionKnown
+            )
             writer.writer = open
             published.withLock { $0 = open.memory.state }
         }

@@ -48,6 +48,14 @@ extension ShardWriter {
             && reservation.number > memory.state.reservationsEnded
     }
 
+    /// The version whose rules hold: the log's, whatever this program knows.
+    private var rules: ClusterVersion {
+        #if CASECLUSTER_FAULTS
+        if DeliberateFault.followsNewRuleEarly.isOn { return versionKnown }
+        #endif
+        return memory.state.version
+    }
+
     /// Decides, and writes what came of it: the case, its history, the audit entry, the feed.
     func carryOut(
         _ command: CaseCommand,
@@ -66,7 +74,8 @@ extension ShardWriter {
             facts: ShardFacts(
                 ownerIsGone: isOwnerGone,
                 candidateIsGone: memory.gone.contains(command.candidate),
-                service: memory.state.service
+                service: memory.state.service,
+                version: rules
             ),
             newID: newID
         )
@@ -102,6 +111,11 @@ extension ShardWriter {
     ) throws(StoreError) {
         let before = stored?.record.version ?? 0
         assert(step.record.version == before + 1, "one version a command")
+        assert(
+            step.record.versionNeeded <= rules
+                && step.events.allSatisfy { $0.versionNeeded <= rules },
+            "no row is newer than its shard"
+        )
         let count = stored?.record.entryCount ?? 0
         memory.state.feedPosition += 1
         try history.append(step, at: memory.state.feedPosition)

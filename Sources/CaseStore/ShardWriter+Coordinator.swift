@@ -51,6 +51,8 @@ extension ShardWriter {
         case .allowAutomatic(let address, let limit):
             return try allowAutomatic(address, perHour: limit)
         case .refuseMail(let key, let mail): return try refuse(mail, under: key)
+        case .raiseVersion:
+            return try answer(count: 0, more: false)
         case .onCase, .claim, .recordClaim:
             assertionFailure("a client's command")
             return .refused(.notFound)

@@ -73,7 +73,10 @@ final class ShardWriter {
     let shard: ShardID
     let retention: StoreRetention
     var memory: Memory
-    let cases: CaseTable
+    /// The newest version that this program may follow.
+    let versionKnown: ClusterVersion
+    let db: Database
+    private(set) var cases: CaseTable
     let history: ChangeTable
     var cache = RecordCache()
     var unwritten = UnwrittenCases()
@@ -94,8 +97,11 @@ final class ShardWriter {
         _ db: Database,
         shard: ShardID,
         state: ShardState,
-        retention: StoreRetention
+        retention: StoreRetention,
+        versionKnown: ClusterVersion
     ) throws(StoreError) {
+        self.db = db
+        self.versionKnown = versionKnown
         self.shard = shard
         self.retention = retention
         cases = try CaseTable(db, version: state.version)
@@ -126,6 +132,10 @@ final class ShardWriter {
     func apply(_ batch: [CommittedEntry]) throws(StoreError) -> [AppliedResult] {
         var results: [AppliedResult] = []
         results.reserveCapacity(batch.count)
+        // A transaction that raised the version may have been undone.
+        if cases.version != memory.state.version {
+            cases = try CaseTable(db, version: memory.state.version)
+        }
         let before = memory.state.appliedIndex
         for entry in batch {
             guard entry.index > memory.state.appliedIndex else {
@@ -154,7 +164,12 @@ final class ShardWriter {
         let stamped = try decode(entry)
         memory.state.shardTime = max(memory.state.shardTime, stamped.at)
         try expireKeys()
+        if let version = stamped.command.clusterVersion { try raise(to: version) }
+        let needed = stamped.versionNeeded
+        try StoreError.require(needed, known: versionKnown)
         switch stamped.command {
+        case _ where needed > memory.state.version:
+            result.outcome = .answered(.refused(.needsVersion(needed)), remembered: false)
         case .onCase(let command, let scope):
             if let given = command.retention { memory.state.retention = given }
             result.outcome = try once(command, scope, entry.index, &result.changes)
@@ -174,18 +189,28 @@ final class ShardWriter {
         return result
     }
 
+    /// Follows a higher version from this entry on, and runs its migrations in the entry's transaction.
+    private func raise(to version: ClusterVersion) throws(StoreError) {
+        guard version > memory.state.version else { return }
+        try StoreError.require(version, known: versionKnown)
+        // A migration must find the same rows on every replica, wherever its transaction began.
+        try writeCases()
+        try writeCounts()
+        for migration in ShardSchema.migrations
+        where migration.version > memory.state.version && migration.version <= version {
+            try translating { try db.execute(sql: migration.sql) }
+        }
+        memory.state.version = version
+        cases = try CaseTable(db, version: version)
+    }
+
     /// Writes what was kept back until the transaction ends: the rows of cases, figures, and the shard's state with the applied
     /// index.
     /// - Parameter before: what was in memory when the transaction began.
     /// - Throws: as every write; the transaction is to be undone.
     func writeKeptBack(since before: Memory) throws(StoreError) {
         try writeCases()
-        for key in memory.figures.keys.sorted() {
-            if let more = memory.figures[key] { try figures.add(more, key) }
-        }
-        memory.figures = [:]
-        for key in memory.tallies.keys.sorted() { try tallies.add(memory.tallies[key] ?? 0, key) }
-        memory.tallies = [:]
+        try writeCounts()
         guard memory.state.appliedIndex > before.state.appliedIndex else { return }
         var state = memory.state
         #if CASECLUSTER_FAULTS
@@ -194,6 +219,15 @@ final class ShardWriter {
         }
         #endif
         try states.save(state, shard: shard)
+    }
+
+    private func writeCounts() throws(StoreError) {
+        for key in memory.figures.keys.sorted() {
+            if let more = memory.figures[key] { try figures.add(more, key) }
+        }
+        memory.figures = [:]
+        for key in memory.tallies.keys.sorted() { try tallies.add(memory.tallies[key] ?? 0, key) }
+        memory.tallies = [:]
     }
 
     /// Writes the rows of cases that were kept back.

@@ -13,6 +13,8 @@ package enum StoreError: Error, Equatable, Sendable {
     case wrongShard(expected: ShardID, found: ShardID)
     /// Another version of the program wrote the file. Start that one; this one must not touch it.
     case otherFormat(found: Int, known: Int)
+    /// The cluster follows a version that this program does not know. Stop the node; start a newer program.
+    case newerVersion(found: ClusterVersion, known: ClusterVersion)
     /// The log carries a command that this program doesn't know. Stop the replica; start a newer program.
     case undecodableCommand(index: LogIndex, fault: DecodingFault)
     /// The caller skipped entries: a fault of this program. Stop the replica.
@@ -32,10 +34,16 @@ package enum StoreError: Error, Equatable, Sendable {
     /// SQLite refused for another reason: a fault of this program.
     case sqlite(code: Int32, message: String)
 
+    /// Throws `.newerVersion` unless a program that knows `known` can follow `version`.
+    package static func require(_ version: ClusterVersion, known: ClusterVersion) throws(StoreError)
+    {
+        guard version <= known else { throw .newerVersion(found: version, known: known) }
+    }
+
     /// After these the store must not be written again: the state on disk is in doubt.
     var isFatal: Bool {
         switch self {
-        case .inputOutput, .corrupt, .undecodableCommand, .gap, .sqlite: true
+        case .inputOutput, .corrupt, .undecodableCommand, .newerVersion, .gap, .sqlite: true
         default: false
         }
     }
@@ -77,6 +85,8 @@ extension StoreError: CustomStringConvertible {
             "the file holds shard \(found), not shard \(expected)"
         case .otherFormat(let found, let known):
             "the file has format \(found); this program knows \(known)"
+        case .newerVersion(let found, let known):
+            "the cluster has version \(found), and this program knows versions up to \(known): run a newer one"
         case .undecodableCommand(let index, let fault):
             "log entry \(index) is no command that this program knows; run a newer one: \(fault)"
         case .gap(let expected, let got): "expected log entry \(expected), got \(got)"

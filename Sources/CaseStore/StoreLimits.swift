@@ -75,9 +75,12 @@ package struct StoreConfiguration: Sendable {
     package var busySecondsMax: Double
     /// Pages that the file may have; nil for SQLite's own bound. Tests fill a disk with it.
     var pagesMax: Int?
+    /// The newest cluster version that this node follows; a file or a command of a newer one stops it.
+    package var versionKnown: ClusterVersion
 
     /// The defaults; change what differs.
-    package init() {
+    package init(versionKnown: ClusterVersion = .newest) {
+        self.versionKnown = versionKnown
         readersMax = 2
         writerCacheKiB = 8_192
         readerCacheKiB = 512

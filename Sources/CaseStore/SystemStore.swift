@@ -90,6 +90,9 @@ package final class SystemStore: Sendable {
         published = Mutex(try file.read { db throws(StoreError) in try Self.loadState(db) })
     }
 
+    /// The newest cluster version that this node follows.
+    package var versionKnown: ClusterVersion { file.configuration.versionKnown }
+
     /// Where its file is.
     package var location: StoreLocation { file.location }
 

@@ -84,6 +84,8 @@ public enum DeliberateFault: String, CaseIterable, Sendable {
 
     /// A mail that the relay can't take now is not tried again.
     case forgetsPostponedMail
+    /// A replica follows the rules of its program's version before its log has raised the shard's.
+    case followsNewRuleEarly
 
     // Coordinator.
     /// What a shard says about its next due time is not remembered.

@@ -103,6 +103,4 @@ package enum SystemLimits {
     package static let settingsPerCommandMax = 64
     /// Shards placed by one command: all of them.
     package static let placementsPerCommandMax = 1_024
-    /// The version of the cluster's replicated formats that this program knows.
-    package static let clusterVersionKnown: UInt32 = 1
 }

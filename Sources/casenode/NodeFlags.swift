@@ -35,6 +35,7 @@ struct NodeFlags: ParsableArguments {
     @Option(help: NodeFlags.help("peer-roots")) var peerRoots: String?
     @Option(help: NodeFlags.help("peer-secret-file")) var peerSecretFile: String?
     @Option(help: NodeFlags.help("admin-token-file")) var adminTokenFile: String?
+    @Option(help: NodeFlags.help("cluster-version-max")) var clusterVersionMax: String?
     @Option(help: NodeFlags.help("log-segment-bytes")) var logSegmentBytes: String?
     @Option(help: NodeFlags.help("checkpoint-entries")) var checkpointEntries: String?
     @Option(help: NodeFlags.help("checkpoint-milliseconds")) var checkpointMilliseconds: String?
@@ -74,6 +75,7 @@ struct NodeFlags: ParsableArguments {
         values["peer-roots"] = peerRoots
         values["peer-secret-file"] = peerSecretFile
         values["admin-token-file"] = adminTokenFile
+        values["cluster-version-max"] = clusterVersionMax
         values["log-segment-bytes"] = logSegmentBytes
         values["checkpoint-entries"] = checkpointEntries
         values["checkpoint-milliseconds"] = checkpointMilliseconds

@@ -113,10 +113,10 @@ final class TemporaryDirectory: Sendable {
 
     @Test(arguments: [
         ("casecluster data directory\nformat 1\nnode 1\ncluster 07\n", "otherFormat"),
-        ("casecluster data directory\nformat 4\nnode 1\ncluster 07\n", "otherFormat"),
-        ("casecluster data directory\nformat 3\nnode 0\ncluster 07\n", "damaged"),
+        ("casecluster data directory\nformat 5\nnode 1\ncluster 07\n", "otherFormat"),
+        ("casecluster data directory\nformat 4\nnode 0\ncluster 07\n", "damaged"),
         ("casecluster data directory\nnode 1\n", "damaged"),
-        ("casecluster data directory\nformat 3 2\n", "damaged"),
+        ("casecluster data directory\nformat 4 2\n", "damaged"),
         ("a diary\n", "foreign"),
         ("", "foreign"),
     ])

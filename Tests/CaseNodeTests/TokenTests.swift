@@ -83,7 +83,7 @@ import Testing
     }
 
     @Test func aPlaceBelongsToItsOrder() throws {
-        let key = try CaseSortKey(decoding: [1, 20])
+        let key = CaseSortKey([10])
         let token = ListService.token(key, .created)
         #expect(try ListService.place(token, .created) == key)
         for (text, sort) in [

@@ -44,6 +44,7 @@ struct NaiveShard {
     var automatic: [String: (hour: Int64, count: UInt32)] = [:]
     var refused: Set<String> = []
     var feed: [FeedItem] = []
+    var version = ClusterVersion.first
 
     init(shard: ShardID, retention: StoreRetention) {
         self.shard = shard
@@ -53,7 +54,9 @@ struct NaiveShard {
     mutating func apply(_ command: ShardCommand, at: Timestamp, index: UInt64) -> ShardResult {
         now = max(now, at)
         expire()
+        version = max(version, command.clusterVersion ?? .first)
         switch command {
+        case .raiseVersion: return swept(0, false)
         case .onCase(let command, let scope): return once(command, scope)
         case .claim(let key, let channel, let hash): return claim(key, channel, hash)
         case .recordClaim(let key, let channel, let id):
@@ -404,7 +407,8 @@ struct NaiveShard {
         let facts = ShardFacts(
             ownerIsGone: (old?.owner ?? old?.moved?.owner).map { gone.contains($0) } ?? false,
             candidateIsGone: gone.contains(command.candidate),
-            service: service.queues
+            service: service.queues,
+            version: version
         )
         switch CaseMachine.step(old, command, at: now, facts: facts, newID: newID) {
         case .failure(let refusal): return .refused(refusal)

@@ -204,6 +204,7 @@ struct RandomLog {
         let boundary = naive.boundary
         switch Int.random(in: 0..<17, using: &random) {
         case 16:
+            if naive.service.version > 1, naive.version < .newest { return .raiseVersion(.newest) }
             let span = TimeSpan.seconds(Int64.random(in: 1...50_000, using: &random))
             let service = QueueService(
                 levels: ServicePromise.allCases.map { ServiceLevel($0, within: span) },

@@ -48,8 +48,6 @@ import Testing
         faults([0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 1]) { _ = try $0.data() }
         faults([0xFF, 0xFF, 0xFF, 0xFF, 0x0F, 0]) { _ = try $0.array(of: Timestamp.self) }
         faults([0x80, 0x80, 0x80, 0x80, 0x10]) { _ = try $0.unsigned32() }
-        faults([0]) { try $0.formatVersion(1, of: "a test") }
-        faults([2]) { try $0.formatVersion(1, of: "a test") }
         faults([1, 2]) { reader in
             _ = try reader.byte()
             try reader.finish()

@@ -82,7 +82,7 @@ import Testing
             shard: ShardID(3),
             epoch: epoch
         ),
-        .raiseClusterVersion(2),
+        .raiseClusterVersion(2), .reportVersion(node, known: 2),
         .replaceMember(node, with: TestCluster.member(9)),
         .putReply(CannedReply(name: "Hello there", text: "Hello {customer}!")),
     ]
@@ -122,7 +122,7 @@ import Testing
 
     /// Every tag from the first on, without a gap: a case that is forgotten in a list above shows.
     @Test func theListsHoldEveryCase() {
-        #expect(Self.commands.map(\.fieldNumber).sorted() == (1...27).map { UInt8($0) })
+        #expect(Self.commands.map(\.fieldNumber).sorted() == (1...28).map { UInt8($0) })
         #expect(Self.refusals.map(\.fieldNumber).sorted() == (1...18).map { UInt8($0) })
     }
 

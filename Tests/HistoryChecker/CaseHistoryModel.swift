@@ -215,7 +215,9 @@ package struct CaseHistoryModel: SequentialModel {
         return ShardFacts(
             ownerIsGone: owner.map { state.gone.contains($0) } ?? false,
             candidateIsGone: state.gone.contains(command.candidate),
-            service: service
+            service: service,
+            // Later versions only make a timer act less often, and the model lets timers act or not.
+            version: .first
         )
     }
 

@@ -2,6 +2,7 @@ import CaseModel
 import CaseProtocol
 import CaseStore
 import ClusterPrimitives
+import CoordinatorCore
 import RPC
 import ShardRuntime
 
@@ -14,6 +15,13 @@ extension ServiceContext {
     ) async throws -> ShardResult {
         try await withCheckedThrowingContinuation { continuation in
             propose(command, to: shard) { continuation.resume(with: $0) }
+        }
+    }
+
+    /// Proposes to the system group in the cluster's own name, and waits for the result.
+    func proposeSystem(_ command: SystemCommand) async throws {
+        _ = try await withCheckedThrowingContinuation { continuation in
+            proposeSystem(command, by: nil, scope: nil) { continuation.resume(with: $0) }
         }
     }
 

@@ -11,6 +11,7 @@ extension ServiceContext {
         to shard: GroupRoute<ShardMachine>,
         reply: @escaping @Sendable (Result<ShardResult, WireError>) -> Void
     ) {
+        if let error = versionError(of: command) { return reply(.failure(error)) }
         shard.propose(command.withoutNames) { [self] outcome in
             reply(outcome.mapError { wireError($0) })
         }
@@ -56,6 +57,7 @@ extension ServiceContext {
             condition: condition,
             command: command
         )
+        if let error = versionError(of: stamped) { return reply(.failure(error)) }
         system.propose(stamped) { [self] outcome in
             switch outcome {
             case .success(.accepted(let receipt)): reply(.success(receipt))

@@ -53,6 +53,15 @@ package final class ServiceContext: Sendable {
         DirectoryView(version: system.machine.version, presence: presence)
     }
 
+    /// The error for a command or a question that needs a higher version than the cluster's: other nodes may not know it.
+    func versionError(of message: some ProtoMessage) -> WireError? {
+        let needed = message.versionNeeded
+        guard needed > .first, needed > system.machine.version.state.clusterVersion else {
+            return nil
+        }
+        return WireError(CaseRefusal.needsVersion(needed))
+    }
+
     // MARK: Where a command goes
 
     package func shard(of scope: IdempotencyScope) -> GroupRoute<ShardMachine> {
@@ -116,7 +125,8 @@ package final class ServiceContext: Sendable {
                 feed: version.state.settings.feedRetention
             ),
             queuesWhereCommentPends: version.state.queuesWhereCommentPends,
-            mail: version.state.mailFacts
+            mail: version.state.mailFacts,
+            clusterVersion: version.state.clusterVersion
         )
         switch action {
         case .escalate(_, .queue(let queue), _):

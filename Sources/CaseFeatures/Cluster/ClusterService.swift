@@ -109,12 +109,14 @@ package struct ClusterService: Sendable {
                     $0.address = context.clientAddress(of: member.id) ?? ""
                     $0.peerAddress = member.peerAddress
                     $0.alive = context.isAlive(member.id)
+                    $0.versionKnown = member.versionKnown.rawValue
                 }
             }
             $0.groups = groups.sorted { $0.group < $1.group }
             $0.coordinator = context.system.replica.leadership.leader?.rawValue ?? 0
             $0.incarnation = state.cluster?.incarnation ?? 0
             $0.version = NodeVersion.text
+            $0.clusterVersion = state.clusterVersion.rawValue
             $0.shardCount = UInt32(context.shards.count)
             $0.directoryVersion = state.directoryVersion
             $0.logBytes = logBytes

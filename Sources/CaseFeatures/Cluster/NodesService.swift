@@ -89,7 +89,7 @@ struct NodesService: Sendable {
             id: NodeID(request.nodeID),
             peerAddress: address,
             clientAddress: address,
-            versionKnown: context.system.machine.state.cluster?.version ?? 1
+            versionKnown: context.system.machine.state.clusterVersion
         )
         return (member, lost)
     }

@@ -126,6 +126,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
     package var assignment: AssignmentFacts?
     /// Of a public text that leaves by mail.
     package var copies: CopyChoice
+    /// The cluster's version when the command was checked. A shard that follows a lower one rises to it first.
+    package var clusterVersion: ClusterVersion
 
     package init(
         actor: Actor,
@@ -139,7 +141,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
         escalationQueue: QueueFacts? = nil,
         mail: MailFacts? = nil,
         assignment: AssignmentFacts? = nil,
-        copies: CopyChoice = CopyChoice()
+        copies: CopyChoice = CopyChoice(),
+        clusterVersion: ClusterVersion = .first
     ) {
         self.actor = actor
         self.target = target
@@ -153,9 +156,11 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
         self.mail = mail
         self.assignment = assignment
         self.copies = copies
+        self.clusterVersion = clusterVersion
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(13, self.clusterVersion)
         writer.plain(12, self.copies)
         writer.optional(11, self.assignment)
         writer.optional(10, self.mail)
@@ -183,6 +188,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
         self.mail = try reader.optional(10)
         self.assignment = try reader.optional(11)
         self.copies = try reader.plain(12)
+        self.clusterVersion = try reader.plain(13)
     }
 }
 
@@ -1542,6 +1548,8 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
     case draftsOnly(QueueID)
     /// The customer would never read it: neither a mail address nor a page of their own is known.
     case noWay(action: ActionName)
+    /// The command needs this cluster version. Not remembered: it works after an upgrade.
+    case needsVersion(ClusterVersion)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -1568,6 +1576,7 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
         case .queueClosed: 20
         case .draftsOnly: 21
         case .noWay: 22
+        case .needsVersion: 23
         }
     }
 
@@ -1656,6 +1665,8 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
             let end = writer.count
             writer.plain(1, value1)
             writer.nest(22, since: end)
+        case .needsVersion(let value23):
+            writer.put(23, value23)
         }
     }
 
@@ -1762,6 +1773,8 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
             self = .noWay(action: try reader.plain(1))
             try reader.leave(outer)
             try reader.advance()
+        case 23:
+            self = .needsVersion(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -1786,6 +1799,7 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
         case (.queueClosed(let left20), .queueClosed(let right20)): return left20 == right20
         case (.draftsOnly(let left21), .draftsOnly(let right21)): return left21 == right21
         case (.noWay(let left1), .noWay(let right1)): return left1 == right1
+        case (.needsVersion(let left23), .needsVersion(let right23)): return left23 == right23
         default: return true
         }
     }

@@ -67,6 +67,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     case allowAutomatic(address: String, perHour: UInt32)
     /// A mail became no case: it stands in a list of its own. Answers 1 the first time that its key is named.
     case refuseMail(key: String, RefusedMail)
+    /// From this entry on the shard follows this cluster version: format, rules and columns. A lower one changes nothing.
+    case raiseVersion(ClusterVersion)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -88,6 +90,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case .setService: 15
         case .allowAutomatic: 16
         case .refuseMail: 17
+        case .raiseVersion: 18
         }
     }
 
@@ -188,6 +191,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(17, since: end)
+        case .raiseVersion(let value18):
+            writer.put(18, value18)
         }
     }
 
@@ -275,6 +280,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             self = .refuseMail(key: try reader.plain(1), try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
+        case 18:
+            self = .raiseVersion(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -299,6 +306,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case (.setService(let left1, let left2), .setService(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.allowAutomatic(let left1, let left2), .allowAutomatic(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
         case (.refuseMail(let left1, let left2), .refuseMail(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.raiseVersion(let left18), .raiseVersion(let right18)): return left18 == right18
         default: return true
         }
     }

@@ -95,7 +95,7 @@ extension CaseMachine {
     ) -> Result<CaseStep, CaseRefusal> {
         assert(at >= record?.updatedAt ?? at, "a shard's time never falls")
         return decide(record, command, at: at, facts: facts, newID: newID).map { events in
-            apply(events, of: command, to: record, at: at, newID: newID, facts.service)
+            apply(events, of: command, to: record, at: at, newID: newID, facts)
         }
     }
 
@@ -105,7 +105,7 @@ extension CaseMachine {
         to before: CaseRecord?,
         at: Timestamp,
         newID: CaseID?,
-        _ service: [QueueID: QueueService]
+        _ facts: ShardFacts
     ) -> CaseStep {
         guard let start = before ?? beginning(events, id: newID, at: at) else {
             preconditionFailure("decide creates only from nothing, with an id")
@@ -115,7 +115,8 @@ extension CaseMachine {
             by: command.actor,
             action: command.action.name,
             at: at,
-            service: service
+            service: facts.service,
+            under: facts.version
         )
         return CaseStep(command, events, from: before, to: after)
     }

@@ -57,6 +57,8 @@ package struct NodeConfiguration: Equatable, Sendable {
     package var mailSecretPath = ""
     /// Shards of a new cluster; fixed from then on.
     package var shardCount = 16
+    /// The newest cluster version that this node admits to know.
+    package var clusterVersionMax = Int(ClusterVersion.newest.rawValue)
     /// Size of a log segment in bytes.
     package var logSegmentBytes = 64 << 20
     /// Entries applied to a shard since its last checkpoint that start the next one.
@@ -201,6 +203,13 @@ extension NodeOption {
                 "the password, or the access token, of the user in the setting mail-relay; read anew for each mail"
             ),
         ] + cluster + [
+            number(
+                "cluster-version-max",
+                "version",
+                \.clusterVersionMax,
+                1...Int(ClusterVersion.newest.rawValue),
+                "behave as an older program that knows no higher cluster version: to rehearse an upgrade"
+            ),
             number(
                 "log-segment-bytes",
                 "bytes",

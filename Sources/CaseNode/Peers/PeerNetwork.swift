@@ -229,7 +229,7 @@ final class PeerNetwork: Sendable {
                 var wanted = known
                 wanted.clientAddress = clientAddress
                 if let own { wanted.peerAddress = own }
-                wanted.versionKnown = SystemLimits.clusterVersionKnown
+                wanted.versionKnown = context.system.machine.versionKnown
                 guard wanted != known else { return rememberJoin() }
                 let command = StampedSystemCommand(at: .zero, command: .updateMember(wanted))
                 let isDone = await withCheckedContinuation { continuation in

@@ -53,7 +53,9 @@ final class ReplicaFactory: ShardFactory {
     }
 
     func machine(of shard: ShardID, at location: StoreLocation) throws -> ShardMachine {
-        ShardMachine(store: try ShardStore(at: location, shard: shard)) {
+        let configuration = StoreConfiguration(versionKnown: parts.systemMachine.versionKnown)
+        let store = try ShardStore(at: location, shard: shard, configuration: configuration)
+        return ShardMachine(store: store) {
             [onFailure = parts.onFailure] error in
             onFailure(DamagedStore(path: location.path, error: error))
         }

@@ -102,6 +102,10 @@ package enum ClusterMethods {
     package static let judgeClock = ProtocolMethod<PBJudgeClockRequest, PBJudgeClockResponse>(
         path: "/casecluster.v1.Cluster/JudgeClock"
     )
+    /// `Upgrade`.
+    package static let upgrade = ProtocolMethod<PBUpgradeRequest, PBUpgradeResponse>(
+        path: "/casecluster.v1.Cluster/Upgrade"
+    )
 }
 
 /// The methods of `casecluster.v1.Directory`.

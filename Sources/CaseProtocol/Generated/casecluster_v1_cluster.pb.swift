@@ -107,6 +107,9 @@ public nonisolated struct PBNodeStatus: Sendable {
   /// Where other nodes reach it.
   public var peerAddress: String = String()
 
+  /// The newest cluster version that its program knows, as it has reported last.
+  public var versionKnown: UInt32 = 0
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -208,6 +211,9 @@ public nonisolated struct PBStatusResponse: Sendable {
   public var hasClockStep: Bool {self._clockStep != nil}
   /// Clears the value of `clockStep`. Subsequent reads from it will return its default value.
   public mutating func clearClockStep() {self._clockStep = nil}
+
+  /// The version of formats and rules that the cluster follows.
+  public var clusterVersion: UInt32 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -822,6 +828,34 @@ public nonisolated struct PBLoadResponse: @unchecked Sendable {
   fileprivate var _storage = _StorageClass.defaultInstance
 }
 
+/// Raises the cluster's version.
+public nonisolated struct PBUpgradeRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// At most 1,000 bytes.
+  public var idempotencyKey: String = String()
+
+  /// The version to follow from now on; never lower than the current one.
+  public var version: UInt32 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// The version is raised.
+public nonisolated struct PBUpgradeResponse: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
 
 fileprivate nonisolated let _protobuf_package = "casecluster.v1"
@@ -851,7 +885,7 @@ nonisolated extension PBStatusRequest: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension PBNodeStatus: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".NodeStatus"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}node_id\0\u{1}address\0\u{1}alive\0\u{3}peer_address\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}node_id\0\u{1}address\0\u{1}alive\0\u{3}peer_address\0\u{3}version_known\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -863,6 +897,7 @@ nonisolated extension PBNodeStatus: SwiftProtobuf.Message, SwiftProtobuf._Messag
       case 2: try { try decoder.decodeSingularStringField(value: &self.address) }()
       case 3: try { try decoder.decodeSingularBoolField(value: &self.alive) }()
       case 4: try { try decoder.decodeSingularStringField(value: &self.peerAddress) }()
+      case 5: try { try decoder.decodeSingularUInt32Field(value: &self.versionKnown) }()
       default: break
       }
     }
@@ -881,6 +916,9 @@ nonisolated extension PBNodeStatus: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if !self.peerAddress.isEmpty {
       try visitor.visitSingularStringField(value: self.peerAddress, fieldNumber: 4)
     }
+    if self.versionKnown != 0 {
+      try visitor.visitSingularUInt32Field(value: self.versionKnown, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -889,6 +927,7 @@ nonisolated extension PBNodeStatus: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if lhs.address != rhs.address {return false}
     if lhs.alive != rhs.alive {return false}
     if lhs.peerAddress != rhs.peerAddress {return false}
+    if lhs.versionKnown != rhs.versionKnown {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -981,7 +1020,7 @@ nonisolated extension PBGroupStatus: SwiftProtobuf.Message, SwiftProtobuf._Messa
 
 nonisolated extension PBStatusResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".StatusResponse"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}cluster_id\0\u{3}node_id\0\u{1}nodes\0\u{1}groups\0\u{1}coordinator\0\u{1}incarnation\0\u{1}version\0\u{3}shard_count\0\u{3}directory_version\0\u{3}log_bytes\0\u{3}uptime_ms\0\u{3}clock_step\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}cluster_id\0\u{3}node_id\0\u{1}nodes\0\u{1}groups\0\u{1}coordinator\0\u{1}incarnation\0\u{1}version\0\u{3}shard_count\0\u{3}directory_version\0\u{3}log_bytes\0\u{3}uptime_ms\0\u{3}clock_step\0\u{3}cluster_version\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1001,6 +1040,7 @@ nonisolated extension PBStatusResponse: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 10: try { try decoder.decodeSingularUInt64Field(value: &self.logBytes) }()
       case 11: try { try decoder.decodeSingularUInt64Field(value: &self.uptimeMs) }()
       case 12: try { try decoder.decodeSingularMessageField(value: &self._clockStep) }()
+      case 13: try { try decoder.decodeSingularUInt32Field(value: &self.clusterVersion) }()
       default: break
       }
     }
@@ -1047,6 +1087,9 @@ nonisolated extension PBStatusResponse: SwiftProtobuf.Message, SwiftProtobuf._Me
     try { if let v = self._clockStep {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 12)
     } }()
+    if self.clusterVersion != 0 {
+      try visitor.visitSingularUInt32Field(value: self.clusterVersion, fieldNumber: 13)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1063,6 +1106,7 @@ nonisolated extension PBStatusResponse: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.logBytes != rhs.logBytes {return false}
     if lhs.uptimeMs != rhs.uptimeMs {return false}
     if lhs._clockStep != rhs._clockStep {return false}
+    if lhs.clusterVersion != rhs.clusterVersion {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2189,6 +2233,60 @@ nonisolated extension PBLoadResponse: SwiftProtobuf.Message, SwiftProtobuf._Mess
       }
       if !storagesAreEqual {return false}
     }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PBUpgradeRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".UpgradeRequest"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}idempotency_key\0\u{1}version\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.idempotencyKey) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.version) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.idempotencyKey.isEmpty {
+      try visitor.visitSingularStringField(value: self.idempotencyKey, fieldNumber: 1)
+    }
+    if self.version != 0 {
+      try visitor.visitSingularUInt32Field(value: self.version, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PBUpgradeRequest, rhs: PBUpgradeRequest) -> Bool {
+    if lhs.idempotencyKey != rhs.idempotencyKey {return false}
+    if lhs.version != rhs.version {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PBUpgradeResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".UpgradeResponse"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap()
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    // Load everything into unknown fields
+    while try decoder.nextFieldNumber() != nil {}
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PBUpgradeResponse, rhs: PBUpgradeResponse) -> Bool {
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -38,6 +38,10 @@ extension CaseSortKey: Comparable {
         return (false, id?.madeAt ?? .zero)
     }
 
+    package var brokenInvariant: String? {
+        (1...4).contains(parts.count) ? nil : "a sort key has 1 to 4 parts"
+    }
+
     /// By the parts.
     package static func < (left: CaseSortKey, right: CaseSortKey) -> Bool {
         left.parts.lexicographicallyPrecedes(right.parts)

@@ -94,17 +94,13 @@ final class CaseTable {
         delete = try PreparedStatement(db, "DELETE FROM cases WHERE id = ?")
         countQueued = try PreparedStatement(
             db,
-            // Those in the bin may come back into it; what was erased has no requester.
-            """
-            SELECT count(*) FROM cases WHERE queue = ? \
-            AND (status BETWEEN 1 AND 7 OR status = 10 AND requester <> '')
-            """
+            "SELECT count(*) FROM cases WHERE queue = ? AND \(ShardSchema.notEnded)"
         )
         selectOfQueue = try PreparedStatement(
             db,
             """
             SELECT id FROM cases WHERE queue = ? AND team = ? \
-            AND (status BETWEEN 1 AND 7 OR status = 10 AND requester <> '') ORDER BY id LIMIT ?
+            AND \(ShardSchema.notEnded) ORDER BY id LIMIT ?
             """
         )
         selectClosed = try PreparedStatement(

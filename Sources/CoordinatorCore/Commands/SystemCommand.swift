@@ -14,7 +14,7 @@ extension SystemCommand {
             .putTeam, .removeTeam, .putQueue, .removeQueue, .putReply, .putPrincipal,
             .removePrincipal,
             .setPresence, .issueToken, .revokeToken, .beginSession, .endSession,
-            .beginIncarnation, .raiseClusterVersion:
+            .beginIncarnation, .raiseClusterVersion, .reportVersion:
             nil
         }
     }
@@ -45,7 +45,7 @@ package enum SystemAccess {
             TextKey(token.principal.rawValue) == TextKey(principal.rawValue)
         case .endSession(let subject, _): TextKey(subject.rawValue) == TextKey(principal.rawValue)
         case .initialize, .placeShards, .reportShard, .beginEpoch, .beginIncarnation,
-            .planNight, .nightShardDone, .nightFinished, .noticeShardDone:
+            .planNight, .nightShardDone, .nightFinished, .noticeShardDone, .reportVersion:
             false
         }
     }

@@ -117,7 +117,9 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     /// The coordinator: the shard knows that somebody left, or is back.
     case noticeShardDone(principal: PrincipalID, generation: UInt64, shard: ShardID, epoch: Epoch)
     /// All members run programs that know this version of the formats: use it.
-    case raiseClusterVersion(UInt32)
+    case raiseClusterVersion(ClusterVersion)
+    /// A member runs a program that knows this version at most.
+    case reportVersion(NodeID, known: ClusterVersion)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -149,6 +151,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .nightFinished: 25
         case .noticeShardDone: 26
         case .raiseClusterVersion: 27
+        case .reportVersion: 28
         }
     }
 
@@ -243,6 +246,11 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.nest(26, since: end)
         case .raiseClusterVersion(let value27):
             writer.put(27, value27)
+        case .reportVersion(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(28, since: end)
         }
     }
 
@@ -332,6 +340,11 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 27:
             self = .raiseClusterVersion(try reader.take())
+        case 28:
+            let outer = try reader.enter()
+            self = .reportVersion(try reader.plain(1), known: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -366,6 +379,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.nightFinished(let left1, let left2), .nightFinished(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.noticeShardDone(let left1, let left2, let left3, let left4), .noticeShardDone(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
         case (.raiseClusterVersion(let left27), .raiseClusterVersion(let right27)): return left27 == right27
+        case (.reportVersion(let left1, let left2), .reportVersion(let right1, let right2)): return left1 == right1 && left2 == right2
         default: return true
         }
     }

@@ -197,7 +197,7 @@ package struct ClusterIdentity: Hashable, Sendable, ProtoMessage {
     /// Grows with every restore from backup.
     package var incarnation: UInt64
     /// The version of the replicated formats in use.
-    package var version: UInt32
+    package var version: ClusterVersion
     /// 32 random bytes that only the nodes know. They seal the tokens that callers carry.
     package var secret: [UInt8]
 
@@ -206,7 +206,7 @@ package struct ClusterIdentity: Hashable, Sendable, ProtoMessage {
         createdAt: Timestamp,
         shardCount: UInt32 = 0,
         incarnation: UInt64 = 0,
-        version: UInt32 = 0,
+        version: ClusterVersion,
         secret: [UInt8] = []
     ) {
         self.id = id
@@ -245,13 +245,13 @@ package struct Member: Hashable, Sendable, ProtoMessage {
     /// Where clients reach it: `host:port`.
     package var clientAddress: String
     /// The highest version of the cluster's formats that its program knows.
-    package var versionKnown: UInt32
+    package var versionKnown: ClusterVersion
 
     package init(
         id: NodeID,
         peerAddress: String = "",
         clientAddress: String = "",
-        versionKnown: UInt32 = SystemLimits.clusterVersionKnown
+        versionKnown: ClusterVersion = .first
     ) {
         self.id = id
         self.peerAddress = peerAddress
@@ -1070,7 +1070,7 @@ package enum SystemRefusal: Hashable, Sendable, ProtoMessage {
     /// No admin would have a token that works: issue another first. So for the last admin, and for the last token.
     case lastAdmin
     /// A member's program does not know the version. Upgrade it first.
-    case versionUnknown(to: NodeID, known: UInt32)
+    case versionUnknown(to: NodeID, known: ClusterVersion)
     /// The idempotency key was used with other content. Use a new key.
     case keyReused
     /// A coordinator of an older epoch. Stop coordinating.

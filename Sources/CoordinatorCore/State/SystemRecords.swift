@@ -90,3 +90,18 @@ extension SystemRecord {
         }
     }
 }
+
+extension SystemState {
+    /// The version that the cluster follows.
+    package var clusterVersion: ClusterVersion { cluster?.version ?? .first }
+
+    /// The same from stored rows, of which a newer program may have written some that this one can't read.
+    package static func clusterVersion(
+        in records: [(SystemRecordKey, [UInt8])]
+    ) throws(DecodingFault) -> ClusterVersion {
+        guard let row = records.first(where: { $0.0.kind == RecordKind.cluster.rawValue }),
+            case .cluster(let identity) = try SystemRecord(decoding: row.1, unknownFields: .skip)
+        else { return .first }
+        return identity.version
+    }
+}

@@ -193,6 +193,7 @@ extension SystemState {
         case .noticeShardDone(let principal, let generation, let shard, _):
             try told(principal, generation: generation, shard: shard)
         case .raiseClusterVersion(let version): try raise(to: version)
+        case .reportVersion(let node, let known): try report(known, of: node)
         }
     }
 }

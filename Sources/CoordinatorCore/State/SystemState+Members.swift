@@ -221,7 +221,7 @@ extension SystemState {
         return id
     }
 
-    mutating func raise(to version: UInt32) throws(SystemRefusal) -> String {
+    mutating func raise(to version: ClusterVersion) throws(SystemRefusal) -> String {
         guard var identity = cluster else { throw .notInitialized }
         guard version >= identity.version else {
             throw .invalid(field: "version", reason: "never falls; it is \(identity.version)")
@@ -234,6 +234,14 @@ extension SystemState {
             store(.cluster(identity))
         }
         return "\(version)"
+    }
+
+    mutating func report(_ known: ClusterVersion, of node: NodeID) throws(SystemRefusal) -> String {
+        guard var member = memberTable[node]?.member else {
+            throw .notFound(field: "member.id", id: "\(node)")
+        }
+        member.versionKnown = known
+        return try update(member)
     }
 
     // MARK: Settings

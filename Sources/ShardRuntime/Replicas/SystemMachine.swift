@@ -32,6 +32,10 @@ package final class SystemMachine: StoredMachine {
 
     private static func load(_ store: SystemStore) throws -> Version {
         let image = try store.loadAll()
+        try StoreError.require(
+            SystemState.clusterVersion(in: image.records),
+            known: store.versionKnown
+        )
         return Version(
             state: try SystemState(records: image.records),
             applied: SnapshotID(index: image.state.appliedIndex, term: image.state.appliedTerm)
@@ -39,6 +43,9 @@ package final class SystemMachine: StoredMachine {
     }
 
     private var store: SystemStore { stores.now }
+
+    /// The newest cluster version that this node follows.
+    package var versionKnown: ClusterVersion { store.versionKnown }
 
     /// The state as of the last applied command. Any thread; a copy.
     package var state: SystemState { version.state }
@@ -77,6 +84,10 @@ package final class SystemMachine: StoredMachine {
             if entry.kind == .normal, !entry.payload.isEmpty {
                 let command = try StampedSystemCommand(decoding: entry.payload)
                 let outcome = state.apply(command, index: entry.index, term: entry.term)
+                try StoreError.require(
+                    max(command.versionNeeded, state.clusterVersion),
+                    known: versionKnown
+                )
                 mutations = outcome.mutations
                 answers.append(outcome.result)
             } else {

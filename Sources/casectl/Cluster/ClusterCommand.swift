@@ -7,7 +7,7 @@ struct ClusterCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cluster",
         abstract: "The state of the cluster.",
-        subcommands: [Status.self, TopCommand.self, Nights.self]
+        subcommands: [Status.self, TopCommand.self, Nights.self, UpgradeCommand.self]
     )
 
     /// `cluster status`.

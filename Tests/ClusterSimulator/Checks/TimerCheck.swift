@@ -320,7 +320,7 @@ extension ShardCommand {
             .offer(let epoch, _, _, _, _), .endReservations(let epoch, _):
             epoch
         case .onCase, .claim, .recordClaim, .closeQueue, .beginDelivery, .endDelivery,
-            .allowAutomatic, .refuseMail, .setService, .retryDeliveries:
+            .allowAutomatic, .refuseMail, .setService, .retryDeliveries, .raiseVersion:
             nil
         }
     }

@@ -152,7 +152,8 @@ enum Conversation {
             action: action,
             salt: (0..<CaseLimits.saltBytes).map { _ in UInt8(world.draw(0...255)) },
             reopenWindow: world.options.reopenWindow,
-            mail: world.options.sendsMail ? MailFacts(domain: "example.com", incarnation: 1) : nil
+            mail: world.options.sendsMail ? MailFacts(domain: "example.com", incarnation: 1) : nil,
+            clusterVersion: world.clusterVersion
         )
     }
 }

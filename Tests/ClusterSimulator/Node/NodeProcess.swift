@@ -510,7 +510,9 @@ extension NodeProcess: ShardFactory {
     func location(of shard: ShardID) -> StoreLocation { location("shard-\(shard)") }
 
     func machine(of shard: ShardID, at place: StoreLocation) throws -> CheckedShard {
-        let store = try ShardStore(at: place, shard: shard, configuration: Self.storeLimits)
+        var limits = Self.storeLimits
+        limits.versionKnown = node.versionKnown ?? .newest
+        let store = try ShardStore(at: place, shard: shard, configuration: limits)
         let machine = ShardMachine(store: store, files: recovery.files) { [weak self] in
             self?.failed($0)
         }

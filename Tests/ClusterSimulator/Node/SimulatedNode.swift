@@ -21,6 +21,8 @@ final class SimulatedNode {
     var workFactor = 1.0
     var state = State.down
     var process: NodeProcess?
+    /// The newest cluster version that its program knows; nil before its first start.
+    var versionKnown: ClusterVersion?
     /// A bit of its log was flipped: it must refuse to start.
     var isDamaged = false
     /// Failed syncs that it has stopped for.

@@ -5,10 +5,15 @@ import ReplicationLog
 
 /// Nodes that start, fail, and come back.
 extension World {
+    /// The version that commands carry: the newest that all nodes know.
+    var clusterVersion: ClusterVersion { nodes.compactMap(\.versionKnown).min() ?? .first }
+
     /// Starts a node's process, or finds out why it can't.
     func start(_ node: SimulatedNode) {
         guard node.state == .down else { return }
         node.clock.glitch = 0
+        // Every world is a rolling upgrade: node 1 runs the oldest program until it restarts.
+        node.versionKnown = node.id == NodeID(1) && node.versionKnown == nil ? .first : .newest
         do {
             node.process = try NodeProcess(self, node)
             node.state = .up

@@ -1,0 +1,67 @@
+import CaseModel
+import CaseProtocol
+import ClusterPrimitives
+import CoordinatorCore
+import RPC
+import ShardRuntime
+
+/// Raises the cluster's version for an admin, and spreads versions: this node's to the system group, the cluster's to shards.
+struct Upgrades: Sendable {
+    /// The pause between two looks. Commands on cases carry the version themselves, so only idle shards wait this long.
+    static let look = Duration.seconds(1)
+
+    let context: ServiceContext
+    let log: SparseLog
+
+    func register(in router: inout RPCRouter) {
+        context.change(&router, ClusterMethods.upgrade) {
+            [context] request, actor throws(WireError) in
+            guard actor.role == .admin else { throw .forbidden(actor.role, needs: "an admin") }
+            let (state, version) = (
+                context.system.machine.state, ClusterVersion(rawValue: request.version)
+            )
+            // A node that is down may come back with an older program than it has reported.
+            if version > state.clusterVersion,
+                let down = state.activeMembers.first(where: { !context.isAlive($0.id) })
+            {
+                throw WireError(
+                    code: WireError.Code.failedPrecondition,
+                    kind: .version,
+                    field: "version",
+                    message: "node \(down.id) does not answer: start it, or replace it first"
+                )
+            }
+            return SystemChange(command: .raiseClusterVersion(version)) { _ in PBUpgradeResponse() }
+        }
+    }
+
+    /// Runs until its task is cancelled.
+    func run() async {
+        while true {
+            do {
+                try await spread()
+            } catch {
+                log.notice(
+                    "a version was not passed on; trying again",
+                    metadata: ["error": "\(error)"]
+                )
+            }
+            do { try await Task.sleep(for: Self.look) } catch { return }
+        }
+    }
+
+    private func spread() async throws {
+        let (state, known) = (context.system.machine.state, context.system.machine.versionKnown)
+        if let record = state.member(context.node), record.isActive,
+            record.member.versionKnown != known
+        {
+            try await context.proposeSystem(.reportVersion(context.node, known: known))
+        }
+        for shard in context.shards where shard.isLeader && !Task.isCancelled {
+            guard let followed = shard.local?.machine.store.state.version,
+                followed < state.clusterVersion
+            else { continue }
+            _ = try await context.propose(.raiseVersion(state.clusterVersion), to: shard)
+        }
+    }
+}

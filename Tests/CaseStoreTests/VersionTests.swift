@@ -1,0 +1,57 @@
+import CaseModel
+import ClusterPrimitives
+import Testing
+
+@testable import CaseStore
+
+/// Goal: rules and schema change at the log entry that raises the version, and an older program stops there.
+@Suite struct VersionTests {
+    private func hasNewIndex(_ store: ShardStore) throws -> Bool {
+        try store.read { reader throws(StoreError) in
+            try PreparedStatement.firstText(
+                reader.db,
+                "SELECT name FROM sqlite_schema WHERE name = 'cases_of_queue'"
+            ) != ""
+        }
+    }
+
+    /// Solves an urgent case that has called for help, and says whether the customer's answer makes it call again.
+    private func callsAgain(after answer: CaseAction, _ fixture: ShardFixture) throws -> Bool {
+        let id = try fixture.succeed(People.anna, newCase(priority: .urgent, asOwner: true)).id
+        try fixture.succeed(People.system, .callForHelp(.urgent), on: id)
+        try fixture.succeed(People.anna, .proposeSolution(note: "n", message: "m"), on: id)
+        try fixture.succeed(People.kim, answer, on: id)
+        return try fixture.record(id).timers.contains { $0.kind == .urgent }
+    }
+
+    @Test func rulesAndSchemaChangeAtTheEntry() throws {
+        let fixture = try ShardFixture()
+        let thanks = CaseAction.comment(CaseMessage(text: "Thanks!"))
+        try fixture.reopen()
+        #expect(try callsAgain(after: thanks, fixture) && !hasNewIndex(fixture.store))
+        try fixture.apply(.raiseVersion(2))
+        try fixture.apply(.raiseVersion(1))
+        try fixture.reopen()
+        #expect(try !callsAgain(after: thanks, fixture) && hasNewIndex(fixture.store))
+        #expect(try callsAgain(after: .rejectSolution(reason: ""), fixture))
+    }
+
+    @Test func anOlderProgramFollowsUpToTheEntry() throws {
+        let (fixture, directory) = (try ShardFixture(), try TemporaryDirectory())
+        let older = StoreConfiguration(versionKnown: 1)
+        let old = try ShardStore(
+            at: directory.location(),
+            shard: shardUnderTest,
+            configuration: older
+        )
+        _ = try callsAgain(after: .comment(CaseMessage(text: "Thanks!")), fixture)
+        _ = try old.apply(fixture.log.entries)
+        #expect(try old.replicaChecksum() == fixture.store.replicaChecksum())
+        try fixture.apply(.raiseVersion(2))
+        let tooNew = StoreError.newerVersion(found: 2, known: 1)
+        #expect(throws: tooNew) { try old.apply(fixture.log.entries) }
+        #expect(throws: tooNew) {
+            try ShardStore(at: fixture.location, shard: shardUnderTest, configuration: older)
+        }
+    }
+}

@@ -1,0 +1,143 @@
+"""Opens the data directories that earlier versions made, on the day on which they were made, and carries them on.
+
+usage: old_data.py                     tries each version-N.tar.gz beside this file
+       old_data.py --make VERSION      makes one; never make a released version's again
+"""
+import importlib
+import json
+import pathlib
+import subprocess
+import sys
+import tarfile
+import time
+
+import grpc_tools.protoc
+from google.protobuf import symbol_database
+
+from cluster import BIN, ROOT, Cluster, peer, until
+
+HERE = pathlib.Path(__file__).resolve().parent
+OPTIONS = ["--shards", "1", "--log-segment-bytes", "65536"]
+MAIL = "From: Ann <ann@example.net>\nTo: help@example.com\nCc: ben@example.net\nSubject: Mörkt\nMessage-ID: <1@example.net>\n\nIt is dark.\n"
+CREATE = ["case", "create", "--message", "No light.", "--requester-name", "Åsa", "--tag", "lamp", "--field", "order=7", "--as-owner"]
+LIVES = [
+    ["park --reason stock"],
+    ["request-info --text Which?"],
+    ["note --text odd", "propose-solution --note fuse --message Done."],
+    ["escalate --reason angry --to-supervisor"],
+    ["close --notes twice"],
+    ["delete --reason spam"],
+]
+MESSAGES = {
+    "shard-????.sqlite": [("cases", "record", "CaseRecord"), ("changes", "head", "AuditEntry"), ("changes", "salt", "SaltedActor"),
+                          ("changes", "public", "ChangeContents"), ("changes", "staff", "ChangeContents"),
+                          ("keys", "result", "ShardResult"), ("figures", "figures", "CaseFigures"), ("service", "queues", "QueueServices")],
+    "system.sqlite": [("records", "value", "SystemRecord")],
+}
+
+
+def program(version):
+    return [f"{BIN}/casenode", "--cluster-version-max", str(version)]
+
+
+def answers(cluster, ids):
+    """The answers that every later program must give too, repeated commands among them."""
+    found = [cluster.ctl("sara", "case", verb, id) for id in ids for verb in ("history", "verify")]
+    return found + [
+        cluster.ctl("sara", "case", "list"), cluster.ctl("sara", *CREATE, "--key", "life-0"),
+        cluster.ctl("sara", "intake", "mail", "-", text=MAIL)[0]["id"],
+        cluster.ctl("admin", "queue", "list"), cluster.ctl("admin", "audit", "verify"),
+    ]
+
+
+def assert_kept(old, new):
+    """A later program may add fields to its answers."""
+    if isinstance(old, dict):
+        for name in old:
+            assert_kept(old[name], new[name])
+    elif isinstance(old, list):
+        for pair in zip(old, new, strict=True):
+            assert_kept(*pair)
+    else:
+        assert old == new, f"{old!r} has become {new!r}"
+
+
+def assert_googles_bytes(cluster):
+    """Google's library knows every stored field, and writes the same bytes."""
+    common, files = pathlib.Path(grpc_tools.__file__).parent / "_proto", sorted(ROOT.glob("Protocol/casecluster/*/*.proto"))
+    assert not grpc_tools.protoc.main(["protoc", f"-I{ROOT}/Protocol", f"-I{common}", f"--python_out={cluster.work}", *map(str, files)])
+    sys.path.append(str(cluster.work))
+    for file in files:
+        importlib.import_module(f"casecluster.{file.parent.name}.{file.stem}_pb2")
+    for pattern, columns in MESSAGES.items():
+        for file in cluster.files(1, pattern):
+            for table, column, name in columns:
+                rows = file.execute(f"SELECT {column} FROM {table}").fetchall()
+                assert rows, table
+                for stored, in rows:
+                    message = symbol_database.Default().GetSymbol(f"casecluster.node.{name}").FromString(stored)
+                    message.DiscardUnknownFields()
+                    assert message.SerializeToString(deterministic=True) == stored, f"{table}.{column}"
+
+
+def make(cluster, version):
+    cluster.start(1, program(version), *OPTIONS)
+    cluster.await_node(1)
+    cluster.add("sara", "--role", "supervisor")
+    cluster.ctl("admin", "queue", "set", "default", "--address", "help@example.com", "--hours", "mon-fri 08:00-17:00")
+    ids = [cluster.ctl("sara", "intake", "mail", "-", text=MAIL)[0]["id"]]
+    cluster.ctl("sara", "case", "take", ids[0])
+    for number, life in enumerate(LIVES):
+        ids.append(cluster.ctl("sara", *CREATE, "--key", f"life-{number}")[0]["id"])
+        for step in life:
+            cluster.ctl("sara", "case", *step.split(), ids[-1])
+    made = {"ids": ids, "answers": answers(cluster, ids), "at": int(time.time()) + 10}
+    (cluster.work / "made.json").write_text(json.dumps(made))
+    cluster.stop(1)
+    with tarfile.open(HERE / f"version-{version}.tar.gz", "x:gz") as archive:
+        for name in ("data-1", "sara.token", "made.json"):
+            archive.add(cluster.work / name, name)
+
+
+def carry_on(cluster, archive, version):
+    subprocess.run(["tar", "-xf", archive, "--no-same-owner"], cwd=cluster.work, check=True)
+    made = json.loads((cluster.work / "made.json").read_text())
+    timers = cluster.work / "timers.so"
+    subprocess.run(["gcc", "-shared", "-fPIC", "-o", timers, ROOT / "Tests/Interposer/timers.c", "-ldl"], check=True)
+    then = ["env", f"LD_PRELOAD={timers}", "NO_FAKE_STAT=1", "faketime", "-m", "--exclude-monotonic", "-f", f"{made['at'] - int(time.time()):+}"]
+    new = [*then, f"{BIN}/casenode"]
+
+    def write(followed):
+        id = made["ids"][0]
+        cluster.ctl("sara", "case", "comment", id, "--text", "Still here.")
+        cluster.ctl("sara", *CREATE)
+        assert cluster.ctl("sara", "case", "verify", id)[0]["valid"]
+        cluster.await_equal_replicas(followed)
+
+    cluster.start(1, new, *OPTIONS)
+    cluster.await_node(1)
+    assert_kept(made["answers"], answers(cluster, made["ids"]))
+    write(version)
+    join = ["--join", ",".join(f"{node}={peer(node)}" for node in (1, 2, 3)), "--cluster-id", cluster.ctl("admin", "cluster", "status")[0]["cluster_id"]]
+    for node in (2, 3):
+        cluster.start(node, [*then, *program(version)], *join)
+        cluster.ctl("admin", "node", "join", "--id", str(node), "--peer-address", peer(node), nodes=[1])
+    write(version)
+    for node in (2, 3):
+        cluster.stop(node)
+        cluster.start(node, new, *join)
+        cluster.await_node(node)
+    until("all nodes have reported", lambda: len(set(cluster.versions()[1])) == 1)
+    newest = cluster.ctl("admin", "cluster", "upgrade")[0]["version"]
+    write(newest)
+    assert_googles_bytes(cluster)
+    print(f"{archive.name}: read as it was; written alone, beside nodes of version {version}, and in version {newest}")
+
+
+if sys.argv[1:2] == ["--make"]:
+    with Cluster() as cluster:
+        make(cluster, int(sys.argv[2]))
+else:
+    for archive in sorted(HERE.glob("version-*.tar.gz")) or sys.exit("there is no old data"):
+        with Cluster() as cluster:
+            carry_on(cluster, archive, int(archive.name.removeprefix("version-").removesuffix(".tar.gz")))
