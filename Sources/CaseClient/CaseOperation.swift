@@ -156,6 +156,21 @@ extension CaseOperation {
     /// Takes it back from the queue to which the caller moved it a moment ago.
     public static let takeBack = CaseOperation(.takeBack(PBEmptyAction()))
 
+    /// Says which part the sender with this mail address plays in the case; `.other` takes a mark back.
+    public static func markSender(_ address: String, as kind: CaseSenderKind) -> CaseOperation {
+        CaseOperation(.markSender(.with { ($0.address, $0.kind) = (address, kind) }))
+    }
+
+    /// Makes a linked case of the message with this number, for its sender. The receipt is the new case's.
+    public static func split(entry: UInt64) -> CaseOperation {
+        CaseOperation(.split(.with { $0.entry = entry }))
+    }
+
+    /// A reviewer's mark, 1 to 5, and remarks of at most 4,096 bytes. Customers see neither.
+    public static func review(mark: UInt32, remarks: String = "") -> CaseOperation {
+        CaseOperation(.review(.with { ($0.mark, $0.remarks) = (mark, remarks) }))
+    }
+
     /// A supervisor says that the help has come for which it called.
     public static let helped = CaseOperation(.helped(PBEmptyAction()))
 

@@ -60,6 +60,13 @@ extension PBLinkKind {
     public init?(label: String) { self.init(label: label, \.label) }
 }
 
+extension PBSenderKind {
+    /// `other`, `customer`, `participant`, `machine`.
+    public var label: String { spelled { (kind: SenderKind) in "\(kind)" } }
+    /// Reads a label; nil for anything else.
+    public init?(label: String) { self.init(label: label, \.label) }
+}
+
 extension PBEntryKind {
     /// `created`, `comment` …
     public var label: String {

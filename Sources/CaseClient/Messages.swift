@@ -38,6 +38,8 @@ public typealias LinkedCase = PBCaseLink
 public typealias CaseLinkKind = PBLinkKind
 /// The requester's word after the end.
 public typealias CaseSurvey = PBSurvey
+/// The part that a sender other than the customer plays in a case.
+public typealias CaseSenderKind = PBSenderKind
 /// How urgent.
 public typealias CasePriority = PBPriority
 /// The way a contact came in.

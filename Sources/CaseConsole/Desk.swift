@@ -6,6 +6,8 @@ enum DeskView: Hashable, Sendable {
     case mine
     case waiting
     case solved
+    /// Solved and closed cases of any owner: a reviewer's list.
+    case allSolved
     /// Promised cases, the first to be late on top.
     case due
     /// Cases whose customers may want nothing more.
@@ -27,6 +29,7 @@ enum DeskView: Hashable, Sendable {
         case "mine": self = .mine
         case "waiting": self = .waiting
         case "solved": self = .solved
+        case "all-solved": self = .allSolved
         case "due": self = .due
         case "over": self = .over
         case "help": self = .help
@@ -50,6 +53,7 @@ enum DeskView: Hashable, Sendable {
         case .mine: "mine"
         case .waiting: "waiting"
         case .solved: "solved"
+        case .allSolved: "all-solved"
         case .due: "due"
         case .over: "over"
         case .help: "help"
@@ -84,7 +88,7 @@ enum DeskView: Hashable, Sendable {
         case .waiting, .queue: .turn
         case .due: .due
         case .mine, .owner: .stage
-        case .solved, .over, .bin, .help: .latest
+        case .solved, .allSolved, .over, .bin, .help: .latest
         case .find, .customer: .found
         }
     }
@@ -99,8 +103,8 @@ enum DeskView: Hashable, Sendable {
                 $0.owner = "me"
                 $0.statuses = [.assigned, .open, .parked, .pending]
                 $0.order = .changedDescending
-            case .solved:
-                $0.owner = "me"
+            case .solved, .allSolved:
+                if self == .solved { $0.owner = "me" }
                 $0.statuses = [.resolved, .closed]
                 $0.order = .changedDescending
             case .waiting:

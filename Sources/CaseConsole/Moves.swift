@@ -7,7 +7,7 @@ import Foundation
 struct Move: Sendable {
     enum Field: String, Sendable {
         case reason, message, note, party
-        case agent, queue, target, until
+        case agent, queue, target, until, mark, remarks
         /// A box to tick before what can't be undone.
         case sure
     }
@@ -74,6 +74,7 @@ struct Move: Sendable {
             title: \.assign,
             icon: .person
         ),
+        Move(action: "review", key: "", fields: [.mark, .remarks], title: \.review, icon: .eye),
         Move(action: "close", key: "", fields: [.note], title: \.close, icon: .solved),
         Move(action: "restore", key: "", fields: [], title: \.restore, icon: .undo),
         Move(action: "delete", key: "", fields: [.reason], title: \.delete, icon: .bin),
@@ -84,7 +85,9 @@ struct Move: Sendable {
 extension Move {
     /// The step that usually comes next: it keeps its words where others are icons, and is filled where it takes one press.
     var isNext: Bool {
-        ["assign-to-me", "accept", "mark-read", "resume", "propose-solution"].contains(action)
+        ["assign-to-me", "accept", "mark-read", "resume", "propose-solution", "review"].contains(
+            action
+        )
     }
 
     /// Moves after which the case may be another team's, or in the bin, where this person does not see it.
@@ -149,6 +152,13 @@ extension CaseOperation {
             self = form["from"].isEmpty ? .assignToMe : .takeOver(from: form["from"])
         case "take-back": self = .takeBack
         case "helped": self = .helped
+        case "mark-sender":
+            self = .markSender(
+                form["address"],
+                as: CaseSenderKind(label: form["as"]) ?? .unspecified
+            )
+        case "split": self = .split(entry: UInt64(form["entry"]) ?? 0)
+        case "review": self = .review(mark: UInt32(form["mark"]) ?? 0, remarks: form["remarks"])
         case "answer-without-taking": self = .answerWithoutTaking(form["text"])
         case "accept": self = .accept
         case "decline": self = .decline(reason: reason)

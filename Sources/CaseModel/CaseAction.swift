@@ -32,11 +32,7 @@ extension CaseAction {
         case .submitSurvey(let survey): [(.text, survey.text)]
         case .deliveryFailed(let report): [(.reason, report.failure)]
         case .acceptSolution(let words): [(.text, words)]
-        case .create, .accept, .assignToMe, .resume, .update, .addTag,
-            .removeTag, .link, .closeByTimer, .archive, .delivered, .serviceLevel, .restore,
-            .withdraw, .thanks, .remind, .noAnswer, .markRead, .callForHelp, .helped, .takeBack,
-            .followQueue:
-            []
+        default: []
         }
     }
 
@@ -70,57 +66,4 @@ extension ActionName {
     /// Reads a label; nil for anything else.
     package init?(label: String) { self.init(label, \.label) }
 
-    /// As Swedish contact centres say.
-    package var swedish: String {
-        switch self {
-        case .create: "Skapa"
-        case .createAsOwner: "Skapa som ägare"
-        case .comment: "Kommentera"
-        case .answerWithoutTaking: "Svara utan att ta över"
-        case .automaticReply: "Automatsvar"
-        case .note: "Intern anteckning"
-        case .draft: "Utkast"
-        case .assign: "Tilldela"
-        case .accept: "Acceptera"
-        case .decline: "Avböj"
-        case .assignToMe: "Tilldela mig"
-        case .escalate: "Eskalera"
-        case .callForHelp: "Ropa på hjälp"
-        case .helped: "Hjälp har kommit"
-        case .takeBack: "Ta tillbaka"
-        case .followQueue: "Följ kön"
-        case .park: "Parkera"
-        case .requestInfo: "Begär information"
-        case .waitForExternal: "Invänta extern part"
-        case .resume: "Återuppta"
-        case .proposeSolution: "Föreslå lösning"
-        case .acceptSolution: "Godkänn lösning"
-        case .rejectSolution: "Avvisa lösning"
-        case .thanks: "Det var ett tack"
-        case .remind: "Påminn"
-        case .noAnswer: "Inget svar kom"
-        case .markRead: "Markera som läst"
-        case .reopen: "Återöppna"
-        case .close: "Stäng"
-        case .transferToQueue: "Överför till kö"
-        case .transferToAgent: "Överför till agent"
-        case .reassign: "Omfördela"
-        case .release: "Frigör"
-        case .delete: "Radera"
-        case .restore: "Återställ"
-        case .erase: "Radera för gott"
-        case .withdraw: "Dra tillbaka"
-        case .update: "Uppdatera"
-        case .addTag: "Lägg till etikett"
-        case .removeTag: "Ta bort etikett"
-        case .link: "Länka"
-        case .attachInteraction: "Bifoga interaktion"
-        case .submitSurvey: "Besvara enkät"
-        case .closeByTimer: "Stäng automatiskt"
-        case .archive: "Arkivera"
-        case .delivered: "Levererat"
-        case .deliveryFailed: "Leverans misslyckades"
-        case .serviceLevel: "Servicenivå"
-        }
-    }
 }

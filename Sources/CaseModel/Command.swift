@@ -3,6 +3,8 @@ import ClusterPrimitives
 extension Interaction {
     /// In `info`, once for each: somebody who got the mail, or gets it, beside the customer and the centre.
     package static let copy = "cc"
+    /// In `info` of another sender's mail: `yes` if it answers a mail of ours, else `no`.
+    package static let answersOurs = "answers-our-mail"
 
     /// The addresses that it names so.
     package var copies: [String] { info.filter { $0.name == Self.copy }.map(\.value) }

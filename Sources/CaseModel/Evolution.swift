@@ -55,7 +55,8 @@ extension CaseRecord {
             begin(new)
             isForged = new.firstMessage.interaction?.isForged == true
             hasSpoken = new.channel == .call || new.asOwner && actor.role.isPerson
-            copies = new.firstMessage.interaction?.copies ?? []
+            senders = new.senders
+            setCopies(new.firstMessage.interaction?.copies ?? [], byStaff: false)
             // Whoever takes a case down for themselves speaks with the customer.
             waitsSince = new.asOwner ? nil : at
             // Also where staff have written it down: it is the customer's matter, though not in their words.
@@ -93,7 +94,7 @@ extension CaseRecord {
             if let mail = message.interaction, mail.channel == .email, !byThirdParty,
                 [.requester, .agent, .supervisor].contains(actor.role)
             {
-                copies = mail.copies
+                setCopies(mail.copies, byStaff: actor.role.isStaff)
             }
             let isFromOutside = actor.role == .requester || actor.isCorrespondent
             if actor.role == .requester || byThirdParty { moved?.endWait() }
@@ -147,6 +148,10 @@ extension CaseRecord {
             links.append(link)
         case .surveySubmitted(let word):
             survey = word
+        case .senderMarked(let sender):
+            mark(sender)
+        case .reviewed(let latest):
+            review = latest
         case .erased:
             erase()
         case .serviceLevel(let goal, _): mark(goal)
@@ -314,7 +319,9 @@ extension CaseRecord {
     private mutating func set(_ name: String, to value: String) {
         switch name {
         case FieldName.title: title = value
-        case FieldName.requester: requester.principal = PrincipalID(value)
+        case FieldName.requester:
+            requester.principal = PrincipalID(value)
+            forgetSenders()
         case FieldName.requesterName: requester.name = value
         case FieldName.requesterAddress:
             requester.address = value
@@ -346,6 +353,8 @@ extension CaseRecord {
         parkedReason = nil
         pendingReason = nil
         survey = nil
+        review = nil
+        senders = []
         lastMessage = nil
         alsoFor = []
         draftEntry = 0
@@ -390,7 +399,7 @@ extension ActionName {
     var isMark: Bool {
         switch self {
         case .delivered, .deliveryFailed, .serviceLevel, .draft, .remind, .markRead, .callForHelp,
-            .helped, .followQueue:
+            .helped, .followQueue, .review:
             true
         default: false
         }

@@ -4,14 +4,12 @@
 // its address. In doubt an event is hidden: showing too little costs a question, showing too much can't be taken back.
 
 extension CaseEvent {
-    /// Nothing of it may reach the requester.
-    package var isStaffOnly: Bool { redactedForRequester() == nil }
 
     /// What of it the requester may read; nil for nothing.
     package func redactedForRequester() -> CaseEvent? {
         switch self {
         case .noteAdded, .drafted, .escalated, .parked, .declined, .assignedFrom, .tagChanged,
-            .deliveryEnded, .serviceLevel, .calledForHelp, .helped:
+            .deliveryEnded, .serviceLevel, .calledForHelp, .helped, .senderMarked, .reviewed:
             return nil
         case .queueChanged(let from, let to) where from == to.id:
             return nil  // Only the team changed.

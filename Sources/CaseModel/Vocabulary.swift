@@ -74,6 +74,8 @@ package enum CaseLimits {
     package static let linksMax = 256
     /// People who get an answer in copy: beyond so many it is a newsletter.
     package static let copiesMax = 20
+    /// Marked senders on one case: everybody in copy, and as many again.
+    package static let sendersMax = 2 * copiesMax
     /// Attachments described with one message.
     package static let attachmentsMax = 256
     /// Bytes of an idempotency key: the longest legal Message-ID line (RFC 5322: 998).
@@ -88,4 +90,16 @@ package enum CaseLimits {
     package static let takeBackTime = TimeSpan.seconds(600)
     /// After an erasure the feed says for so long whose case it was: customers who watch it learn that it is gone.
     package static let farewellTime = TimeSpan.seconds(10)
+}
+
+extension PrincipalID {
+    /// The principal for a name that nobody can prove. Cut by scalars, which every replica counts alike.
+    package static func unverified(_ name: String) -> PrincipalID {
+        let prefix = "unverified:"
+        var kept = name
+        while prefix.utf8.count + kept.utf8.count > CaseLimits.nameBytesMax {
+            kept.unicodeScalars.removeLast()
+        }
+        return PrincipalID(prefix + kept)
+    }
 }

@@ -11,6 +11,8 @@ extension PBCase {
             return
         }
         if record.status == .deleted { dueAt = record.eraseAt?.rawValue ?? 0 }
+        // Only the answer to Get has them.
+        copies = []
         noAnswer = record.isUnanswered
         silenceSolves = record.silence?.solvedFor != nil
         mayBeOver = record.mayBeOver
@@ -49,6 +51,7 @@ extension PBCaseLink {
         self.init()
         kind = PBLinkKind(link.kind)
         caseID = link.other.description
+        entry = link.entry
     }
 
     /// Refuses a bad kind or id.

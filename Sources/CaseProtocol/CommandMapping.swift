@@ -111,16 +111,6 @@ extension PBCreateRequest {
     }
 }
 
-extension PrincipalID {
-    /// Whoever goes by a name that nobody can prove. Cut, at a character's end, to what a principal may have.
-    package static func unverified(_ name: String) -> PrincipalID {
-        let prefix = "unverified:"
-        var kept = name
-        while prefix.utf8.count + kept.utf8.count > CaseLimits.nameBytesMax { kept.removeLast() }
-        return PrincipalID(prefix + kept)
-    }
-}
-
 extension PBExecuteRequest {
     /// The action, checked field by field.
     package func caseAction(directory: some DirectoryLookup) throws(RequestFault) -> CaseAction {
@@ -132,6 +122,23 @@ extension PBExecuteRequest {
         case .draft(let body): return .draft(try body.required("draft.text"))
         case .helped: return .helped
         case .takeBack: return .takeBack
+        case .markSender(let body):
+            return .markSender(
+                Sender(
+                    address: try Check.name(
+                        body.address,
+                        "mark_sender.address",
+                        bytesMax: CaseLimits.nameBytesMax
+                    ),
+                    kind: try body.kind.required("mark_sender.kind")
+                )
+            )
+        case .split(let body):
+            guard let queue = directory.queueFacts(named: "") else {
+                throw RequestFault("split", "there is no default queue")
+            }
+            return .split(entry: body.entry, defaultQueue: queue)
+        case .review(let body): return .review(Review(mark: body.mark, remarks: body.remarks))
         case .answerWithoutTaking(let body):
             return .answerWithoutTaking(try body.required("answer_without_taking.text"))
         case .assign(let body):

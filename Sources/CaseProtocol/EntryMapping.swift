@@ -110,6 +110,10 @@ extension PBEntry {
                 to: isLate ? "late" : "nearly late"
             )
         case .calledForHelp(let reason): set(.status, field: "help", to: reason.label)
+        case .senderMarked(let sender):
+            set(.field, field: "sender", from: sender.address, to: "\(sender.kind)")
+        case .reviewed(let review):
+            set(.review, text: review.remarks, field: "mark", to: "\(review.mark)")
         case .helped: set(.status, field: "helped")
         case .deliveryEnded(let report):
             set(

@@ -10,6 +10,7 @@ package enum ErrorKind: String, CaseIterable, Sendable {
     case notOwner = "not-owner"
     case notRequester = "not-requester"
     case noWay = "no-way"
+    case otherCustomer = "other-customer"
     case overLimit = "over-limit"
     case ownerAtWork = "owner-at-work"
     case staleVersion = "stale-version"

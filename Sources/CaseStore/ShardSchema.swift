@@ -38,11 +38,14 @@ enum ShardSchema {
     /// opened: that would close the way back, and replicas would differ. Additive, and never changed once released.
     static let migrations: [(version: ClusterVersion, sql: String)] = [
         // Moving a queue to another team read all of a shard's cases for each page.
-        (2, "CREATE INDEX cases_of_queue ON cases (queue, team, id) WHERE \(notEnded)")
+        (
+            2,
+            """
+            CREATE INDEX cases_of_queue ON cases (queue, team, id)
+                WHERE status BETWEEN 1 AND 7 OR status = 10 AND requester <> ''
+            """
+        )
     ]
-
-    /// Cases that have not ended, or may come back from the bin; an erased one has no requester.
-    static let notEnded = "(status BETWEEN 1 AND 7 OR status = 10 AND requester <> '')"
 
     /// The tables of the first version.
     static let sql = """

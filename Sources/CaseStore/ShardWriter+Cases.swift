@@ -86,6 +86,12 @@ extension ShardWriter {
             && isClosed(step.record.queue):
             return .failure(.queueClosed(step.record.queue))
         case .success(let step):
+            if case .split(let entry, let queue) = command.action {
+                // The new case comes first: if it is refused, nothing was written.
+                let made = try split(entry, of: step.record, command, defaultQueue: queue, &changes)
+                if case .success = made { try write(step, command, over: stored, &changes) }
+                return made
+            }
             if stored == nil {
                 assert(step.record.id == newID, "a new case has the shard's next id")
                 memory.state.lastCaseID = newID
@@ -100,6 +106,38 @@ extension ShardWriter {
             try write(step, command, over: stored, &changes)
             return .success(step.receipt)
         }
+    }
+
+    /// Makes a case of one message of another.
+    private func split(
+        _ number: UInt64,
+        of record: CaseRecord,
+        _ command: CaseCommand,
+        defaultQueue: QueueFacts,
+        _ changes: inout [FeedItem]
+    ) throws(StoreError) -> Result<CaseReceipt, CaseRefusal> {
+        let reader = ShardReader(db: db)
+        guard
+            let entry = try reader.entries(
+                of: record.id,
+                after: number - 1,
+                limit: 1,
+                includeStaff: true
+            ).first,
+            case .commentAdded(var message, let byThirdParty) = entry.event,
+            byThirdParty ? !message.from.isEmpty : entry.role == .requester
+        else {
+            return .failure(.invalid(field: "entry", reason: "is no later message from outside"))
+        }
+        message.interaction?.raw =
+            try reader.raw(of: record.id, entry: number, includeStaff: true) ?? []
+        let queue = memory.state.service[record.queue]?.team.map {
+            QueueFacts(id: record.queue, team: $0)
+        }
+        return try carryOut(
+            command.creation(from: message, of: record, in: queue ?? defaultQueue),
+            &changes
+        )
     }
 
     // Of records and steps single parts are named, and no local copies made: one counts some twenty references.

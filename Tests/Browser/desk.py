@@ -31,6 +31,7 @@ from playwright.sync_api import expect, sync_playwright
 import day
 import calls
 import looks
+import roles
 import search
 import silence
 import texts
@@ -518,6 +519,7 @@ def main():
             calls.steps(floor, step)
             who_can_get_in(node, browser, links[0])
             end("signing in, and out")
+            roles.steps(work / "roles", browser, end, pictures)
             day.work(work / "day", browser)
             step("a working day")
             browser.close()

@@ -128,6 +128,12 @@ import Testing
             (["draft", "--text", "d"], .draft("d")),
             (["request-info", "--text", "q"], .requestInfo("q")),
             (["take-back"], .takeBack), (["helped"], .helped),
+            (["split", "--entry", "2"], .split(entry: 2)),
+            (["review", "--mark", "4"], .review(mark: 4)),
+            (
+                ["mark-sender", "--address", "a@b.c", "--as", "machine"],
+                .markSender("a@b.c", as: .machine)
+            ),
             (["comment", "--text", "c", "--without-taking"], .answerWithoutTaking("c")),
             (
                 ["wait-external", "--party", "p", "--reason", "r"],

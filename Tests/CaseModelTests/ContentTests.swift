@@ -21,18 +21,11 @@ import Testing
         for _ in 0..<50 {
             let event = values.event()
             let shown = event.redactedForRequester()
-            #expect(event.isStaffOnly == (shown == nil))
             #expect(shown?.redactedForRequester() == shown, "SIM_SEED=\(seed)")
-            #expect(shown?.kind ?? event.kind == event.kind)
+            #expect((shown ?? event).fieldNumber == event.fieldNumber)
             let record = values.record().redactedForRequester()
             #expect(record.redactedForRequester() == record, "SIM_SEED=\(seed)")
         }
-    }
-
-    @Test func entryKindsAreStored() {
-        #expect(EntryKind.allCases.map(\.rawValue) == Array(1...15))
-        #expect(CaseEvent.reopened.kind == .statusChange)
-        #expect(CaseEvent.noteAdded(text: "", interaction: nil).kind == .note)
     }
 
     @Test func whoSeesWhat() {

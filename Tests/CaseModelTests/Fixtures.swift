@@ -33,7 +33,7 @@ enum Fixture {
         case otherRequester
         case otherTeam
         case otherQueueAI
-        case reviewer
+        case reviewer = "REV"
         case admin
 
         static let staff: [Who] = [
@@ -168,6 +168,9 @@ enum Fixture {
         case .callForHelp: return .callForHelp(.answerLate)
         case .helped: return .helped
         case .takeBack: return .takeBack
+        case .markSender: return .markSender(Sender(address: "ben@example.net", kind: .participant))
+        case .split: return .split(entry: 2, defaultQueue: queue)
+        case .review: return .review(Review(mark: 4, remarks: "Kind."))
         case .followQueue: return .followQueue(billing)
         case .park: return .park(reason: "stock", until: now + .days(1))
         case .requestInfo: return .requestInfo(question: "Which lamp?")
@@ -286,4 +289,9 @@ extension Result {
         guard case .failure(let failure) = self else { return nil }
         return failure
     }
+}
+
+extension CaseEvent {
+    /// Nothing of it may reach the requester.
+    var isStaffOnly: Bool { redactedForRequester() == nil }
 }

@@ -7,7 +7,7 @@
 /// AI AIO AI2. `R=` stays, `R>open` moves.
 /// `thanks` is tried on cases whose customer wrote after a solution, `remind` and `no-answer` where nothing came.
 /// What is not here is refused; so is everything by other requesters, agents of other teams, AI agents of
-/// other queues, reviewers and admins.
+/// other queues, and admins. REV is a reviewer of the team.
 enum GoldenPage {
     static let moves = """
         new
@@ -37,6 +37,9 @@ enum GoldenPage {
           delivered           SYS=
           service-level       SYS=
           delivery-failed     SYS= IN= C=
+          mark-sender         A= S=
+          split               A= S=
+          review              REV=
 
         escalated
           assign              S>assigned SYS>assigned
@@ -62,6 +65,9 @@ enum GoldenPage {
           delivered           SYS=
           service-level       SYS=
           delivery-failed     SYS= IN= C=
+          mark-sender         A= S=
+          split               A= S=
+          review              REV=
 
         assigned
           assign-to-me        A>open S>open
@@ -90,6 +96,9 @@ enum GoldenPage {
           delivered           SYS=
           service-level       SYS=
           delivery-failed     SYS>open IN= C>open
+          mark-sender         A= O= B= S=
+          split               A= O= B= S=
+          review              REV=
 
         open
           assign-to-me        A>open S>open
@@ -121,6 +130,9 @@ enum GoldenPage {
           delivered           SYS=
           service-level       SYS=
           delivery-failed     SYS= IN= C=
+          mark-sender         A= O= B= S=
+          split               A= O= B= S=
+          review              REV=
 
         parked
           escalate            O>escalated B>escalated S>escalated AIO>escalated
@@ -151,6 +163,9 @@ enum GoldenPage {
           delivered           SYS=
           service-level       SYS=
           delivery-failed     SYS>open IN= C>open
+          mark-sender         A= O= B= S=
+          split               A= O= B= S=
+          review              REV=
 
         pending
           assign-to-me        A>open S>open
@@ -182,6 +197,9 @@ enum GoldenPage {
           delivered           SYS=
           service-level       SYS=
           delivery-failed     SYS>open IN= C>open E=
+          mark-sender         A= O= B= S=
+          split               A= O= B= S=
+          review              REV=
 
         resolved
           assign-to-me        A>open S>open
@@ -203,6 +221,9 @@ enum GoldenPage {
           follow-queue        SYS=
           delivered           SYS=
           delivery-failed     SYS>open IN= C>open
+          mark-sender         A= O= B= S=
+          split               A= O= B= S=
+          review              REV=
 
         closed
           archive             SYS>archived
@@ -214,6 +235,8 @@ enum GoldenPage {
           erase               B>deleted S>deleted
           delivered           SYS=
           delivery-failed     SYS= IN= C=
+          split               A= O= B= S=
+          review              REV=
 
         archived
           submit-survey       R=
@@ -224,6 +247,8 @@ enum GoldenPage {
           erase               B>deleted S>deleted
           delivered           SYS=
           delivery-failed     SYS= IN= C=
+          split               A= O= B= S=
+          review              REV=
 
         deleted
           restore             S>open B>open

@@ -170,7 +170,8 @@ import Testing
                             record,
                             command,
                             at: Fixture.now,
-                            facts: facts
+                            facts: facts,
+                            newID: Fixture.otherID
                         )
                         let reached = result.value?.record.status
                         let key = Key(status: status, action: name)

@@ -11,7 +11,7 @@ import Testing
             release delete update add-tag remove-tag link attach-interaction submit-survey \
             close-by-timer archive delivered delivery-failed service-level restore erase withdraw \
             draft thanks answer-without-taking remind no-answer mark-read helped take-back \
-            follow-queue
+            follow-queue mark-sender split review
             """
         #expect(ActionName.allCases.map(\.label).joined(separator: " ") == expected)
         for action in ActionName.allCases { #expect(ActionName(label: action.label) == action) }
@@ -40,7 +40,6 @@ import Testing
         #expect(LinkKind.followedUpBy.label == "followed-up-by")
         for role in Role.allCases { #expect(Role(label: role.label) == role) }
         for status in CaseStatus.allCases { #expect(CaseStatus(label: status.label) == status) }
-        #expect(EntryKind.statusChange.label == "status-change")
     }
 
     @Test func inSwedish() {
@@ -51,17 +50,5 @@ import Testing
         #expect(Priority.allCases.map(\.swedish) == ["Låg", "Normal", "Hög", "Brådskande"])
         let roles: [Role] = [.requester, .agent, .supervisor, .aiAgent]
         #expect(roles.map(\.swedish) == ["Begärande", "Agent", "Supervisor", "AI-agent"])
-        let actions: [ActionName: String] = [
-            .create: "Skapa", .assign: "Tilldela", .accept: "Acceptera", .decline: "Avböj",
-            .assignToMe: "Tilldela mig", .escalate: "Eskalera", .park: "Parkera",
-            .requestInfo: "Begär information", .waitForExternal: "Invänta extern part",
-            .resume: "Återuppta", .proposeSolution: "Föreslå lösning",
-            .acceptSolution: "Godkänn lösning", .rejectSolution: "Avvisa lösning",
-            .reopen: "Återöppna", .close: "Stäng", .archive: "Arkivera",
-            .transferToQueue: "Överför till kö", .transferToAgent: "Överför till agent",
-            .reassign: "Omfördela", .delete: "Radera", .erase: "Radera för gott",
-            .withdraw: "Dra tillbaka",
-        ]
-        for (action, word) in actions { #expect(action.swedish == word) }
     }
 }

@@ -108,6 +108,9 @@ private struct Life {
         let mover = Fixture.Who.allCases.first { $0.actor.id == record.moved?.by }
         if let mover { return (.takeBack, mover, now) }
         if let remindAt = record.silence?.remindAt { return (.remind, .system, max(now, remindAt)) }
+        if record.silence != nil, let dueAt = record.dueAt {
+            return (.noAnswer, .system, max(now, dueAt))
+        }
         if record.silence != nil, record.undelivered > 0 {
             return (.delivered(Fixture.report(entry: record.entryCount)), .system, now)
         }
@@ -204,6 +207,7 @@ private struct Life {
         }
         let isMark = [
             .delivered, .deliveryFailed, .serviceLevel, .draft, .callForHelp, .helped, .followQueue,
+            .review,
             .remind, .markRead,
         ].contains(action)
         if !isMark || before?.status != record.status { lastChange = record.version }
@@ -211,6 +215,7 @@ private struct Life {
         if let before { demand(CaseMachine.maySee(command.actor, before), "unseen", step) }
         // 11: after the end.
         let afterEnd: Set<ActionName> = [
+            .split, .review,
             .archive, .submitSurvey, .link, .delete, .erase, .automaticReply, .delivered,
             .deliveryFailed, .markRead,
         ]
@@ -273,7 +278,7 @@ private struct Life {
         demand(!leaks(step.record.redactedForRequester().encodedBytes), "the record tells", step)
         for event in step.events {
             guard let shown = event.redactedForRequester() else { continue }
-            demand(!leaks(shown.encodedBytes), "\(event.kind) tells", step)
+            demand(!leaks(shown.encodedBytes), "event \(event.fieldNumber) tells", step)
         }
     }
 

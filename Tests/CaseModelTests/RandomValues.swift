@@ -303,6 +303,9 @@ struct RandomValues {
         case .callForHelp: .callForHelp(pick(HelpReason.allCases))
         case .helped: .helped
         case .takeBack: .takeBack
+        case .markSender: .markSender(Sender(address: text(), kind: pick(SenderKind.allCases)))
+        case .split: .split(entry: number(), defaultQueue: Fixture.queue)
+        case .review: .review(Review(mark: limit(), remarks: text()))
         case .followQueue: .followQueue(team())
         case .park: .park(reason: text(), until: maybe { $0.time() })
         case .requestInfo: .requestInfo(question: text(), keepsOpen: flag())

@@ -67,7 +67,7 @@ import Testing
                 at: Timestamp(rawValue: 50),
                 actor: PrincipalID("anna"),
                 role: .agent,
-                isStaffOnly: event.isStaffOnly,
+                isStaffOnly: event.redactedForRequester() == nil,
                 hasRaw: true
             )
         )

@@ -10,6 +10,7 @@ import Testing
         let fixture = try ShardFixture()
         var seen: Set<ActionName> = []
         var ids: [CaseID] = []
+        try fixture.apply(.raiseVersion(.newest))
 
         func run(_ actor: Actor, _ action: CaseAction, on id: CaseID? = nil) throws -> CaseID {
             fixture.log.now = fixture.log.now + .seconds(1)
@@ -32,7 +33,8 @@ import Testing
             .closeByTimer, .archive, .release, .serviceLevel, .followQueue, .remind,
             .noAnswer,
         ]
-        #expect(seen.union(byCoordinator) == Set(ActionName.allCases))
+        // A split answers with another case: see `SplitTests`.
+        #expect(seen.union(byCoordinator).union([.split]) == Set(ActionName.allCases))
         for id in ids {
             let verdict = try fixture.store.read { reader throws(StoreError) in
                 try reader.verify(id)
@@ -51,7 +53,10 @@ import Testing
             Issue.record("\(feed)")
             return
         }
-        #expect(items.count == fixture.log.entries.count)
+        #expect(
+            items.count == fixture.log.entries.count - 1,
+            "all but the entry that raised the version"
+        )
     }
 
     private typealias Run = (Actor, CaseAction, CaseID?) throws -> CaseID
@@ -111,6 +116,12 @@ import Testing
         _ = try run(anna, .update(FieldUpdate(priority: .urgent)), one)
         _ = try run(People.system, .callForHelp(.urgent), one)
         _ = try run(People.boss, .helped, one)
+        _ = try run(anna, .markSender(Sender(address: "ben@example.net", kind: .machine)), one)
+        _ = try run(
+            Actor(id: PrincipalID("rita"), role: .reviewer, teams: [People.team]),
+            .review(Review(mark: 3)),
+            one
+        )
         _ = try run(anna, .assignToMe, one)
         let two = try run(anna, newCase("On a call", asOwner: true), nil)
         _ = try run(anna, .link(CaseLink(kind: .relatedTo, other: two)), one)

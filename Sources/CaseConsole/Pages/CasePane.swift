@@ -18,7 +18,13 @@ struct CasePane {
             record: record,
             customer: phrases.customer(of: record),
             name: { content.name(of: $0) },
-            queues: content.allQueues
+            queues: content.allQueues,
+            senders: SenderButtons(
+                phrases: phrases,
+                record: record,
+                view: content.view,
+                client: client
+            )
         )
         let facts = CaseFacts(
             session: session,

@@ -11,6 +11,7 @@ struct ConversationLog {
     let name: (String) -> String
     /// Queues, by whose addresses our own mail is known.
     let queues: [QueueEntry]
+    var senders: SenderButtons?
 
     /// Sides of a conversation; each has a ground of its own.
     private enum Side {
@@ -55,7 +56,7 @@ struct ConversationLog {
 
     /// The cases before and after this one, where they stand in time.
     private func links(_ isThere: (CaseLinkKind) -> Bool) -> [HTML] {
-        record.links.filter { isThere($0.kind) }.map { link in
+        record.links.filter { isThere($0.kind) && $0.entry == 0 }.map { link in
             let words =
                 switch link.kind {
                 case .followUpOf: phrases.follows
@@ -72,7 +73,7 @@ struct ConversationLog {
 
     private func said(_ entry: CaseEntry, hasArrived: Bool) -> HTML? {
         switch entry.kind {
-        case .created, .comment, .interaction, .note:
+        case .created, .comment, .interaction, .note, .review:
             guard entry.chat.isEmpty else { return "\(entry.chat.map { said($0) })" }
             return text(of: entry, hasArrived)
         case .delivery where !entry.text.isEmpty:
@@ -97,7 +98,7 @@ struct ConversationLog {
         return """
             <li class="entry\(side.looks)">\(Frame.face(author, isOurs: side != .theirs))<header><b>\(author)</b>\(Frame.time(entry.at))
             \(channel(of: entry))<span>\(remarks(entry, side).joined(separator: " · "))</span>\(delivery(of: entry, hasArrived))</header>
-            <p class="text">\(entry.text)</p>\(fold)\(files)</li>
+            <p class="text">\(entry.text)</p>\(fold)\(files)\(senders?.html(below: entry) ?? .nothing)</li>
             """
     }
 
@@ -121,6 +122,7 @@ struct ConversationLog {
             return .ours
         }
         if entry.role == .system { return .ours }
+        if entry.kind == .review { return .notes }
         if entry.kind == .note { return entry.role == .intake ? .machine : .notes }
         return entry.role == .requester || entry.role == .intake ? .theirs : .ours
     }
@@ -158,6 +160,7 @@ struct ConversationLog {
     /// Beside the author: for whom it is, and reasons to doubt that the sender is who it says.
     private func remarks(_ entry: CaseEntry, _ side: Side) -> [String] {
         var remarks: [String] = []
+        if entry.kind == .review { remarks.append("\(phrases.reviewMark) \(entry.to) / 5") }
         if side == .notes { remarks.append(phrases.noteMark) }
         if side == .machine || entry.role == .aiAgent { remarks.append(phrases.program) }
         if entry.kind == .created, side == .ours { remarks.append(phrases.writtenDown) }
@@ -233,6 +236,10 @@ struct ConversationLog {
             return by("\(phrases.movedTo) \(queue)", entry.text)
         // A new customer brings a name and an address, which have lines of their own.
         case (.field, "requester"): return nil
+        case (.field, "sender"):
+            let kind = CaseSenderKind(label: entry.to)
+            let words = phrases.words(for: kind, sender: entry.from, customer: customer)
+            return by(kind == .participant ? "\(words)," : "\(entry.from): \(words),")
         case (.field, let field):
             // Links stand before and behind the conversation.
             return CaseLinkKind(label: field) == nil ? by(change(entry)) : nil

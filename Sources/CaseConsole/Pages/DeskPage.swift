@@ -60,7 +60,7 @@ struct DeskPage {
         switch view {
         case .mine: phrases.myCases
         case .waiting: phrases.waiting
-        case .solved: phrases.solved
+        case .solved, .allSolved: phrases.solved
         case .over: phrases.mayBeOver
         case .bin: phrases.bin
         case .help: phrases.needsHelp
@@ -149,7 +149,7 @@ struct DeskPage {
         switch content.view {
         case .mine: DeskView.owner(session.me.name).address
         case .solved: CaseRow.solved(by: session.me.name)
-        case .find, .customer: ""
+        case .find, .customer, .allSolved: ""
         case .waiting, .due, .queue, .owner, .over, .bin, .help: content.view.address
         }
     }

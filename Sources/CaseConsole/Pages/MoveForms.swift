@@ -138,6 +138,10 @@ struct MoveForms {
             let title = field == .party ? phrases.whom : phrases.reason
             return
                 #"<label>\#(title)<input name="\#(field.rawValue)" value="\#(value)" required></label>"#
+        case .mark:
+            return select(phrases.reviewMark, (1...5).reversed().map { ("\($0)", "\($0) / 5") })
+        case .remarks:
+            return area(phrases.remarks, isRequired: false)
         case .sure:
             return #"<label><input type="checkbox" required> \#(phrases.noWayBack)</label>"#
         case .agent:

@@ -66,6 +66,7 @@ struct Navigation {
             \(isPromising ? link(.view(.due), phrases.promised, .clock) : .nothing)
             \(ownsCases ? link(.view(.over), phrases.mayBeOver, .waiting) : .nothing)
             \(ownsCases ? link(.view(.solved), phrases.solved, .check) : .nothing)
+            \(role == .reviewer ? link(.view(.allSolved), phrases.solved, .check) : .nothing)
             \(role == .supervisor ? link(.view(.bin), phrases.bin, .bin) : .nothing)
             \(queues.isEmpty ? .nothing : "<h2>\(phrases.queues)</h2>" as HTML)
             \(queues.map { link(.view(.queue($0.name)), $0.title, nil, counts[.queue($0.name)]) })

@@ -29,6 +29,16 @@ extension Phrases {
         return words.map { isSwedish ? $0.1 : $0.0 }
     }
 
+    /// The part that a sender plays in a case.
+    func words(for kind: CaseSenderKind?, sender: String, customer: String) -> String {
+        switch kind {
+        case .customer: isCustomerToo.replacing("{name}", with: customer)
+        case .participant: belongsToThis.replacing("{name}", with: sender)
+        case .machine: aMachine
+        default: unmarked
+        }
+    }
+
     /// A field of a case as the history names it; its own name for one that the centre has made.
     func title(ofField name: String) -> String {
         switch name {

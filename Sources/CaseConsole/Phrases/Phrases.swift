@@ -35,6 +35,11 @@ struct Phrases: Sendable {
     let take: String, accept: String, decline: String, resume: String, park: String
     let transfer: String, toAgent: String, escalate: String, solve: String, waitForOther: String
     let reopen: String, close: String, assign: String, more: String
+    let review: String, reviewMark: String, remarks: String
+    // Beside another sender
+    let isCustomerToo: String, belongsToThis: String, ownMatter: String, aMachine: String
+    let unmarked: String, undo: String
+    // More moves
     let takeBack: String, helped: String, sendAndLeave: String
     let needsHelp: String, answerLate: String, solutionLate: String, isUrgent: String
     let delete: String, restore: String, erase: String, bin: String, noWayBack: String

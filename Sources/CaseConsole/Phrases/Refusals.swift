@@ -19,6 +19,11 @@ extension Phrases {
                 "That was done before, and can be done once.",
                 "Det är redan gjort, och kan göras en gång."
             )
+        case .otherCustomer:
+            (
+                "That address belongs to another customer. If they are one person, ask an admin to move it.",
+                "Adressen tillhör en annan kund. Om det är samma person, be en administratör flytta den."
+            )
         case .draftsOnly:
             (
                 "In this queue programs write drafts, and people send them.",

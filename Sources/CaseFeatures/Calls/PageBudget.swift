@@ -53,6 +53,7 @@ extension CaseRecord {
         }
         for tag in tags { bytes += 8 + tag.utf8.count }
         bytes += links.count * 32 + (survey?.text.utf8.count ?? 0)
+        bytes += senders.count * CaseLimits.nameBytesMax + (review?.remarks.utf8.count ?? 0)
         bytes += escalation?.reason.utf8.count ?? 0
         if case .external(let party, let reason) = pendingReason {
             bytes += party.utf8.count + reason.utf8.count

@@ -88,6 +88,10 @@ extension GetCase {
     static func finish(_ answer: inout PBCase, _ state: SystemState) {
         if state.mailFacts == nil { (answer.answersTo, answer.copies) = ("", []) }
         answer.nameLastSpeaker(state)
+        guard state.clusterVersion < .newest else { return }
+        answer.actions.removeAll {
+            ActionName(label: $0)?.versionNeeded ?? .first > state.clusterVersion
+        }
     }
 }
 

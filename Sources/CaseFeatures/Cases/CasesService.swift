@@ -64,6 +64,7 @@ struct CasesService: Sendable {
             {
                 throw WireError.invalid("copy_to", "\(address) is an address of the centre")
             }
+            if case .markSender(let sender) = action { try check(sender) }
             if case .assignToMe(let take)? = request.action, !take.from.isEmpty {
                 guard take.from.utf8.count <= SystemLimits.idBytesMax else {
                     throw WireError.invalid("assign_to_me.from", "is too long for a name")
@@ -75,6 +76,24 @@ struct CasesService: Sendable {
             context.presence.acted(actor, on: id)
             finish(command, scope, shard, reply)
         }
+    }
+
+    /// Checks a marked sender against the directory, which shards don't have.
+    private func check(_ sender: Sender) throws(WireError) {
+        let state = context.system.machine.state
+        guard sender.kind == .other || !state.isOwn(address: sender.address) else {
+            throw .invalid("mark_sender.address", "is an address of the centre")
+        }
+        guard sender.kind == .customer, let holder = state.requester(forAddress: sender.address),
+            state.principal(holder) != nil
+        else { return }
+        throw WireError(
+            code: WireError.Code.alreadyExists,
+            kind: .otherCustomer,
+            field: "address",
+            message:
+                "the address belongs to the customer \(holder): an admin can move it with casectl requester set"
+        )
     }
 
     private func finish(

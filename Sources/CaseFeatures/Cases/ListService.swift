@@ -294,6 +294,9 @@ extension ServiceContext {
             }
             query.sort = .due
         case .queue:
+            guard actor.role != .requester else {
+                throw WireError.invalid("order", "is for staff: a queue's order tells of its work")
+            }
             query.sort = .queue
             query.statuses = query.statuses.filter { $0 == .new || $0 == .escalated }
             guard !query.statuses.isEmpty else {

@@ -603,6 +603,12 @@ package struct Letter: Hashable, Sendable, ProtoMessage {
         guard left.language.hasSameBytes(as: right.language) else { return false }
         return true
     }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.record.versionNeeded)
+        return needed
+    }
 }
 
 /// One shard's part of the mails that wait.

@@ -72,7 +72,7 @@ struct IntakeJob: Sendable {
         }
         guard let target = try await target() else {
             guard contact.report == nil else { return try await refuseReport() }
-            return try await create(linkedTo: nil)
+            return try await create()
         }
         return try await join(try await withFollowUps(target), saying: contact.text)
     }
@@ -210,8 +210,8 @@ struct IntakeJob: Sendable {
     private func withFollowUps(_ first: CaseRecord) async throws -> [CaseRecord] {
         var cases = [first]
         guard contact.automatic != .bounce else { return cases }
-        while let last = cases.last, last.status == .closed || last.status == .archived,
-            cases.count < Self.followUpsMax, let next = try await followUp(of: last)
+        while let last = cases.last, cases.count < Self.followUpsMax,
+            let next = try await followUp(of: last)
         {
             cases.append(next)
         }
@@ -223,8 +223,18 @@ struct IntakeJob: Sendable {
     private func followUp(of record: CaseRecord) async throws -> CaseRecord? {
         var names = senderNames
         var links = record.links.filter { $0.kind != .followUpOf }
-        switch speaker(on: record, saying: contact.text) {
-        case .customer, .nobody:
+        let speaker = speaker(on: record, saying: contact.text)
+        if record.status != .closed, record.status != .archived {
+            // A sender whose message was split off goes on in their own case, unless they answer our latest word here.
+            let answersHere =
+                contact.references.last.flatMap { SentMail(messageID: $0) }?.caseID == record.id
+            guard speaker == .stranger || speaker == .correspondent && !answersHere else {
+                return nil
+            }
+            links.removeAll { $0.entry == 0 }
+        }
+        switch speaker {
+        case .customer, .otherAddress, .nobody:
             names.append(record.requester.principal)
             links.removeAll { $0.kind == .relatedTo }
         case .correspondent, .stranger: break
@@ -273,7 +283,7 @@ struct IntakeJob: Sendable {
             return try await respond(record.id, .attached, duplicate: false)
         case (.closed, .nobody), (.archived, .nobody): break
         case (.deleted, _), (.closed, _), (.archived, _), (.resolved, .stranger):
-            return try await create(linkedTo: Self.link(to: record, by: speaker))
+            return try await create(after: record, by: speaker)
         default: break
         }
         let (actor, action, outcome) = command(on: record, by: speaker, saying: text)
@@ -288,7 +298,7 @@ struct IntakeJob: Sendable {
             return try await respond(receipt.id, outcome, duplicate: false)
         case .refused(.wrongStatus), .refused(.notFound):
             // It ended between the look and the command.
-            return try await create(linkedTo: Self.link(to: record, by: speaker))
+            return try await create(after: record, by: speaker)
         case .refused(let refusal): throw WireError(refusal)
         case .claimed, .swept: preconditionFailure("a command on a case is accepted or refused")
         }
@@ -298,7 +308,7 @@ struct IntakeJob: Sendable {
     private static func link(to record: CaseRecord, by speaker: Speaker) -> CaseLink? {
         switch speaker {
         case _ where record.status == .deleted: nil
-        case .customer, .nobody: CaseLink(kind: .followUpOf, other: record.id)
+        case .customer, .otherAddress, .nobody: CaseLink(kind: .followUpOf, other: record.id)
         // For staff alone: neither customer learns of the other.
         case .correspondent: CaseLink(kind: .relatedTo, other: record.id)
         case .stranger: nil
@@ -333,14 +343,16 @@ struct IntakeJob: Sendable {
         }
         message.from = contact.writtenFrom
         let isNote = speaker == .nobody
-        let isAnswer = isNote ? !answered(on: record.id).isEmpty : speaker == .correspondent
         if !isNote || contact.report != nil {
-            let answers = NamedValue("answers-our-mail", isAnswer ? "yes" : "no")
+            let answers = NamedValue(
+                Interaction.answersOurs,
+                !answered(on: record.id).isEmpty ? "yes" : "no"
+            )
             message.interaction?.info.append(answers)
         }
         guard !isNote else { return (intakeActor, .automaticReply(message), .attached) }
         var actor = intakeActor
-        if isAnswer { actor.onlyCase = record.id }
+        if speaker != .stranger { actor.onlyCase = record.id }
         return (actor, .comment(message), .attached)
     }
 
@@ -381,7 +393,12 @@ struct IntakeJob: Sendable {
 
     // MARK: A new case
 
-    private func create(linkedTo old: CaseLink?) async throws -> PBSubmitResponse {
+    /// `ended` is the case that the contact answers, if it answers one.
+    private func create(
+        after ended: CaseRecord? = nil,
+        by speaker: Speaker = .stranger
+    ) async throws -> PBSubmitResponse {
+        let old = ended.flatMap { Self.link(to: $0, by: speaker) }
         let address = contact.sender.address
         let isFollowUp = old?.kind == .followUpOf
         // The case that it follows has the mail that it quotes.
@@ -392,26 +409,30 @@ struct IntakeJob: Sendable {
         let isNamed = contact.sender.displayName != address.value || known.name.isEmpty
         let name = isNamed ? contact.sender.displayName : known.name
         let title = isFollowUp ? contact.topic : contact.title
+        let customer = isFollowUp && speaker == .otherAddress ? ended?.requester : nil
+        var interaction = contact.interaction(raw: raw, beside: text)
+        // Only the customer's own address says who else gets the customer's answers.
+        if customer != nil { interaction.info.removeAll { $0.name == Interaction.copy } }
         let new = NewCase(
             title: title == contact.sender.displayName ? name : title,
-            requester: Requester(
-                principal: sender,
-                name: name,
-                address: address.kind == .email ? address.value : known.address,
-                phone: address.kind == .phone ? address.value : ""
-            ),
+            requester: customer
+                ?? Requester(
+                    principal: sender,
+                    name: name,
+                    address: address.kind == .email ? address.value : known.address,
+                    phone: address.kind == .phone ? address.value : ""
+                ),
             channel: contact.modelChannel,
             channelInfo: contact.recipients.prefix(8).map { NamedValue("to", $0.value) }
-                + answersTo + contact.details.map { NamedValue($0.name, $0.value) },
-            firstMessage: CaseMessage(
-                text: text,
-                interaction: contact.interaction(raw: raw, beside: text)
-            ),
+                + (customer == nil ? answersTo : [])
+                + contact.details.map { NamedValue($0.name, $0.value) },
+            firstMessage: CaseMessage(text: text, interaction: interaction),
             queue: queue,
             tags: contact.automatic == .none ? [] : ["automatic"],
             links: old.map { [$0] } ?? [],
             alsoFor: alsoFor,
-            acknowledgement: await acknowledgement()
+            acknowledgement: customer == nil ? await acknowledgement() : "",
+            senders: isFollowUp ? ended?.senders ?? [] : []
         )
         let command = context.command(intakeActor, target: nil, action: .create(new))
         let result = try await context.propose(.onCase(command, scope(key)), to: home)

@@ -8,8 +8,10 @@ import CaseModel
 enum Speaker: Equatable {
     /// The case's customer: their address is in From, and the centre's mail server does not call it forged.
     case customer
-    /// Another person, who answers a mail of ours: moves the case as the customer does.
+    /// Another person, who answers a mail of ours or is marked as a participant: moves the case as the customer does.
     case correspondent
+    /// The customer at an address that staff have marked as theirs: moves the case, and gives no access.
+    case otherAddress
     /// Another person, who only names the case: its owner sees it, and nothing moves.
     case stranger
     /// A machine, or the centre itself: a note.
@@ -44,7 +46,16 @@ enum Speaker: Equatable {
         } else if contact.isOwnWord, names.contains(record.requester.principal) {
             self = .customer
         } else {
-            self = answersOurs ? .correspondent : .stranger
+            // A chat's visitor can type any address.
+            let isTheirs =
+                contact.isOwnWord && (contact.channel == .email || contact.sender.isVerified)
+            self =
+                switch record.kind(ofSender: contact.writtenFrom) {
+                case .machine: .nobody
+                case .customer where isTheirs: .otherAddress
+                case .participant where isTheirs: .correspondent
+                default: answersOurs ? .correspondent : .stranger
+                }
         }
     }
 }

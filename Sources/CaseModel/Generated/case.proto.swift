@@ -90,6 +90,20 @@ package enum LinkKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case followedUpBy = 3
 }
 
+/// The part that a sender other than the customer plays in one case. None of them gives access to anything.
+package enum SenderKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
+    package typealias RawValue = UInt8
+
+    /// Unmarked: their mails move the case only if they answer one of ours.
+    case other = 1
+    /// The customer at another address: their mails move the case, and follow it up under the customer's name.
+    case customer = 2
+    /// A person who belongs to the matter: their mails move the case, and they get answers in copy.
+    case participant = 3
+    /// A machine: its mails are kept as notes and move nothing.
+    case machine = 4
+}
+
 /// Why a case calls for help.
 package enum HelpReason: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
@@ -294,6 +308,70 @@ package struct Survey: Hashable, Sendable, ProtoMessage {
     }
 }
 
+/// A mail address that staff have marked on a case.
+package struct Sender: Hashable, Sendable, ProtoMessage {
+    /// The bare address.
+    package var address: String
+    /// Its part.
+    package var kind: SenderKind
+
+    package init(
+        address: String = "",
+        kind: SenderKind
+    ) {
+        self.address = address
+        self.kind = kind
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.kind)
+        writer.plain(1, self.address)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.address = try reader.plain(1)
+        self.kind = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.address.hasSameBytes(as: right.address) else { return false }
+        guard left.kind == right.kind else { return false }
+        return true
+    }
+}
+
+/// A reviewer's judgement of a conversation. Customers never see it, and nobody's work depends on it.
+package struct Review: Hashable, Sendable, ProtoMessage {
+    /// 1 (poor) to 5 (excellent).
+    package var mark: UInt32
+    /// At most 4,096 bytes; may be empty.
+    package var remarks: String
+
+    package init(
+        mark: UInt32 = 0,
+        remarks: String = ""
+    ) {
+        self.mark = mark
+        self.remarks = remarks
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.remarks)
+        writer.plain(1, self.mark)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.mark = try reader.plain(1)
+        self.remarks = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.mark == right.mark else { return false }
+        guard left.remarks.hasSameBytes(as: right.remarks) else { return false }
+        return true
+    }
+}
+
 /// The two things that a customer waits for.
 package enum ServiceGoal: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
@@ -455,6 +533,10 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
     package var helpCalls: [HelpCall]
     /// While nobody has begun on it where somebody moved it: how to take that back.
     package var moved: QueueMove?
+    /// The senders that staff have marked, each address once.
+    package var senders: [Sender]
+    /// The latest review.
+    package var review: Review?
 
     package init(
         id: CaseID,
@@ -522,7 +604,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
         copies: [String] = [],
         isUnread: Bool = false,
         helpCalls: [HelpCall] = [],
-        moved: QueueMove? = nil
+        moved: QueueMove? = nil,
+        senders: [Sender] = [],
+        review: Review? = nil
     ) {
         self.id = id
         self.version = version
@@ -590,6 +674,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
         self.isUnread = isUnread
         self.helpCalls = helpCalls
         self.moved = moved
+        self.senders = senders
+        self.review = review
     }
 
     /// A copy of the fields that the customer may read.
@@ -622,6 +708,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(68, self.review)
+        writer.repeated(67, self.senders)
         writer.optional(66, self.moved)
         writer.repeated(65, self.helpCalls)
         writer.plain(64, self.isUnread)
@@ -757,6 +845,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
         self.isUnread = try reader.plain(64)
         self.helpCalls = try reader.repeated(65)
         self.moved = try reader.optional(66)
+        self.senders = try reader.repeated(67)
+        self.review = try reader.optional(68)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -826,7 +916,17 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
         guard left.isUnread == right.isUnread else { return false }
         guard left.helpCalls == right.helpCalls else { return false }
         guard left.moved == right.moved else { return false }
+        guard left.senders == right.senders else { return false }
+        guard left.review == right.review else { return false }
         return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        for item in self.links { needed = max(needed, item.versionNeeded) }
+        if !self.senders.isEmpty { needed = max(needed, 2) }
+        if self.review != nil { needed = max(needed, 2) }
+        return needed
     }
 }
 
@@ -834,16 +934,21 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
 package struct CaseLink: Hashable, Sendable, ProtoMessage {
     package var kind: LinkKind
     package var other: CaseID
+    /// The entry that was split off as the other case; else 0.
+    package var entry: UInt64
 
     package init(
         kind: LinkKind,
-        other: CaseID
+        other: CaseID,
+        entry: UInt64 = 0
     ) {
         self.kind = kind
         self.other = other
+        self.entry = entry
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.entry)
         writer.plain(2, self.other)
         writer.plain(1, self.kind)
     }
@@ -851,6 +956,13 @@ package struct CaseLink: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(DecodingFault) {
         self.kind = try reader.plain(1)
         self.other = try reader.plain(2)
+        self.entry = try reader.plain(3)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.entry.isProtoDefault { needed = max(needed, 2) }
+        return needed
     }
 }
 

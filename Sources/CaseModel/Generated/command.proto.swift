@@ -100,6 +100,18 @@ package enum ActionName: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case helped = 46
     case takeBack = 47
     case followQueue = 48
+    case markSender = 49
+    case split = 50
+    case review = 51
+
+    package var versionNeeded: ClusterVersion {
+        switch self {
+        case .markSender: 2
+        case .split: 2
+        case .review: 2
+        default: .first
+        }
+    }
 }
 
 /// A command on one case, as it is proposed and replicated.
@@ -189,6 +201,12 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
         self.assignment = try reader.optional(11)
         self.copies = try reader.plain(12)
         self.clusterVersion = try reader.plain(13)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.action.versionNeeded)
+        return needed
     }
 }
 
@@ -287,6 +305,12 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case deliveryFailed(DeliveryReport)
     /// Marks a promise as nearly late, or late.
     case serviceLevel(ServiceGoal)
+    /// Says which part another sender plays in the case.
+    case markSender(Sender)
+    /// Makes a linked case of one message.
+    case split(entry: UInt64, defaultQueue: QueueFacts)
+    /// A reviewer's mark and remarks.
+    case review(Review)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -338,6 +362,9 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .delivered: 34
         case .deliveryFailed: 35
         case .serviceLevel: 36
+        case .markSender: 49
+        case .split: 50
+        case .review: 51
         }
     }
 
@@ -509,6 +536,15 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             writer.put(35, value35)
         case .serviceLevel(let value36):
             writer.put(36, value36)
+        case .markSender(let value49):
+            writer.put(49, value49)
+        case .split(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(50, since: end)
+        case .review(let value51):
+            writer.put(51, value51)
         }
     }
 
@@ -716,6 +752,15 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             self = .deliveryFailed(try reader.take())
         case 36:
             self = .serviceLevel(try reader.take())
+        case 49:
+            self = .markSender(try reader.take())
+        case 50:
+            let outer = try reader.enter()
+            self = .split(entry: try reader.plain(1), defaultQueue: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 51:
+            self = .review(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -759,8 +804,118 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case (.delivered(let left34), .delivered(let right34)): return left34 == right34
         case (.deliveryFailed(let left35), .deliveryFailed(let right35)): return left35 == right35
         case (.serviceLevel(let left36), .serviceLevel(let right36)): return left36 == right36
+        case (.markSender(let left49), .markSender(let right49)): return left49 == right49
+        case (.split(let left1, let left2), .split(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.review(let left51), .review(let right51)): return left51 == right51
         default: return true
         }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .create(let value1):
+            needed = max(needed, value1.versionNeeded)
+        case .comment(_):
+            break
+        case .answerWithoutTaking(_):
+            break
+        case .automaticReply(_):
+            break
+        case .note(_):
+            break
+        case .draft(_):
+            break
+        case .assign(_, _):
+            break
+        case .accept:
+            break
+        case .decline(_):
+            break
+        case .assignToMe:
+            break
+        case .escalate(_, _, _):
+            break
+        case .callForHelp(_):
+            break
+        case .helped:
+            break
+        case .park(_, _):
+            break
+        case .requestInfo(_, _):
+            break
+        case .waitForExternal(_, _):
+            break
+        case .resume:
+            break
+        case .proposeSolution(_, _):
+            break
+        case .acceptSolution(_):
+            break
+        case .rejectSolution(_):
+            break
+        case .thanks:
+            break
+        case .markRead:
+            break
+        case .reopen(_):
+            break
+        case .close(_):
+            break
+        case .transferToQueue(_, _):
+            break
+        case .takeBack:
+            break
+        case .followQueue(_):
+            break
+        case .transferToAgent(_, _):
+            break
+        case .reassign(_, _):
+            break
+        case .release(_):
+            break
+        case .delete(_):
+            break
+        case .restore:
+            break
+        case .erase(_):
+            break
+        case .withdraw:
+            break
+        case .update(_):
+            break
+        case .addTag(_):
+            break
+        case .removeTag(_):
+            break
+        case .link(let value29):
+            needed = max(needed, value29.versionNeeded)
+        case .attachInteraction(_, _):
+            break
+        case .submitSurvey(_):
+            break
+        case .closeByTimer(_):
+            break
+        case .remind:
+            break
+        case .noAnswer:
+            break
+        case .archive(_):
+            break
+        case .delivered(_):
+            break
+        case .deliveryFailed(_):
+            break
+        case .serviceLevel(_):
+            break
+        case .markSender(_):
+            needed = 2
+        case .split(_, _):
+            needed = 2
+        case .review(_):
+            needed = 2
+        }
+        return needed
     }
 }
 
@@ -867,6 +1022,8 @@ package struct NewCase: Hashable, Sendable, ProtoMessage {
     package var alsoFor: [QueueFacts]
     /// The text that is mailed to the customer at once; empty for none.
     package var acknowledgement: String
+    /// For a follow-up: the senders that were marked on the case before.
+    package var senders: [Sender]
 
     package init(
         title: String = "",
@@ -881,7 +1038,8 @@ package struct NewCase: Hashable, Sendable, ProtoMessage {
         links: [CaseLink] = [],
         asOwner: Bool = false,
         alsoFor: [QueueFacts] = [],
-        acknowledgement: String = ""
+        acknowledgement: String = "",
+        senders: [Sender] = []
     ) {
         self.title = title
         self.requester = requester
@@ -896,6 +1054,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage {
         self.asOwner = asOwner
         self.alsoFor = alsoFor
         self.acknowledgement = acknowledgement
+        self.senders = senders
     }
 
     /// A copy of the fields that the customer may read.
@@ -914,6 +1073,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage {
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(14, self.senders)
         writer.plain(13, self.acknowledgement)
         writer.repeated(12, self.alsoFor)
         writer.plain(11, self.asOwner)
@@ -943,6 +1103,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage {
         self.asOwner = try reader.plain(11)
         self.alsoFor = try reader.repeated(12)
         self.acknowledgement = try reader.plain(13)
+        self.senders = try reader.repeated(14)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -959,7 +1120,15 @@ package struct NewCase: Hashable, Sendable, ProtoMessage {
         guard left.asOwner == right.asOwner else { return false }
         guard left.alsoFor == right.alsoFor else { return false }
         guard left.acknowledgement.hasSameBytes(as: right.acknowledgement) else { return false }
+        guard left.senders == right.senders else { return false }
         return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        for item in self.links { needed = max(needed, item.versionNeeded) }
+        if !self.senders.isEmpty { needed = max(needed, 2) }
+        return needed
     }
 }
 
@@ -1802,5 +1971,58 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
         case (.needsVersion(let left23), .needsVersion(let right23)): return left23 == right23
         default: return true
         }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .notFound:
+            break
+        case .wrongStatus(let value1, _):
+            needed = max(needed, value1.versionNeeded)
+        case .wrongRole(let value1, _):
+            needed = max(needed, value1.versionNeeded)
+        case .notByLink(let value1):
+            needed = max(needed, value1.versionNeeded)
+        case .notOwner(let value1):
+            needed = max(needed, value1.versionNeeded)
+        case .notRequester:
+            break
+        case .wrongTeam(_):
+            break
+        case .missing(_):
+            break
+        case .invalid(_, _):
+            break
+        case .tooLong(_, _):
+            break
+        case .staleVersion(_):
+            break
+        case .unsuitableAgent(_, _):
+            break
+        case .needsSupervisor:
+            break
+        case .overLimit(_, _):
+            break
+        case .notDue(_):
+            break
+        case .alreadyDone(let value1):
+            needed = max(needed, value1.versionNeeded)
+        case .keyReused:
+            break
+        case .staleEpoch:
+            break
+        case .ownerAtWork(_):
+            break
+        case .queueClosed(_):
+            break
+        case .draftsOnly(_):
+            break
+        case .noWay(let value1):
+            needed = max(needed, value1.versionNeeded)
+        case .needsVersion(_):
+            break
+        }
+        return needed
     }
 }

@@ -108,6 +108,12 @@ package struct AuditEntry: Hashable, Sendable, ProtoMessage {
         self.staffDigest = try reader.optional(15)
         self.previous = try reader.plain(16)
     }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.action.versionNeeded)
+        return needed
+    }
 }
 
 /// The customers' names that a head leaves out. They outlive an erasure by ten seconds, so that watches can tell of it.
@@ -173,6 +179,12 @@ package struct ChangeContents: Hashable, Sendable, ProtoMessage {
             self.event = try reader.plain(2)
             self.rawDigest = try reader.optional(3)
         }
+
+        package var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            needed = max(needed, self.event.versionNeeded)
+            return needed
+        }
     }
 
     /// Ascending by offset.
@@ -190,6 +202,12 @@ package struct ChangeContents: Hashable, Sendable, ProtoMessage {
 
     package init(fields reader: inout ProtoReader) throws(DecodingFault) {
         self.items = try reader.repeated(1)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        for item in self.items { needed = max(needed, item.versionNeeded) }
+        return needed
     }
 }
 
@@ -388,6 +406,10 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     case calledForHelp(HelpReason)
     /// A supervisor said that help has come.
     case helped
+    /// Staff said which part a sender plays.
+    case senderMarked(Sender)
+    /// A reviewer judged the conversation.
+    case reviewed(Review)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -416,6 +438,8 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case .serviceLevel: 22
         case .calledForHelp: 23
         case .helped: 24
+        case .senderMarked: 25
+        case .reviewed: 26
         }
     }
 
@@ -520,6 +544,10 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case .helped:
             let end = writer.count
             writer.nest(24, since: end)
+        case .senderMarked(let value25):
+            writer.put(25, value25)
+        case .reviewed(let value26):
+            writer.put(26, value26)
         }
     }
 
@@ -627,6 +655,10 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             self = .helped
             try reader.leave(outer)
             try reader.advance()
+        case 25:
+            self = .senderMarked(try reader.take())
+        case 26:
+            self = .reviewed(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -656,8 +688,69 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case (.deliveryEnded(let left21), .deliveryEnded(let right21)): return left21 == right21
         case (.serviceLevel(let left1, let left2), .serviceLevel(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.calledForHelp(let left23), .calledForHelp(let right23)): return left23 == right23
+        case (.senderMarked(let left25), .senderMarked(let right25)): return left25 == right25
+        case (.reviewed(let left26), .reviewed(let right26)): return left26 == right26
         default: return true
         }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .created(let value1):
+            needed = max(needed, value1.versionNeeded)
+        case .statusChanged(_, _, let value3, _):
+            needed = max(needed, value3.versionNeeded)
+        case .ownerChanged(_, _, _):
+            break
+        case .queueChanged(_, _):
+            break
+        case .commentAdded(_, _):
+            break
+        case .noteAdded(_, _):
+            break
+        case .drafted(_):
+            break
+        case .escalated(_):
+            break
+        case .parked(_, _):
+            break
+        case .waiting(_, _):
+            break
+        case .assignedFrom(_, _):
+            break
+        case .declined(_):
+            break
+        case .resolved(_, _):
+            break
+        case .reopened:
+            break
+        case .fieldChanged(_, _, _):
+            break
+        case .tagChanged(_, _):
+            break
+        case .linked(let value17):
+            needed = max(needed, value17.versionNeeded)
+        case .interactionAttached(_, _):
+            break
+        case .surveySubmitted(_):
+            break
+        case .erased(_):
+            break
+        case .deliveryEnded(_):
+            break
+        case .serviceLevel(_, _):
+            break
+        case .calledForHelp(_):
+            break
+        case .helped:
+            break
+        case .senderMarked(_):
+            needed = 2
+        case .reviewed(_):
+            needed = 2
+        }
+        return needed
     }
 }
 

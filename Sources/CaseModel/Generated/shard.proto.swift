@@ -25,6 +25,12 @@ package struct StampedShardCommand: Hashable, Sendable, ProtoMessage {
         self.at = try reader.plain(1)
         self.command = try reader.plain(2)
     }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.command.versionNeeded)
+        return needed
+    }
 }
 
 /// A command of a shard's log.
@@ -310,6 +316,49 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         default: return true
         }
     }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .onCase(let value1, _):
+            needed = max(needed, value1.versionNeeded)
+        case .claim(_, _, _):
+            break
+        case .recordClaim(_, _, _):
+            break
+        case .sweep(_, _, _):
+            break
+        case .beginNight(_, _, _):
+            break
+        case .archivePage(_, _, _, _):
+            break
+        case .ownerGone(_, _, _):
+            break
+        case .ownerBack(_, _):
+            break
+        case .offer(_, _, _, _, _):
+            break
+        case .endReservations(_, _):
+            break
+        case .closeQueue(_, _):
+            break
+        case .beginDelivery(_, _, _, _, _):
+            break
+        case .endDelivery(_):
+            break
+        case .retryDeliveries(_, _):
+            break
+        case .setService(_, _):
+            break
+        case .allowAutomatic(_, _):
+            break
+        case .refuseMail(_, _):
+            break
+        case .raiseVersion(_):
+            break
+        }
+        return needed
+    }
 }
 
 /// Under what a command's result is remembered.
@@ -573,6 +622,21 @@ package enum ShardResult: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         default: throw reader.unexpected
         }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .accepted(_):
+            break
+        case .refused(let value2):
+            needed = max(needed, value2.versionNeeded)
+        case .claimed(_):
+            break
+        case .swept(_, _, _):
+            break
+        }
+        return needed
     }
 }
 

@@ -40,7 +40,13 @@ package enum CaseMachine {
                 return .success(events)
             }
             guard let record, command.target == record.id else { throw .notFound }
-            let situation = Situation(record: record, command: command, at: at, facts: facts)
+            let situation = Situation(
+                record: record,
+                command: command,
+                at: at,
+                facts: facts,
+                newID: newID
+            )
             let row = try row(for: situation)
             try ContentCheck.contents(of: command.action, in: record, at: at)
             for rule in row.guards { try situation.check(rule) }

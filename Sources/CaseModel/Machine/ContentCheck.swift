@@ -69,6 +69,23 @@ enum ContentCheck {
             }
         case .delivered(let report), .deliveryFailed(let report):
             try name(report.recipient, "recipient")
+        case .markSender(let sender):
+            try record.check(sender)
+        case .split(let entry, _):
+            guard entry > 0 else { throw .missing(field: "entry") }
+            guard !record.links.contains(where: { $0.entry == entry }) else {
+                throw .alreadyDone(action: .split)
+            }
+            try count(
+                record.links.count { $0.kind != .followedUpBy } + 1,
+                "links",
+                CaseLimits.linksMax
+            )
+        case .review(let review):
+            guard (1...5).contains(review.mark) else {
+                throw .invalid(field: "mark", reason: "not 1 to 5")
+            }
+            try size(review.remarks, "remarks", CaseLimits.fieldValueBytesMax)
         case .submitSurvey(let survey):
             guard (1...5).contains(survey.rating) else {
                 throw .invalid(field: "rating", reason: "not 1 to 5")

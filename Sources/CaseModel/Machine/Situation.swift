@@ -6,6 +6,8 @@ struct Situation {
     let command: CaseCommand
     let at: Timestamp
     let facts: ShardFacts
+    /// The id for a case that the command makes.
+    var newID: CaseID?
 
     var actor: Actor { command.actor }
 
@@ -201,7 +203,8 @@ struct Situation {
                     : "a follow-up leaves this link itself"
             )
         }
-        guard !record.links.contains(link) else { throw .alreadyDone(action: .link) }
+        guard !record.links.contains(where: { $0.kind == link.kind && $0.other == link.other })
+        else { throw .alreadyDone(action: .link) }
         // Follow-ups have a count of their own, so that one always finds room beside what staff linked.
         let count = record.links.count { ($0.kind == .followedUpBy) == isFollowUp }
         guard count < CaseLimits.linksMax else {

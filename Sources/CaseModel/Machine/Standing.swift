@@ -34,6 +34,8 @@ package struct Standing: OptionSet, Hashable, Sendable {
 
     /// Moved the case to its queue a moment ago.
     package static let mover = Standing(rawValue: 1 << 12)
+    /// A reviewer of the case's team.
+    package static let reviewer = Standing(rawValue: 1 << 13)
 
     /// All standings that an actor can have to cases.
     static func possible(for actor: Actor) -> Standing {
@@ -44,7 +46,8 @@ package struct Standing: OptionSet, Hashable, Sendable {
         case .aiAgent: [.aiAgent, .aiOwner, .aiSender]
         case .system: .system
         case .intake: [.intake, .awaitedParty, .correspondent]
-        case .reviewer, .admin: []
+        case .reviewer: .reviewer
+        case .admin: []
         }
     }
 
@@ -75,7 +78,8 @@ package struct Standing: OptionSet, Hashable, Sendable {
             ]
         case .system: return .system
         case .intake: return .intake
-        case .reviewer, .admin: return []
+        case .reviewer: return .reviewer
+        case .admin: return []
         }
     }
 

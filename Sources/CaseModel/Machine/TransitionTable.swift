@@ -488,6 +488,9 @@ extension CaseMachine {
                 guards: $0 == .note ? [.carries(.note)] : $0 == .update ? [.contactStays] : []
             )
         } + [
+            Transition(beforeClosed, .markSender, by: [.teamAgent, .supervisor], to: .same),
+            Transition(beforeClosed + ended, .split, by: [.teamAgent, .supervisor], to: .same),
+            Transition(beforeClosed + ended, .review, by: .reviewer, to: .same),
             Transition(
                 beforeClosed,
                 .link,

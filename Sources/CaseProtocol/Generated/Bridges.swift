@@ -24,6 +24,10 @@ extension PBLinkKind: SharedEnumeration {
     package init(_ value: LinkKind) { self = Self(rawValue: Int(value.rawValue)) ?? .unspecified }
 }
 
+extension PBSenderKind: SharedEnumeration {
+    package init(_ value: SenderKind) { self = Self(rawValue: Int(value.rawValue)) ?? .unspecified }
+}
+
 extension PBHelpReason: SharedEnumeration {
     package init(_ value: HelpReason) { self = Self(rawValue: Int(value.rawValue)) ?? .unspecified }
 }
@@ -74,6 +78,22 @@ extension PBSurvey {
     }
 }
 
+extension PBSender {
+    package init(_ value: Sender) {
+        self.init()
+        self.address = value.address
+        self.kind = .init(value.kind)
+    }
+}
+
+extension PBReview {
+    package init(_ value: Review) {
+        self.init()
+        self.mark = value.mark
+        self.remarks = value.remarks
+    }
+}
+
 extension PBAttachment {
     package init(_ value: Attachment) {
         self.init()
@@ -117,6 +137,8 @@ extension PBCase {
         if let item = value.survey { self.survey = .init(item) }
         for item in value.copies { self.copies.append(item) }
         for item in value.helpCalls { self.helpCalls.append(.init(item)) }
+        for item in value.senders { self.senders.append(.init(item)) }
+        if let item = value.review { self.review = .init(item) }
     }
 }
 

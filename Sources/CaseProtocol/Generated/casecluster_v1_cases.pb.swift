@@ -548,6 +548,33 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .takeBack(newValue)}
   }
 
+  /// Says which part another sender plays in this case. Needs cluster version 2, as the next two do.
+  public var markSender: PBSender {
+    get {
+      if case .markSender(let v)? = action {return v}
+      return PBSender()
+    }
+    set {action = .markSender(newValue)}
+  }
+
+  /// Makes a linked case of one message from outside, for its sender. The receipt is the new case's.
+  public var split: PBSplitAction {
+    get {
+      if case .split(let v)? = action {return v}
+      return PBSplitAction()
+    }
+    set {action = .split(newValue)}
+  }
+
+  /// A reviewer's mark and remarks.
+  public var review: PBReview {
+    get {
+      if case .review(let v)? = action {return v}
+      return PBReview()
+    }
+    set {action = .review(newValue)}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   /// What to do. Required.
@@ -621,6 +648,12 @@ public nonisolated struct PBExecuteRequest: Sendable {
     case helped(PBEmptyAction)
     /// Takes a case back that the caller moved to another queue, as it was: for ten minutes, and until somebody has begun on it.
     case takeBack(PBEmptyAction)
+    /// Says which part another sender plays in this case. Needs cluster version 2, as the next two do.
+    case markSender(PBSender)
+    /// Makes a linked case of one message from outside, for its sender. The receipt is the new case's.
+    case split(PBSplitAction)
+    /// A reviewer's mark and remarks.
+    case review(PBReview)
 
   }
 
@@ -634,6 +667,20 @@ public nonisolated struct PBEmptyAction: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// A message to split off.
+public nonisolated struct PBSplitAction: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// Its number in the history. Required.
+  public var entry: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -1672,7 +1719,7 @@ nonisolated extension PBCreateRequest: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension PBExecuteRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".ExecuteRequest"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}idempotency_key\0\u{3}case_id\0\u{3}expected_version\0\u{3}copy_to\0\u{1}without\0\u{2}\u{5}comment\0\u{1}note\0\u{1}assign\0\u{1}accept\0\u{1}decline\0\u{3}assign_to_me\0\u{1}escalate\0\u{1}park\0\u{3}request_info\0\u{3}wait_for_external\0\u{1}resume\0\u{3}propose_solution\0\u{3}accept_solution\0\u{3}reject_solution\0\u{1}reopen\0\u{1}close\0\u{3}transfer_to_queue\0\u{3}transfer_to_agent\0\u{1}reassign\0\u{1}delete\0\u{1}update\0\u{3}add_tag\0\u{3}remove_tag\0\u{1}link\0\u{3}submit_survey\0\u{2}\u{6}restore\0\u{1}erase\0\u{1}withdraw\0\u{1}draft\0\u{1}thanks\0\u{3}answer_without_taking\0\u{3}mark_read\0\u{1}helped\0\u{3}take_back\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}idempotency_key\0\u{3}case_id\0\u{3}expected_version\0\u{3}copy_to\0\u{1}without\0\u{2}\u{5}comment\0\u{1}note\0\u{1}assign\0\u{1}accept\0\u{1}decline\0\u{3}assign_to_me\0\u{1}escalate\0\u{1}park\0\u{3}request_info\0\u{3}wait_for_external\0\u{1}resume\0\u{3}propose_solution\0\u{3}accept_solution\0\u{3}reject_solution\0\u{1}reopen\0\u{1}close\0\u{3}transfer_to_queue\0\u{3}transfer_to_agent\0\u{1}reassign\0\u{1}delete\0\u{1}update\0\u{3}add_tag\0\u{3}remove_tag\0\u{1}link\0\u{3}submit_survey\0\u{2}\u{6}restore\0\u{1}erase\0\u{1}withdraw\0\u{1}draft\0\u{1}thanks\0\u{3}answer_without_taking\0\u{3}mark_read\0\u{1}helped\0\u{3}take_back\0\u{3}mark_sender\0\u{1}split\0\u{1}review\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2127,6 +2174,45 @@ nonisolated extension PBExecuteRequest: SwiftProtobuf.Message, SwiftProtobuf._Me
           self.action = .takeBack(v)
         }
       }()
+      case 49: try {
+        var v: PBSender?
+        var hadOneofValue = false
+        if let current = self.action {
+          hadOneofValue = true
+          if case .markSender(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.action = .markSender(v)
+        }
+      }()
+      case 50: try {
+        var v: PBSplitAction?
+        var hadOneofValue = false
+        if let current = self.action {
+          hadOneofValue = true
+          if case .split(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.action = .split(v)
+        }
+      }()
+      case 51: try {
+        var v: PBReview?
+        var hadOneofValue = false
+        if let current = self.action {
+          hadOneofValue = true
+          if case .review(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.action = .review(v)
+        }
+      }()
       default: break
       }
     }
@@ -2289,6 +2375,18 @@ nonisolated extension PBExecuteRequest: SwiftProtobuf.Message, SwiftProtobuf._Me
       guard case .takeBack(let v)? = self.action else { preconditionFailure() }
       try visitor.visitSingularMessageField(value: v, fieldNumber: 48)
     }()
+    case .markSender?: try {
+      guard case .markSender(let v)? = self.action else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 49)
+    }()
+    case .split?: try {
+      guard case .split(let v)? = self.action else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 50)
+    }()
+    case .review?: try {
+      guard case .review(let v)? = self.action else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 51)
+    }()
     case nil: break
     }
     try unknownFields.traverse(visitor: &visitor)
@@ -2320,6 +2418,36 @@ nonisolated extension PBEmptyAction: SwiftProtobuf.Message, SwiftProtobuf._Messa
   }
 
   public static func ==(lhs: PBEmptyAction, rhs: PBEmptyAction) -> Bool {
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PBSplitAction: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".SplitAction"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}entry\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.entry) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.entry != 0 {
+      try visitor.visitSingularUInt64Field(value: self.entry, fieldNumber: 1)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PBSplitAction, rhs: PBSplitAction) -> Bool {
+    if lhs.entry != rhs.entry {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

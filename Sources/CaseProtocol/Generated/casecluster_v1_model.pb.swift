@@ -370,6 +370,63 @@ public nonisolated enum PBLinkKind: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
+/// The part that a sender other than the customer plays in one case. None of them gives access to anything.
+public nonisolated enum PBSenderKind: SwiftProtobuf.Enum, Swift.CaseIterable {
+  public typealias RawValue = Int
+
+  /// Not said: refused.
+  case unspecified // = 0
+
+  /// Unmarked: their mails move the case only if they answer one of ours.
+  case other // = 1
+
+  /// The customer at another address: their mails move the case, and follow it up under the customer's name.
+  case customer // = 2
+
+  /// A person who belongs to the matter: their mails move the case, and they get answers in copy.
+  case participant // = 3
+
+  /// A machine: its mails are kept as notes and move nothing.
+  case machine // = 4
+  case UNRECOGNIZED(Int)
+
+  public init() {
+    self = .unspecified
+  }
+
+  public init?(rawValue: Int) {
+    switch rawValue {
+    case 0: self = .unspecified
+    case 1: self = .other
+    case 2: self = .customer
+    case 3: self = .participant
+    case 4: self = .machine
+    default: self = .UNRECOGNIZED(rawValue)
+    }
+  }
+
+  public var rawValue: Int {
+    switch self {
+    case .unspecified: return 0
+    case .other: return 1
+    case .customer: return 2
+    case .participant: return 3
+    case .machine: return 4
+    case .UNRECOGNIZED(let i): return i
+    }
+  }
+
+  // The compiler won't synthesize support with the UNRECOGNIZED case.
+  public static let allCases: [PBSenderKind] = [
+    .unspecified,
+    .other,
+    .customer,
+    .participant,
+    .machine,
+  ]
+
+}
+
 /// Why a case calls for help.
 public nonisolated enum PBHelpReason: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
@@ -461,6 +518,9 @@ public nonisolated enum PBEntryKind: SwiftProtobuf.Enum, Swift.CaseIterable {
 
   /// An AI agent's draft of an answer. Staff only.
   case draft // = 15
+
+  /// A review: the mark in `to`, the remarks as the text. Staff only.
+  case review // = 16
   case UNRECOGNIZED(Int)
 
   public init() {
@@ -481,6 +541,7 @@ public nonisolated enum PBEntryKind: SwiftProtobuf.Enum, Swift.CaseIterable {
     case 9: self = .erased
     case 10: self = .delivery
     case 15: self = .draft
+    case 16: self = .review
     default: self = .UNRECOGNIZED(rawValue)
     }
   }
@@ -499,6 +560,7 @@ public nonisolated enum PBEntryKind: SwiftProtobuf.Enum, Swift.CaseIterable {
     case .erased: return 9
     case .delivery: return 10
     case .draft: return 15
+    case .review: return 16
     case .UNRECOGNIZED(let i): return i
     }
   }
@@ -517,6 +579,7 @@ public nonisolated enum PBEntryKind: SwiftProtobuf.Enum, Swift.CaseIterable {
     .erased,
     .delivery,
     .draft,
+    .review,
   ]
 
 }
@@ -572,6 +635,9 @@ public nonisolated struct PBCaseLink: Sendable {
 
   /// The other case's id, 13 characters.
   public var caseID: String = String()
+
+  /// In answers: the entry of this case that was split off as the other case; else 0.
+  public var entry: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -687,6 +753,40 @@ public nonisolated struct PBSurvey: Sendable {
 
   /// May be empty.
   public var text: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// A mail address that staff have marked on a case.
+public nonisolated struct PBSender: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// The bare address.
+  public var address: String = String()
+
+  /// Its part.
+  public var kind: PBSenderKind = .unspecified
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// A reviewer's judgement of a conversation. Customers never see it, and nobody's work depends on it.
+public nonisolated struct PBReview: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 1 (poor) to 5 (excellent).
+  public var mark: UInt32 = 0
+
+  /// At most 4,096 bytes; may be empty.
+  public var remarks: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -996,6 +1096,22 @@ public nonisolated struct PBCase: @unchecked Sendable {
     get {_storage._messageIsOptional}
     set {_uniqueStorage()._messageIsOptional = newValue}
   }
+
+  /// The senders that staff have marked. Staff only.
+  public var senders: [PBSender] {
+    get {_storage._senders}
+    set {_uniqueStorage()._senders = newValue}
+  }
+
+  /// The latest review; the history has all of them. Staff only.
+  public var review: PBReview {
+    get {_storage._review ?? PBReview()}
+    set {_uniqueStorage()._review = newValue}
+  }
+  /// Returns true if `review` has been explicitly set.
+  public var hasReview: Bool {_storage._review != nil}
+  /// Clears the value of `review`. Subsequent reads from it will return its default value.
+  public mutating func clearReview() {_uniqueStorage()._review = nil}
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -1352,12 +1468,16 @@ nonisolated extension PBLinkKind: SwiftProtobuf._ProtoNameProviding {
   public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0LINK_KIND_UNSPECIFIED\0\u{1}LINK_KIND_FOLLOW_UP_OF\0\u{1}LINK_KIND_RELATED_TO\0\u{1}LINK_KIND_FOLLOWED_UP_BY\0")
 }
 
+nonisolated extension PBSenderKind: SwiftProtobuf._ProtoNameProviding {
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0SENDER_KIND_UNSPECIFIED\0\u{1}SENDER_KIND_OTHER\0\u{1}SENDER_KIND_CUSTOMER\0\u{1}SENDER_KIND_PARTICIPANT\0\u{1}SENDER_KIND_MACHINE\0")
+}
+
 nonisolated extension PBHelpReason: SwiftProtobuf._ProtoNameProviding {
   public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0HELP_REASON_UNSPECIFIED\0\u{1}HELP_REASON_ANSWER_LATE\0\u{1}HELP_REASON_SOLUTION_LATE\0\u{1}HELP_REASON_URGENT\0")
 }
 
 nonisolated extension PBEntryKind: SwiftProtobuf._ProtoNameProviding {
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ENTRY_KIND_UNSPECIFIED\0\u{1}ENTRY_KIND_CREATED\0\u{1}ENTRY_KIND_COMMENT\0\u{1}ENTRY_KIND_NOTE\0\u{1}ENTRY_KIND_STATUS\0\u{1}ENTRY_KIND_ASSIGNMENT\0\u{1}ENTRY_KIND_FIELD\0\u{1}ENTRY_KIND_INTERACTION\0\u{1}ENTRY_KIND_SURVEY\0\u{1}ENTRY_KIND_ERASED\0\u{1}ENTRY_KIND_DELIVERY\0\u{2}\u{5}ENTRY_KIND_DRAFT\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ENTRY_KIND_UNSPECIFIED\0\u{1}ENTRY_KIND_CREATED\0\u{1}ENTRY_KIND_COMMENT\0\u{1}ENTRY_KIND_NOTE\0\u{1}ENTRY_KIND_STATUS\0\u{1}ENTRY_KIND_ASSIGNMENT\0\u{1}ENTRY_KIND_FIELD\0\u{1}ENTRY_KIND_INTERACTION\0\u{1}ENTRY_KIND_SURVEY\0\u{1}ENTRY_KIND_ERASED\0\u{1}ENTRY_KIND_DELIVERY\0\u{2}\u{5}ENTRY_KIND_DRAFT\0\u{1}ENTRY_KIND_REVIEW\0")
 }
 
 nonisolated extension PBNamedValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
@@ -1442,7 +1562,7 @@ nonisolated extension PBRequester: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension PBCaseLink: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".CaseLink"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}kind\0\u{3}case_id\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}kind\0\u{3}case_id\0\u{1}entry\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1452,6 +1572,7 @@ nonisolated extension PBCaseLink: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularEnumField(value: &self.kind) }()
       case 2: try { try decoder.decodeSingularStringField(value: &self.caseID) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.entry) }()
       default: break
       }
     }
@@ -1464,12 +1585,16 @@ nonisolated extension PBCaseLink: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     if !self.caseID.isEmpty {
       try visitor.visitSingularStringField(value: self.caseID, fieldNumber: 2)
     }
+    if self.entry != 0 {
+      try visitor.visitSingularUInt64Field(value: self.entry, fieldNumber: 3)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: PBCaseLink, rhs: PBCaseLink) -> Bool {
     if lhs.kind != rhs.kind {return false}
     if lhs.caseID != rhs.caseID {return false}
+    if lhs.entry != rhs.entry {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1658,9 +1783,79 @@ nonisolated extension PBSurvey: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
   }
 }
 
+nonisolated extension PBSender: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Sender"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}address\0\u{1}kind\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.address) }()
+      case 2: try { try decoder.decodeSingularEnumField(value: &self.kind) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.address.isEmpty {
+      try visitor.visitSingularStringField(value: self.address, fieldNumber: 1)
+    }
+    if self.kind != .unspecified {
+      try visitor.visitSingularEnumField(value: self.kind, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PBSender, rhs: PBSender) -> Bool {
+    if lhs.address != rhs.address {return false}
+    if lhs.kind != rhs.kind {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PBReview: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Review"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}mark\0\u{1}remarks\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt32Field(value: &self.mark) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.remarks) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.mark != 0 {
+      try visitor.visitSingularUInt32Field(value: self.mark, fieldNumber: 1)
+    }
+    if !self.remarks.isEmpty {
+      try visitor.visitSingularStringField(value: self.remarks, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PBReview, rhs: PBReview) -> Bool {
+    if lhs.mark != rhs.mark {return false}
+    if lhs.remarks != rhs.remarks {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
 nonisolated extension PBCase: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Case"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}id\0\u{1}version\0\u{1}status\0\u{1}title\0\u{1}requester\0\u{1}channel\0\u{3}channel_info\0\u{3}created_at\0\u{3}updated_at\0\u{1}owner\0\u{1}queue\0\u{1}team\0\u{1}priority\0\u{1}tags\0\u{1}fields\0\u{1}links\0\u{1}escalation\0\u{3}parked_reason\0\u{3}external_wait\0\u{3}resolved_at\0\u{3}due_at\0\u{3}closed_at\0\u{3}archived_at\0\u{3}reopen_count\0\u{1}survey\0\u{3}entry_count\0\u{3}first_response_at\0\u{1}deliveries\0\u{3}last_message\0\u{1}actions\0\u{3}answers_to\0\u{3}answer_due\0\u{3}solution_due\0\u{4}\u{7}queued_at\0\u{1}draft\0\u{1}turn\0\u{3}is_outline\0\u{1}copies\0\u{3}no_way\0\u{1}unread\0\u{4}\u{4}no_answer\0\u{3}silence_solves\0\u{3}may_be_over\0\u{3}message_is_optional\0\u{3}help_calls\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}id\0\u{1}version\0\u{1}status\0\u{1}title\0\u{1}requester\0\u{1}channel\0\u{3}channel_info\0\u{3}created_at\0\u{3}updated_at\0\u{1}owner\0\u{1}queue\0\u{1}team\0\u{1}priority\0\u{1}tags\0\u{1}fields\0\u{1}links\0\u{1}escalation\0\u{3}parked_reason\0\u{3}external_wait\0\u{3}resolved_at\0\u{3}due_at\0\u{3}closed_at\0\u{3}archived_at\0\u{3}reopen_count\0\u{1}survey\0\u{3}entry_count\0\u{3}first_response_at\0\u{1}deliveries\0\u{3}last_message\0\u{1}actions\0\u{3}answers_to\0\u{3}answer_due\0\u{3}solution_due\0\u{4}\u{7}queued_at\0\u{1}draft\0\u{1}turn\0\u{3}is_outline\0\u{1}copies\0\u{3}no_way\0\u{1}unread\0\u{4}\u{4}no_answer\0\u{3}silence_solves\0\u{3}may_be_over\0\u{3}message_is_optional\0\u{3}help_calls\0\u{1}senders\0\u{1}review\0")
 
   fileprivate class _StorageClass {
     var _id: String = String()
@@ -1708,6 +1903,8 @@ nonisolated extension PBCase: SwiftProtobuf.Message, SwiftProtobuf._MessageImple
     var _silenceSolves: Bool = false
     var _mayBeOver: Bool = false
     var _messageIsOptional: Bool = false
+    var _senders: [PBSender] = []
+    var _review: PBReview? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1763,6 +1960,8 @@ nonisolated extension PBCase: SwiftProtobuf.Message, SwiftProtobuf._MessageImple
       _silenceSolves = source._silenceSolves
       _mayBeOver = source._mayBeOver
       _messageIsOptional = source._messageIsOptional
+      _senders = source._senders
+      _review = source._review
     }
   }
 
@@ -1826,6 +2025,8 @@ nonisolated extension PBCase: SwiftProtobuf.Message, SwiftProtobuf._MessageImple
         case 52: try { try decoder.decodeSingularBoolField(value: &_storage._mayBeOver) }()
         case 53: try { try decoder.decodeSingularBoolField(value: &_storage._messageIsOptional) }()
         case 54: try { try decoder.decodeRepeatedMessageField(value: &_storage._helpCalls) }()
+        case 55: try { try decoder.decodeRepeatedMessageField(value: &_storage._senders) }()
+        case 56: try { try decoder.decodeSingularMessageField(value: &_storage._review) }()
         default: break
         }
       }
@@ -1973,6 +2174,12 @@ nonisolated extension PBCase: SwiftProtobuf.Message, SwiftProtobuf._MessageImple
       if !_storage._helpCalls.isEmpty {
         try visitor.visitRepeatedMessageField(value: _storage._helpCalls, fieldNumber: 54)
       }
+      if !_storage._senders.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._senders, fieldNumber: 55)
+      }
+      try { if let v = _storage._review {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 56)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -2027,6 +2234,8 @@ nonisolated extension PBCase: SwiftProtobuf.Message, SwiftProtobuf._MessageImple
         if _storage._silenceSolves != rhs_storage._silenceSolves {return false}
         if _storage._mayBeOver != rhs_storage._mayBeOver {return false}
         if _storage._messageIsOptional != rhs_storage._messageIsOptional {return false}
+        if _storage._senders != rhs_storage._senders {return false}
+        if _storage._review != rhs_storage._review {return false}
         return true
       }
       if !storagesAreEqual {return false}

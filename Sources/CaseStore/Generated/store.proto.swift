@@ -212,6 +212,12 @@ package struct CasePage: Hashable, Sendable, ProtoMessage {
         self.records = try reader.repeated(1)
         self.next = try reader.optional(2)
     }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        for item in self.records { needed = max(needed, item.versionNeeded) }
+        return needed
+    }
 }
 
 /// The state of an idempotency key.
@@ -261,6 +267,19 @@ package enum KeyLookup: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         default: throw reader.unexpected
         }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .unknown:
+            break
+        case .remembered(let value2):
+            needed = max(needed, value2.versionNeeded)
+        case .otherContent:
+            break
+        }
+        return needed
     }
 }
 
@@ -349,6 +368,12 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage {
         self.after = try reader.plain(12)
         self.dueAt = try reader.optional(13)
     }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.action.versionNeeded)
+        return needed
+    }
 }
 
 /// A page of the feed, or why there is none.
@@ -405,6 +430,19 @@ package enum FeedPage: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         default: throw reader.unexpected
         }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .items(let value1):
+            for item in value1 { needed = max(needed, item.versionNeeded) }
+        case .tooOld(_):
+            break
+        case .ahead(_):
+            break
+        }
+        return needed
     }
 }
 

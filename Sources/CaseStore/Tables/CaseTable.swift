@@ -72,6 +72,8 @@ final class CaseTable {
 
     private let countQueued: PreparedStatement
 
+    /// Cases that have not ended, or may come back from the bin. Spelled as in `cases_of_queue`, so that SQLite uses that index.
+    private static let notEnded = "(status BETWEEN 1 AND 7 OR status = 10 AND requester <> '')"
     static let selectSQL = "SELECT record FROM cases WHERE id = ?"
     static let selectArchivedSQL = "SELECT record FROM archived WHERE id = ?"
 
@@ -94,13 +96,13 @@ final class CaseTable {
         delete = try PreparedStatement(db, "DELETE FROM cases WHERE id = ?")
         countQueued = try PreparedStatement(
             db,
-            "SELECT count(*) FROM cases WHERE queue = ? AND \(ShardSchema.notEnded)"
+            "SELECT count(*) FROM cases WHERE queue = ? AND \(Self.notEnded)"
         )
         selectOfQueue = try PreparedStatement(
             db,
             """
             SELECT id FROM cases WHERE queue = ? AND team = ? \
-            AND \(ShardSchema.notEnded) ORDER BY id LIMIT ?
+            AND \(Self.notEnded) ORDER BY id LIMIT ?
             """
         )
         selectClosed = try PreparedStatement(

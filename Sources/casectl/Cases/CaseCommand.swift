@@ -55,6 +55,7 @@ struct CaseCommand: AsyncParsableCommand {
                 name: "Describe",
                 subcommands: [
                     UpdateCommand.self, TagCommand.self, UntagCommand.self, LinkCommand.self,
+                    MarkSenderCommand.self, SplitCommand.self, ReviewCommand.self,
                 ]
             ),
         ]

@@ -54,6 +54,12 @@ extension Session {
         for delivery in record.deliveries { lines.add("on its way", delivery.text) }
         if record.hasDraft { lines.add("draft by \(record.draft.by)", record.draft.text) }
         if record.reopenCount > 0 { lines.add("reopened", "\(record.reopenCount) times") }
+        for sender in record.senders {
+            lines.add("sender", "\(sender.address): \(sender.kind.label)")
+        }
+        if record.hasReview {
+            lines.add("review", "\(record.review.mark) \(record.review.remarks)")
+        }
         if record.hasSurvey { lines.add("survey", "\(record.survey.rating) \(record.survey.text)") }
         if record.unread { lines.add("unread", "the customer's last words") }
         lines.add("entries", "\(record.entryCount)")
@@ -196,6 +202,8 @@ extension CaseDetails {
             .init("archived_at", Times.json(archivedAt)),
             .init("reopen_count", .unsigned(UInt64(reopenCount))),
             .init("survey", hasSurvey ? survey.json : .null),
+            .init("review", reviewJSON),
+            .init("senders", sendersJSON),
             .init("unread", .bool(unread)),
             .init("entry_count", .unsigned(entryCount)),
             .init("first_response_at", Times.json(firstResponseAt)),
@@ -235,6 +243,26 @@ extension CaseRequester {
             .init("address", .optional(address)),
             .init("phone", .optional(phone)),
         ])
+    }
+}
+
+extension CaseDetails {
+    fileprivate var reviewJSON: JSONValue {
+        guard hasReview else { return .null }
+        return .object([
+            .init("mark", .unsigned(UInt64(review.mark))),
+            .init("remarks", .string(review.remarks)),
+        ])
+    }
+
+    fileprivate var sendersJSON: JSONValue {
+        .array(
+            senders.map {
+                .object([
+                    .init("address", .string($0.address)), .init("kind", .string($0.kind.label)),
+                ])
+            }
+        )
     }
 }
 

@@ -51,7 +51,8 @@ struct EraseCommand: CaseVerb {
         discussion: """
             There is no way back. Who did what when stays, and can still be verified; figures stay \
             too. A minute later nothing of it is on any node that is up; a node that is away \
-            follows when it is back. Asks first where standard input is a terminal.
+            follows when it is back. Asks first where standard input is a terminal. A message that \
+            was split off stands in both cases: `casectl case show` names the other, to erase too.
             """
     )
 

@@ -93,3 +93,64 @@ struct LinkCommand: CaseVerb {
 
     func action() throws -> CaseOperation { .link(kind, to: to) }
 }
+
+/// `case mark-sender`.
+struct MarkSenderCommand: CaseVerb {
+    static let configuration = CommandConfiguration(
+        commandName: "mark-sender",
+        abstract: "Say which part another sender plays in a case.",
+        discussion: """
+              customer     the customer at another address: their mails move the case
+              participant  their mails move the case, and they get answers in copy
+              machine      its mails are kept as notes, and move nothing
+              other        takes the mark back
+
+            A mark holds for this case and its follow-ups. It gives access to nothing.
+            """
+    )
+
+    @OptionGroup var target: VerbOptions
+    @Option(help: "The sender's mail address.")
+    var address: String
+    @Option(name: .customLong("as"), help: "customer, participant, machine or other.")
+    var kind: String
+
+    func action() throws -> CaseOperation {
+        guard let kind = CaseSenderKind(label: kind) else {
+            throw Failure(.usage, "--as: takes customer, participant, machine or other")
+        }
+        return .markSender(address, as: kind)
+    }
+}
+
+/// `case split`.
+struct SplitCommand: CaseVerb {
+    static let configuration = CommandConfiguration(
+        commandName: "split",
+        abstract: "Make a case of its own from one message, and show the new case.",
+        discussion:
+            "The message's sender is the new case's customer. Staff see the two cases linked."
+    )
+
+    @OptionGroup var target: VerbOptions
+    @Option(help: "The message's number, as casectl case history shows it.")
+    var entry: UInt64
+
+    func action() throws -> CaseOperation { .split(entry: entry) }
+}
+
+/// `case review`.
+struct ReviewCommand: CaseVerb {
+    static let configuration = CommandConfiguration(
+        commandName: "review",
+        abstract: "As a reviewer, leave a mark and remarks. The customer sees neither."
+    )
+
+    @OptionGroup var target: VerbOptions
+    @Option(help: "1 (poor) to 5 (excellent).")
+    var mark: UInt32
+    @Option(help: "Remarks on the conversation.")
+    var remarks = ""
+
+    func action() throws -> CaseOperation { .review(mark: mark, remarks: remarks) }
+}

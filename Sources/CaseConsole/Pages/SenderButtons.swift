@@ -1,0 +1,47 @@
+import CaseClient
+
+/// The buttons below a mail that is not the customer's: staff say which part its sender plays.
+struct SenderButtons {
+    let phrases: Phrases
+    let record: CaseDetails
+    let view: DeskView
+    let client: CaseClient
+
+    func html(below entry: CaseEntry) -> HTML {
+        guard entry.field == "third-party", entry.from.contains("@") else { return .nothing }
+        let name = entry.interaction.first { $0.name == "from-name" }?.value ?? entry.from
+        let own = phrases.ownMatter.replacing("{name}", with: name)
+        if let link = record.links.first(where: { $0.entry == entry.number }) {
+            return
+                #"<small>\#(own): <a class="link" href="\#(link.caseID)">\#(link.caseID)</a></small>"#
+        }
+        // Anybody can write under any name: the button that sends copies shows the address.
+        func words(for kind: CaseSenderKind) -> String {
+            phrases.words(for: kind, sender: entry.from, customer: phrases.customer(of: record))
+        }
+        func mark(_ kind: CaseSenderKind, _ title: String) -> HTML {
+            guard record.actions.contains("mark-sender") else { return .nothing }
+            return #"<button name="as" value="\#(kind.label)">\#(title)</button>"#
+        }
+        let choices: HTML
+        if let sender = record.senders.first(where: {
+            $0.address.lowercased() == entry.from.lowercased()
+        }) {
+            choices = "<small>\(words(for: sender.kind))</small>\(mark(.other, phrases.undo))"
+        } else {
+            let marks = [CaseSenderKind.customer, .participant, .machine].map {
+                mark($0, words(for: $0))
+            }
+            let split: HTML =
+                record.actions.contains("split")
+                ? #"<button formaction="/cases/\#(record.id)/split">\#(own)</button>"# : .nothing
+            choices = "\(marks)\(split)"
+        }
+        return """
+            <form class="sender row" method="post" action="/cases/\(record.id)/mark-sender?\(entry.number)" data-live>\
+            \(MoveForms.frame(record, view, client, hasVersion: false))\(Frame.hidden("address", entry.from))\
+            \(Frame.hidden("entry", "\(entry.number)"))\(choices)</form>
+            """
+    }
+
+}

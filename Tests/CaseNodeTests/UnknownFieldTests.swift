@@ -1,0 +1,40 @@
+import CaseProtocol
+import ClusterPrimitives
+import RPC
+import Testing
+
+@testable import CaseFeatures
+
+/// Goal: a node refuses a request or a question with a field that it does not know, and skips one in an answer.
+@Suite struct UnknownFieldTests {
+    /// Field 99, the number 1.
+    private let unknown: [UInt8] = [0x98, 0x06, 1]
+
+    @Test func aClientsRequestIsRefusedByName() async throws {
+        let temporary = try TemporaryDirectory()
+        let node = try await RunningNode.start(temporary.path + "/data")
+        let token = try await node.add("olle", .supervisor)
+        let request = try PBCreateRequest.with {
+            $0.message = "It is dark."
+            $0.requester = try PBRequester(serializedBytes: unknown)
+            $0.requester.name = "Ann"
+        }
+        let refused = await #expect(throws: Refused.self) {
+            try await node.call("Cases/Create", request, token: token, PBReceipt.self)
+        }
+        #expect(refused?.code == .invalidArgument)
+        #expect(
+            refused?.message.hasPrefix("field 99 of casecluster.v1.Requester is unknown") == true
+        )
+        let list: PBListResponse = try await node.call("Cases/List", PBListRequest(), token: token)
+        #expect(list.cases.isEmpty)
+        try await node.stop()
+    }
+
+    @Test func aQuestionIsRefusedAndAnAnswerIsRead() throws {
+        let question = [UInt8(ReadFeed.fieldNumber << 3 | 2), 3] + unknown
+        let fault = #expect(throws: DecodingFault.self) { try ForeignQuery(question) }
+        #expect(fault?.reason == "ReadFeed: field 99 is unknown to this program")
+        #expect(try ReadFeedBounds.answer(in: [0x12, 5, 0x10, 7] + unknown + unknown).last == 7)
+    }
+}

@@ -1,0 +1,113 @@
+import CaseModel
+import ClusterPrimitives
+import Testing
+
+@testable import CaseStore
+
+/// Goal: a split changes two cases in one command, or none.
+@Suite struct SplitTests {
+    private let fixture: ShardFixture
+    private let id: CaseID
+
+    /// Kim's case, with Ben's mail as entry 2 and a note as entry 3.
+    init() throws {
+        fixture = try ShardFixture()
+        id = try fixture.succeed(People.kim, newCase()).id
+        let mail = Interaction(
+            channel: .email,
+            info: [NamedValue("cc", "kim@example.net")],
+            raw: [1, 2]
+        )
+        let channel = Actor(id: PrincipalID("channel:email"), role: .intake)
+        try fixture.succeed(
+            channel,
+            .comment(CaseMessage(text: "Mine too.", interaction: mail, from: "ben@example.net")),
+            on: id
+        )
+        try fixture.succeed(People.anna, .note("for staff"), on: id)
+    }
+
+    private func split(_ entry: UInt64, key: String? = nil) throws -> ShardResult {
+        try fixture.act(
+            People.anna,
+            .split(entry: entry, defaultQueue: People.queue),
+            on: id,
+            key: key
+        )
+    }
+
+    @Test func theSenderGetsACaseThatOutlivesTheOther() throws {
+        #expect(try split(2, key: "k") == .refused(.needsVersion(2)))
+        try fixture.apply(.raiseVersion(2))
+        let result = try split(2, key: "k")
+        #expect(try split(2, key: "k") == result)
+        #expect(try split(2) == .refused(.alreadyDone(action: .split)))
+        let made = try fixture.record(try #require(fixture.record(id).links.first).other)
+        #expect(
+            made.requester.principal == PrincipalID("mailto:ben@example.net")
+                && made.title == "Mine too."
+        )
+        #expect(made.copies.isEmpty && made.redactedForRequester().links.isEmpty)
+        try fixture.succeed(People.boss, .erase(reason: "asked for"), on: id)
+        let raw = try fixture.store.read { reader throws(StoreError) in
+            try reader.raw(of: made.id, entry: 1, includeStaff: false)
+        }
+        #expect(raw == [1, 2])
+    }
+
+    @Test(arguments: [
+        (Interaction(channel: .email), "kim"),
+        (Interaction(channel: .chat), "unverified:ben@example.net"),
+        (
+            Interaction(channel: .email, info: [NamedValue("sender", "forged")]),
+            "unverified:ben@example.net"
+        ),
+        (
+            Interaction(
+                channel: .email,
+                info: [
+                    NamedValue("through", "ben@example.net"), NamedValue("from", "cia@example.net"),
+                ]
+            ), "mailto:cia@example.net"
+        ),
+    ])
+    func aMarkCountsOnlyForMailFromItsAddress(contact: Interaction, customer: String) throws {
+        var record = try fixture.record(id)
+        record.requester.principal = PrincipalID("kim")
+        record.senders = [Sender(address: "Ben@example.net", kind: .customer)]
+        let message = CaseMessage(text: "Mine too.", interaction: contact, from: "ben@example.net")
+        let creation = command(People.anna, .accept).creation(
+            from: message,
+            of: record,
+            in: People.queue
+        )
+        let made = try fixture.succeed(creation.actor, creation.action)
+        #expect(try fixture.record(made.id).requester.principal == PrincipalID(customer))
+    }
+
+    @Test func anotherCustomerInheritsNoMarks() throws {
+        try fixture.apply(.raiseVersion(2))
+        try fixture.succeed(
+            People.anna,
+            .markSender(Sender(address: "ben@example.net", kind: .participant)),
+            on: id
+        )
+        try fixture.succeed(
+            People.anna,
+            .update(FieldUpdate(requesterName: "Carl", requesterAddress: "carl@example.net")),
+            on: id
+        )
+        let record = try fixture.record(id)
+        #expect(record.senders.isEmpty && record.copies.isEmpty)
+    }
+
+    @Test(arguments: [1, 3, 4, UInt64.max])
+    func nothingElseIsSplitOff(entry: UInt64) throws {
+        try fixture.apply(.raiseVersion(2))
+        #expect(
+            try split(entry)
+                == .refused(.invalid(field: "entry", reason: "is no later message from outside"))
+        )
+        #expect(fixture.store.state.feedPosition == 3)
+    }
+}
