@@ -31,26 +31,32 @@ extension LastMessage {
 
     /// By scalars and without tables, so that each replica cuts in the same place.
     static func line(_ text: String) -> String {
-        var line: [UInt8] = []
-        line.reserveCapacity(textBytesMax)
-        var isGap = false
-        for scalar in text.unicodeScalars {
-            switch scalar.value {
-            case 0...0x20, 0x7F, 0x85, 0xA0, 0x2028, 0x2029: isGap = !line.isEmpty
-            default:
-                guard line.count + UTF8.width(scalar) + (isGap ? 1 : 0) <= textBytesMax else {
-                    return String(decoding: line, as: UTF8.self)
+        var text = text
+        return text.withUTF8 { bytes in
+            String(unsafeUninitializedCapacity: textBytesMax) { line in
+                var (place, count, isGap) = (0, 0, false)
+                while place < bytes.count {
+                    let first = bytes[place]
+                    if (0x21..<0x7F).contains(first), !isGap, count < textBytesMax {
+                        line[count] = first
+                        (place, count) = (place + 1, count + 1)
+                        continue
+                    }
+                    let scalar = bytes[place..<place + max(1, (~first).leadingZeroBitCount)]
+                    place = scalar.endIndex
+                    switch scalar.reduce(UInt32(0), { $0 << 8 | UInt32($1) }) {
+                    // Controls, space, and the UTF-8 of U+0085, U+00A0, U+2028 and U+2029.
+                    case 0...0x20, 0x7F, 0xC285, 0xC2A0, 0xE280A8, 0xE280A9: isGap = count > 0
+                    default:
+                        let start = count + (isGap ? 1 : 0)
+                        guard start + scalar.count <= textBytesMax else { return count }
+                        if isGap { line[count] = 0x20 }
+                        (count, isGap) = (line[start...].initialize(fromContentsOf: scalar), false)
+                    }
                 }
-                if isGap { line.append(0x20) }
-                isGap = false
-                if scalar.isASCII {
-                    line.append(UInt8(scalar.value))
-                } else {
-                    line += UTF8.encode(scalar) ?? UTF8.encodedReplacementCharacter
-                }
+                return count
             }
         }
-        return String(decoding: line, as: UTF8.self)
     }
 }
 

@@ -153,6 +153,12 @@ package struct FigureKey: Hashable, Comparable, Sendable {
 extension CaseStep {
     /// What the step adds to the figures, given the case before it.
     package func figures(after before: CaseRecord?, by actor: Actor) -> [FigureKey: CaseFigures] {
+        // Most commands only add words to a case that was answered before, and no promise runs.
+        if audit.action == .comment, audit.before == nil, events.count == 1, record.answers != 1,
+            before?.hasClocks == false
+        {
+            return [:]
+        }
         var found: [FigureKey: CaseFigures] = [:]
         func count(_ agent: PrincipalID?, _ change: (inout CaseFigures) -> Void) {
             let key = FigureKey(record, agent: agent, at: record.updatedAt)
@@ -234,6 +240,8 @@ extension CaseEvent {
 }
 
 extension CaseRecord {
+    fileprivate var hasClocks: Bool { answerClock != nil || solutionClock != nil }
+
     fileprivate func isInSameBacklog(as other: CaseRecord?) -> Bool {
         status == other?.status && owner == other?.owner && queue == other?.queue
             && team == other?.team

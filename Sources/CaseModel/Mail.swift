@@ -136,11 +136,11 @@ extension CaseRecord {
     /// Whether the customer can read an answer: in a mail, or on a page that they sign in to. A caller or a chat's visitor whose
     /// address nobody knows can't. Of a requester with nothing but a name, whoever made the case knows the way.
     package var reachesCustomer: Bool {
-        let principal = requester.principal.rawValue
+        let principal = requester.principal.rawValue.utf8
         let isStranger =
-            ["tel:", "visitor:"].contains { principal.hasPrefix($0) }
-            || principal.hasPrefix("unverified:") && !requester.phone.isEmpty
-        return mailAddress != nil || !isStranger
+            principal.starts(with: "tel:".utf8) || principal.starts(with: "visitor:".utf8)
+            || !requester.phone.isEmpty && principal.starts(with: "unverified:".utf8)
+        return !isStranger || mailAddress != nil
     }
 
     /// The name in `channelInfo` of the address to which the first mail wanted its answers, where it is not its sender's.

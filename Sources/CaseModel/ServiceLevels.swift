@@ -42,7 +42,10 @@ extension CaseRecord {
     }
 
     /// When the first promise is broken.
-    package var promisedAt: Timestamp? { ServiceGoal.allCases.compactMap(promisedAt).min() }
+    package var promisedAt: Timestamp? {
+        guard let answer = promisedAt(.answer) else { return promisedAt(.solution) }
+        return min(answer, promisedAt(.solution) ?? answer)
+    }
 
     /// Marks a clock whose next time has come.
     mutating func mark(_ goal: ServiceGoal) {

@@ -147,6 +147,7 @@ enum ShardSchema {
             at INTEGER NOT NULL,
             case_id INTEGER NOT NULL,
             last_entry INTEGER NOT NULL,
+            moves INTEGER NOT NULL,
             head BLOB NOT NULL,
             names BLOB NOT NULL,
             salt BLOB NOT NULL,

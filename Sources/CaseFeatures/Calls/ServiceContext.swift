@@ -78,10 +78,11 @@ package final class ServiceContext: Sendable {
     func scope(
         _ actor: Actor,
         _ method: String,
-        _ request: some KeyedRequest
+        _ request: some KeyedRequest,
+        on id: CaseID? = nil
     ) throws(WireError) -> IdempotencyScope {
         // Programs are there by what they change; whoever says that they go is not.
-        if !(request is PBSetPresenceRequest) { presence.acted(actor) }
+        if !(request is PBSetPresenceRequest) { presence.acted(actor, on: id) }
         let key = request.idempotencyKey
         var plain = request
         plain.idempotencyKey = ""

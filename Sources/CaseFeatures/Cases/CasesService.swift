@@ -52,7 +52,7 @@ struct CasesService: Sendable {
             do throws(RequestFault) {
                 action = try request.caseAction(directory: context.directory)
             } catch { throw WireError(error) }
-            let scope = try context.scope(actor, CasesMethods.execute.path, request)
+            let scope = try context.scope(actor, CasesMethods.execute.path, request, on: id)
             var command = context.command(
                 actor,
                 target: id,
@@ -73,7 +73,6 @@ struct CasesService: Sendable {
                 let owner = OwnerFacts(id: PrincipalID(take.from), isThere: true)
                 command.assignment = AssignmentFacts(owner: owner)
             }
-            context.presence.acted(actor, on: id)
             finish(command, scope, shard, reply)
         }
     }

@@ -213,9 +213,9 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
 /// An action that somebody wants carried out on a case.
 package enum CaseAction: Hashable, Sendable, ProtoMessage {
     /// Makes a case.
-    case create(NewCase)
+    indirect case create(NewCase)
     /// A public comment: by the requester, staff, or (by intake) a third party.
-    case comment(CaseMessage)
+    indirect case comment(CaseMessage)
     /// A supervisor's public comment on a case that waits on.
     case answerWithoutTaking(String)
     /// An automatic reply, by intake: kept as a note, changes no status.

@@ -360,7 +360,7 @@ package struct SaltedActor: Hashable, Sendable, ProtoMessage {
 /// One effect of an accepted command; each is one entry of the case's history.
 package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     /// The case exists. Carries the first message.
-    case created(NewCase)
+    indirect case created(NewCase)
     /// It moved.
     case statusChanged(from: CaseStatus, to: CaseStatus, action: ActionName, reason: String)
     /// The owner changed; the role is the new owner's.
@@ -368,7 +368,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     /// It waits elsewhere.
     case queueChanged(from: QueueID, to: QueueFacts)
     /// A public comment, or a third party's message.
-    case commentAdded(CaseMessage, byThirdParty: Bool)
+    indirect case commentAdded(CaseMessage, byThirdParty: Bool)
     /// An internal note.
     case noteAdded(text: String, interaction: Interaction?)
     /// An AI agent wrote down what it would answer.

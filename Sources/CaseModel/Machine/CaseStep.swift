@@ -1,19 +1,21 @@
 import ClusterPrimitives
 
 /// All that an accepted command leaves: a store writes it in one transaction.
-package struct CaseStep: Hashable, Sendable {
+///
+/// An object, since each copy of a struct would count some sixty references.
+package final class CaseStep: Equatable, Sendable {
     /// The case afterwards, its audit head included.
-    package var record: CaseRecord
+    package let record: CaseRecord
     /// The new entries of its history. The first has the number `record.entryCount - events.count + 1`.
-    package var events: [CaseEvent]
+    package let events: [CaseEvent]
     /// The new link of its audit chain, taken over `events` and the command's salt.
-    package var audit: AuditEntry
+    package let audit: AuditEntry
     /// The customers that the link leaves out.
-    package var names: CustomerNames
+    package let names: CustomerNames
     /// Link, names and events as they are stored.
-    package var row = ChangeRow()
+    package let row: ChangeRow
     /// The raw messages that the row names.
-    package var raws: [RawMessage]
+    package let raws: [RawMessage]
 
     /// The client's answer.
     package var receipt: CaseReceipt {
@@ -34,17 +36,18 @@ package struct CaseStep: Hashable, Sendable {
         to after: consuming CaseRecord
     ) {
         let (actor, sorted) = (SaltedActor(command), SortedEvents(events))
-        record = after
+        var record = after
+        var row = ChangeRow()
         self.events = events
         raws = sorted.raws
-        names = CustomerNames(
+        var names = CustomerNames(
             requester: record.requester.principal,
             actor: command.actor.role == .requester ? actor.id : nil
         )
         row.salt = actor.encodedBytes
         row.publicContents = sorted.forCustomer.encodedBytes
         row.staffContents = sorted.forStaff.encodedBytes
-        audit = AuditEntry(
+        var audit = AuditEntry(
             caseID: record.id,
             version: record.version,
             at: record.updatedAt,
@@ -73,6 +76,15 @@ package struct CaseStep: Hashable, Sendable {
         row.names = names.encodedBytes
         row.head = audit.encodedBytes
         record.auditHead = SHA256Digest(hashing: row.head)
+        self.record = record
+        self.audit = audit
+        self.names = names
+        self.row = row
+    }
+
+    /// The row covers all other parts.
+    package static func == (left: CaseStep, right: CaseStep) -> Bool {
+        left.record == right.record && left.row == right.row
     }
 }
 

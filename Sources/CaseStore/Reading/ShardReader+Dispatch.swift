@@ -29,15 +29,27 @@ extension ShardReader {
     }
 
     private func dispatch(afterItem position: UInt64) throws(StoreError) -> DispatchPage {
-        switch try feed(after: position, limit: Self.dispatchPageMax) {
-        case .items(let items):
-            DispatchPage(
-                cases: items.filter(\.movesCase).map { DispatchCase($0) },
-                next: .feed(through: items.last?.position ?? position),
-                isLast: items.count < Self.dispatchPageMax
-            )
-        case .tooOld, .ahead: DispatchPage(cases: [], next: .start, isLast: false)
+        let state = try state()
+        guard (state.feedFloor...state.feedPosition).contains(position) else {
+            return DispatchPage(next: .start)
         }
+        let end = min(position + UInt64(Self.dispatchPageMax), state.feedPosition)
+        let select = try PreparedStatement(
+            db,
+            "SELECT head FROM changes WHERE position > ? AND position <= ? AND moves = 1 ORDER BY position"
+        )
+        defer { select.reset() }
+        select.bind(1, position)
+        select.bind(2, end)
+        var cases: [DispatchCase] = []
+        while try select.step() {
+            cases.append(DispatchCase(try select.value(0, as: AuditEntry.self)))
+        }
+        return DispatchPage(
+            cases: cases,
+            next: .feed(through: end),
+            isLast: end - position < Self.dispatchPageMax
+        )
     }
 
     private func dispatchable(after: CaseID?, limit: Int) throws(StoreError) -> [CaseRecord] {
@@ -77,7 +89,7 @@ extension DispatchCase {
         )
     }
 
-    fileprivate init(_ item: FeedItem) {
+    fileprivate init(_ item: AuditEntry) {
         // An offer that ran out is no refusal: whoever is back gets the case again.
         let (owner, isMissed) = (item.before?.owner, item.role == .system)
         let isBack = item.action == .decline

@@ -19,12 +19,16 @@ private struct CaseColumn: Sendable {
     enum Value: Equatable {
         case integer(Int64?)
         case text(String?)
+        /// Joined only when it is written.
+        case words(title: String, Requester)
 
         /// Texts by their bytes, as SQLite compares them.
         static func == (left: Value, right: Value) -> Bool {
             switch (left, right) {
             case (.integer(let left), .integer(let right)): left == right
             case (.text(let left), .text(let right)): left.hasSameBytes(as: right)
+            case (.words(let left, let one), .words(let right, let other)):
+                left.hasSameBytes(as: right) && one == other
             default: false
             }
         }
@@ -49,7 +53,7 @@ private struct CaseColumn: Sendable {
         CaseColumn(name: "closed_at") { .integer($0.record.closedAt?.rawValue) },
         CaseColumn(name: "shared") { .integer($0.record.isShared ? 1 : 0) },
         CaseColumn(name: "promised_at") { .integer($0.record.promisedAt?.rawValue) },
-        CaseColumn(name: "words") { .text(CaseWords.text(of: $0.record)) },
+        CaseColumn(name: "words") { .words(title: $0.record.title, $0.record.requester) },
     ]
 }
 
@@ -172,6 +176,7 @@ final class CaseTable {
             switch column.value(stored) {
             case .integer(let number): statement.bind(position, number)
             case .text(let text): statement.bind(position, text)
+            case .words: statement.bind(position, CaseWords.text(of: stored.record))
             }
         }
         try statement.run()

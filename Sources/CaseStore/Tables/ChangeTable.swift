@@ -15,8 +15,8 @@ struct ChangeTable {
         insert = try PreparedStatement(
             db,
             """
-            INSERT INTO changes (position, at, case_id, last_entry, head, names, salt, public, staff)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
+            INSERT INTO changes (position, at, case_id, last_entry, head, names, salt, public, staff, moves)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             """
         )
         insertRaw = try PreparedStatement(
@@ -45,6 +45,7 @@ struct ChangeTable {
         insert.bind(7, step.row.salt)
         insert.bind(8, step.row.publicContents)
         insert.bind(9, step.row.staffContents)
+        insert.bind(10, Int64(step.audit.version == 1 || step.audit.before != nil ? 1 : 0))
         try insert.run()
         for raw in step.raws {
             insertRaw.bind(1, step.record.id)
