@@ -107,9 +107,9 @@ import Testing
         )
         let golden = [
             "08e8071283010a8001",  // 1,000 ms; a command on a case.
-            "0a4d0a1c0a046f6c6c6510021a07737570706f72744a093139322e302e322e37",  // Olle, an agent: teams, origin.
+            "0a4d0a1c0a046f6c6c6510021a07737570706f72744a093139322e302e322e37",  // The actor.
             "10819880a0cb98011a0962070a0573746f636b",  // The case; park, and its reason.
-            "2a1007070707070707070707070707070707308088b2a00262006801",  // Salt, 7 days, no copies, version 1.
+            "2a1007070707070707070707070707070707308088b2a00262006801",  // Salt ... version.
             "122f0a046f6c6c6512022f6d1a016b2220",  // The key's principal, method, text, digest.
             String(repeating: "00", count: 32),
         ]

@@ -37,6 +37,7 @@ package enum AuditChain {
     ///   - head: the case's `auditHead`; without it a cut end or a change of the last entry goes unnoticed.
     ///   - row: reads the rest of an entry's row; nil where it was erased.
     /// - Returns: intact, with the last link; or the first entry that doesn't hold, and why.
+    /// - Throws: the error of `row`.
     package static func verify<Failure>(
         _ heads: [[UInt8]],
         head: SHA256Digest? = nil,
