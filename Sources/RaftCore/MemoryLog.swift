@@ -3,15 +3,15 @@ import ClusterPrimitives
 /// The tail of one group's log, in memory: the entries since the last compaction.
 ///
 /// The server keeps one beside the durable log so that the core never waits for a disk; tests use
-/// it alone.
+/// it alone. Entries that were taken from the core must be here before the core gets their receipt.
 ///
 /// Invariants: entries follow each other without a gap, from `base.index + 1`; terms never fall.
-package struct MemoryLog: RaftStorage {
+package struct MemoryLog: Sendable {
     /// What was compacted last, or the snapshot the log begins with.
     package private(set) var base: SnapshotID
-    /// The membership at the applied index; see `RaftStorage`.
+    /// The membership at the applied index that the core is started with.
     package var configuration: Configuration
-    /// A snapshot that may be sent; see `RaftStorage`.
+    /// A snapshot that may be sent to a follower now; nil while there is none.
     package var snapshot: Snapshot?
     private var tail: ArraySlice<Entry> = []
 
@@ -46,7 +46,7 @@ package struct MemoryLog: RaftStorage {
         return position(of: index).map { tail[$0].term }
     }
 
-    /// See `RaftStorage`.
+    /// The entries from `first` to `last` that fit `bytesMax`, at least one; nil if `first` was compacted.
     package func entries(
         from first: LogIndex,
         through last: LogIndex,
@@ -91,5 +91,20 @@ package struct MemoryLog: RaftStorage {
     private func position(of index: LogIndex) -> Int? {
         guard index > base.index, index <= lastIndex else { return nil }
         return tail.startIndex + Int(index.rawValue - firstIndex.rawValue)
+    }
+}
+
+extension Collection<Entry> where SubSequence == ArraySlice<Entry> {
+    /// The longest prefix within `bytesMax`, but never less than one entry: one larger than the
+    /// limit would otherwise never leave.
+    func limited(to bytesMax: UInt64) -> ArraySlice<Entry> {
+        var bytes: UInt64 = 0
+        var count = 0
+        for entry in self {
+            bytes += entry.costBytes
+            if count > 0, bytes > bytesMax { break }
+            count += 1
+        }
+        return prefix(count)
     }
 }

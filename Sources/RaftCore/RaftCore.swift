@@ -12,11 +12,11 @@ import ClusterPrimitives
 ///
 /// Source: Ongaro and Ousterhout's paper, Ongaro's thesis, and the behaviour that etcd's raft
 /// library specifies in its published scripts.
-package struct RaftCore<Storage: RaftStorage>: Sendable {
+package struct RaftCore: Sendable {
     let settings: RaftConfiguration
     var random: SeededGenerator
 
-    var log: RaftLog<Storage>
+    var log: RaftLog
     var term: Term
     var vote: NodeID
     var lead = NodeID.none
@@ -73,7 +73,7 @@ package struct RaftCore<Storage: RaftStorage>: Sendable {
     /// - Throws: when settings or durable state contradict themselves; the node must not start.
     package init(
         configuration settings: RaftConfiguration,
-        storage: Storage,
+        storage: MemoryLog,
         hardState: HardState = HardState(),
         applied: LogIndex = .zero
     ) throws(RaftError) {
@@ -116,7 +116,7 @@ package struct RaftCore<Storage: RaftStorage>: Sendable {
 
     /// What the core reads the log from. The driver appends here what it takes, installs snapshots
     /// and compacts; see `Effects`.
-    package var storage: Storage {
+    package var storage: MemoryLog {
         get { log.storage }
         // In place: a set would first copy the whole tail.
         _modify { yield &log.storage }

@@ -3,8 +3,8 @@ import ClusterPrimitives
 /// One replica's log: storage, and in front of it what storage has not confirmed.
 ///
 /// Invariants: `applied <= applying <= committed <= lastIndex`; `committed` never falls.
-struct RaftLog<Storage: RaftStorage>: Sendable {
-    var storage: Storage
+struct RaftLog: Sendable {
+    var storage: MemoryLog
     private(set) var unstable: UnstableLog
     private(set) var committed: LogIndex
     /// Up to here entries were handed out to be applied.
@@ -24,7 +24,7 @@ struct RaftLog<Storage: RaftStorage>: Sendable {
     private(set) var applyPaused = false
     private let applyingBytesMax: UInt64
 
-    init(storage: Storage, applyingBytesMax: UInt64) {
+    init(storage: MemoryLog, applyingBytesMax: UInt64) {
         self.storage = storage
         self.applyingBytesMax = applyingBytesMax
         unstable = UnstableLog(offset: storage.lastIndex.next)

@@ -21,7 +21,7 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
     let limits: DriverLimits
     let group: GroupID
     let id: NodeID
-    var raft: RaftCore<MemoryLog>
+    var raft: RaftCore
 
     /// Proposed in this term and not yet committed, by index, ascending.
     var pending: [Pending] = []
@@ -232,7 +232,7 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
     package var currentLeadership: Leadership { leadership }
 }
 
-extension RaftCore where Storage == MemoryLog {
+extension RaftCore {
     /// An entry of the present term has been applied: time may be stamped, and a read may be served.
     var hasAppliedInTerm: Bool {
         let brief = brief

@@ -4,7 +4,7 @@ import ClusterPrimitives
 
 /// One replica whose disk and state machine answer only when told; what it sends is collected.
 struct DrivenReplica {
-    var core: RaftCore<MemoryLog>
+    var core: RaftCore
     /// Sent, and not yet looked at.
     var sent: [Message] = []
     var reads: [ReadState] = []

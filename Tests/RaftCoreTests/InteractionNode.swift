@@ -7,7 +7,7 @@ import ClusterPrimitives
 /// Two ways to run it, as the scripts have it: in step (write, apply, send, all within one round)
 /// and asynchronously (storage answers by messages on the script's list).
 struct InteractionNode {
-    var core: RaftCore<MemoryLog>
+    var core: RaftCore
     let isAsynchronous: Bool
     /// The state machine: a snapshot for each entry applied. The newest is what followers are sent.
     private var history: [Snapshot]

@@ -27,7 +27,7 @@ struct SimulatedReplica {
         var needsReceipt: Bool
     }
 
-    private(set) var core: RaftCore<MemoryLog>
+    private(set) var core: RaftCore
     private(set) var disk: Disk
     private(set) var state: State
     /// What the state machine comes back with after a crash.
