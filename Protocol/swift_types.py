@@ -87,7 +87,8 @@ class Field:
     def parameter(self):
         zero = None if self.wrapper or self.target else SCALARS[self.described.type][1]
         default = option(self.described, "preset") or {"plain": zero, "optional": "nil", "repeated": "[]"}[self.shape]
-        return f"{'' if self.label else '_ '}{self.name}: {self.type}" + (f" = {default}" if default else "")
+        has_default = default and not option(self.described, "explicit")
+        return f"{'' if self.label else '_ '}{self.name}: {self.type}" + (f" = {default}" if has_default else "")
 
     @property
     def read(self):

@@ -50,25 +50,40 @@ def answers(cluster, ids):
     ]
 
 
-def assert_kept(old, new):
-    """A later program may add fields to its answers."""
+def assert_kept(old, new, place=""):
+    """A later program may add fields, and change none."""
     if isinstance(old, dict):
         for name in old:
-            assert_kept(old[name], new[name])
+            assert name in new, f"{place}/{name} is gone"
+            assert_kept(old[name], new[name], f"{place}/{name}")
     elif isinstance(old, list):
         for pair in zip(old, new, strict=True):
-            assert_kept(*pair)
+            assert_kept(*pair, place)
     else:
-        assert old == new, f"{old!r} has become {new!r}"
+        assert old == new, f"{place}: {old!r} has become {new!r}"
+
+
+def schema(cluster):
+    """Loads the .proto files into Google's library, and returns the numbers and types that must never change."""
+    common, files = pathlib.Path(grpc_tools.__file__).parent / "_proto", sorted(ROOT.glob("Protocol/casecluster/*/*.proto"))
+    assert not grpc_tools.protoc.main(["protoc", f"-I{ROOT}/Protocol", f"-I{common}", f"--python_out={cluster.work}", *map(str, files)])
+    sys.path.append(str(cluster.work))
+    found = {}
+
+    def collect(enumerations, messages):
+        for enumeration in enumerations.values():
+            found[enumeration.full_name] = {value.name: value.number for value in enumeration.values}
+        for message in messages.values():
+            found[message.full_name] = {field.name: [field.number, field.type, field.has_presence] for field in message.fields}
+            collect(message.enum_types_by_name, message.nested_types_by_name)
+    for file in files:
+        described = importlib.import_module(f"casecluster.{file.parent.name}.{file.stem}_pb2").DESCRIPTOR
+        collect(described.enum_types_by_name, described.message_types_by_name)
+    return found
 
 
 def assert_googles_bytes(cluster):
     """Google's library knows every stored field, and writes the same bytes."""
-    common, files = pathlib.Path(grpc_tools.__file__).parent / "_proto", sorted(ROOT.glob("Protocol/casecluster/*/*.proto"))
-    assert not grpc_tools.protoc.main(["protoc", f"-I{ROOT}/Protocol", f"-I{common}", f"--python_out={cluster.work}", *map(str, files)])
-    sys.path.append(str(cluster.work))
-    for file in files:
-        importlib.import_module(f"casecluster.{file.parent.name}.{file.stem}_pb2")
     for pattern, columns in MESSAGES.items():
         for file in cluster.files(1, pattern):
             for table, column, name in columns:
@@ -91,7 +106,7 @@ def make(cluster, version):
         ids.append(cluster.ctl("sara", *CREATE, "--key", f"life-{number}")[0]["id"])
         for step in life:
             cluster.ctl("sara", "case", *step.split(), ids[-1])
-    made = {"ids": ids, "answers": answers(cluster, ids), "at": int(time.time()) + 10}
+    made = {"ids": ids, "answers": answers(cluster, ids), "schema": schema(cluster), "at": int(time.time()) + 10}
     (cluster.work / "made.json").write_text(json.dumps(made))
     cluster.stop(1)
     with tarfile.open(HERE / f"version-{version}.tar.gz", "x:gz") as archive:
@@ -102,6 +117,7 @@ def make(cluster, version):
 def carry_on(cluster, archive, version):
     subprocess.run(["tar", "-xf", archive, "--no-same-owner"], cwd=cluster.work, check=True)
     made = json.loads((cluster.work / "made.json").read_text())
+    assert_kept(made["schema"], schema(cluster))
     timers = cluster.work / "timers.so"
     subprocess.run(["gcc", "-shared", "-fPIC", "-o", timers, ROOT / "Tests/Interposer/timers.c", "-ldl"], check=True)
     then = ["env", f"LD_PRELOAD={timers}", "NO_FAKE_STAT=1", "faketime", "-m", "--exclude-monotonic", "-f", f"{made['at'] - int(time.time()):+}"]

@@ -62,7 +62,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage {
     package var limit: Int
 
     package init(
-        scope: Actor? = nil,
+        scope: Actor?,
         statuses: [CaseStatus] = [],
         queue: QueueID? = nil,
         team: TeamID? = nil,
