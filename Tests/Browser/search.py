@@ -89,7 +89,9 @@ def a_search_goes_on(node, eva):
     # As a server answers that has looked for half a second and found little.
     def end_early(route):
         page = route.fetch()
-        route.fulfill(response=page, body=page.text().replace('"button" href', '"button" data-on href'))
+        # The page claims to reach as far as the next one, as it does where cases were made in the same instant.
+        body = re.sub('data-last="[^"]+"', 'data-last="~"', page.text())
+        route.fulfill(response=page, body=body.replace('"button" href', '"button" data-on href'))
 
     address = f"{node.address}/desk/find.lantern"
     eva.page.route(address, end_early)

@@ -134,7 +134,9 @@ export async function searchOn() {
     // No node answers: the page's own button goes on.
   }
   if (!fresh || !next.isConnected) return;
-  merge(fresh);
+  // Not `merge`: cases of the same instant may stand on either side of a page's end, and it would drop or hold back some.
+  section.dataset.last = fresh.dataset.last;
+  for (const row of fresh.querySelectorAll("li[id]")) if (!document.getElementById(row.id)) place(dress(row, section), section);
   for (const part of ["ul + p", "#reach"]) section.querySelector(part).replaceWith(fresh.querySelector(part));
   writeTimes(section);
   await searchOn();
