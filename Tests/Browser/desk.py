@@ -160,7 +160,10 @@ def who_can_get_in(node, browser, used):
     node.ctl("token", "list", token=own)
 
 
-SCREEN = """() => [...document.querySelectorAll("#cases li, #views a")].map(part => part.outerHTML).concat(document.title)"""
+# A row from the stream also says whether it belongs to the list "help"; a page of another list has no need to.
+SCREEN = """() => [...document.querySelectorAll("#cases li, #views a")]
+    .map(part => part.outerHTML.replace(/(?<=data-lists=")[^"]*/, lists => lists.split(" ").filter(list => list != "help").join(" ")))
+    .concat(document.title)"""
 
 
 def lists_stay_true(node, browser, seed):
@@ -193,6 +196,9 @@ def lists_stay_true(node, browser, seed):
         }
         return subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
 
+    # Chance seldom leaves a case that calls for help in the supervisor's sight.
+    act("case", "create", "--message", "It burns.", "--requester-name", "Kim", "--queue", "support", "--priority", "urgent",
+        "--as-owner", who="bo").check_returncode()
     cases, done = [], 0
     for number in range(60):
         who = chance.choice(list(tokens))

@@ -173,11 +173,11 @@ def words_of_people(node, browser, cases):
 
 
 def only_what_they_may(node, browser, cases):
-    """A reviewer reads, and finds no button that ends in a refusal."""
+    """A reviewer reads and reviews, and finds no button that ends in a refusal."""
     rita = Screen(browser, node.link("rita"))
     for path in (f"desk/waiting/{cases.mail}", "board"):
         rita.page.goto(f"{node.address}/{path}")
-        forms = rita.page.locator("form[method=post]:not([action='/signout'])")
+        forms = rita.page.locator("form[method=post]:not([action='/signout'], #do-review)")
         expect(forms).to_have_count(0)
         expect(rita.page.locator("a[href='/new']")).to_have_count(0)
 
