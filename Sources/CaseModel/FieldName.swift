@@ -4,7 +4,7 @@ package enum FieldName {
     package static let title = "title"
     /// The requester's principal: it may read the case and answer.
     package static let requester = "requester"
-    /// What the requester calls themselves.
+    /// The requester's name, as they give it.
     package static let requesterName = "requester.name"
     /// Where to answer by mail.
     package static let requesterAddress = "requester.address"

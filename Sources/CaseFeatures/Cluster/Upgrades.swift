@@ -46,6 +46,7 @@ struct Upgrades: Sendable {
                     metadata: ["error": "\(error)"]
                 )
             }
+            // Polls, since a failed proposal raises no event. Only cancellation throws here: the node stops.
             do { try await Task.sleep(for: Self.look) } catch { return }
         }
     }

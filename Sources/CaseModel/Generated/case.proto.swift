@@ -148,7 +148,7 @@ package struct NamedValue: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Who asked.
+/// The case's customer.
 package struct Requester: Hashable, Sendable, ProtoMessage {
     /// A directory entry's name, or mailto:…, tel:…, visitor:…
     package var principal: PrincipalID
@@ -196,7 +196,7 @@ package struct Requester: Hashable, Sendable, ProtoMessage {
 
 /// By whom, why and to whom a case was handed up. Shown to staff only.
 package struct Escalation: Hashable, Sendable, ProtoMessage {
-    /// Who handed it up.
+    /// The principal who handed the case up.
     package var by: PrincipalID
     /// Why.
     package var reason: String

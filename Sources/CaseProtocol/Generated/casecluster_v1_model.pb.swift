@@ -601,7 +601,7 @@ public nonisolated struct PBNamedValue: Sendable {
   public init() {}
 }
 
-/// Who asked.
+/// The case's customer.
 public nonisolated struct PBRequester: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -650,7 +650,7 @@ public nonisolated struct PBEscalation: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Who handed it up.
+  /// The principal who handed the case up.
   public var by: String = String()
 
   /// Why.
@@ -823,7 +823,7 @@ public nonisolated struct PBCase: @unchecked Sendable {
     set {_uniqueStorage()._title = newValue}
   }
 
-  /// Who asked.
+  /// The case's customer.
   public var requester: PBRequester {
     get {_storage._requester ?? PBRequester()}
     set {_uniqueStorage()._requester = newValue}

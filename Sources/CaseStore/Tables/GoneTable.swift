@@ -2,7 +2,7 @@ import CaseModel
 import ClusterPrimitives
 import GRDB
 
-/// Who is gone from the directory.
+/// The principals that were removed from the directory.
 struct GoneTable {
     static let selectSQL = "SELECT principal FROM gone ORDER BY principal"
     private let insert: PreparedStatement

@@ -8,8 +8,8 @@ struct UpgradeCommand: AsyncParsableCommand {
         abstract:
             "Show the version that each node knows, and raise the cluster's when all know a newer one.",
         discussion: """
-            Restart the nodes with the new program, one after the other. Until you raise the
-            version they behave as the old program did, and you can go back in the same way.
+            Restart the nodes with the new program, one after the other. Until you raise the \
+            version they behave as the old program did, and you can go back in the same way. \
             Afterwards the old program does not start.
 
             EXAMPLE
