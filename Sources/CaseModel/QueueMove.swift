@@ -1,8 +1,8 @@
 import ClusterPrimitives
 
 extension QueueMove {
-    package init(of record: CaseRecord, by mover: PrincipalID, at instant: Timestamp) {
-        by = mover
+    package init(of record: CaseRecord, by reconciler: PrincipalID, at instant: Timestamp) {
+        by = reconciler
         at = instant
         status = record.status
         owner = record.owner

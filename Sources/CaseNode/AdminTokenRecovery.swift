@@ -77,7 +77,7 @@ package enum AdminTokenRecovery {
         while true {
             // There always is one: the last admin can't be removed.
             let admins = system.machine.state.principals.filter { $0.role == .admin }.map(\.id)
-            if let admin = admins.first(where: { $0 == Founding.admin }) ?? admins.first {
+            if let admin = admins.first(where: { $0 == ClusterBootstrap.admin }) ?? admins.first {
                 let token = NewToken(
                     id: secret.derivedID,
                     secretHash: secret.hash,

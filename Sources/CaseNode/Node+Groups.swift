@@ -25,8 +25,12 @@ extension Node {
             try await network?.assertNothingLost(parts)
             network?.follow(system.machine)
             system.start()
-            try await Founding(parts: parts, system: system, ownPeerAddress: network?.ownAddress)
-                .run()
+            try await ClusterBootstrap(
+                parts: parts,
+                system: system,
+                ownPeerAddress: network?.ownAddress
+            )
+            .run()
             return system
         } catch {
             await network?.stop()
@@ -50,11 +54,11 @@ extension Node {
     }
 
     /// Makes the replicas of the shards that this node holds; the system group says which.
-    static func roster(
+    static func replicaManager(
         _ factory: ReplicaFactory,
         _ network: PeerNetwork?,
         _ system: GroupRoute<SystemMachine>
-    ) async throws -> ShardRoster<ReplicaFactory> {
+    ) async throws -> ReplicaManager<ReplicaFactory> {
         do {
             let count = system.machine.state.shardCount
             let asked = factory.parts.configuration.shardCount
@@ -65,7 +69,7 @@ extension Node {
                     reason: "\(asked), but the cluster was made with \(count), which is fixed"
                 )
             }
-            return try ShardRoster(factory, system: system, logger: factory.parts.logger)
+            return try ReplicaManager(factory, system: system, logger: factory.parts.logger)
         } catch {
             await network?.stop()
             throw error

@@ -49,8 +49,8 @@ package final class Node: Service, Sendable {
     private let registration: Task<Void, Never>?
     private let recovery: Task<Void, Never>
     private let clocks: ClockExchange?
-    private let roster: ShardRoster<ReplicaFactory>
-    private let mover: GroupMover<ShardMachine>
+    private let replicaManager: ReplicaManager<ReplicaFactory>
+    private let reconciler: MembershipReconciler<ShardMachine>
     private let removal: Removal
     private let context: ServiceContext
     private let coordinator: CoordinatorHost
@@ -163,14 +163,14 @@ package final class Node: Service, Sendable {
         let removal = Removal(node: node)
         self.removal = removal
         network?.links.whenRemoved { removal.happened() }
-        let calls = network.map { PeerCalls(links: $0.links) }
+        let calls = network.map { RPCPeerClient(links: $0.links) }
         let peers: any PeerClient = calls ?? NoPeers()
         let factory = ReplicaFactory(parts, peers: network?.links ?? NoPeers())
         let system = Self.route(try await Self.system(factory, network), node, peers)
-        roster = try await Self.roster(factory, network, system)
+        replicaManager = try await Self.replicaManager(factory, network, system)
         context = ServiceContext(
             node: node,
-            shards: roster.routes,
+            shards: replicaManager.routes,
             system: system,
             clock: parts.clock,
             readers: parts.readers,
@@ -206,7 +206,7 @@ package final class Node: Service, Sendable {
             logger: parts.logger
         )
         factory.hear(features.listeners + [coordinator])
-        roster.start()
+        replicaManager.start()
         var router = RPCRouter()
         features.register(in: &router)
         // Probes and tools that look around have no token.
@@ -240,7 +240,7 @@ package final class Node: Service, Sendable {
                 peers: $0,
                 system: served.system.machine,
                 clock: served.clock,
-                successors: parts.successors,
+                transferTargets: parts.transferTargets,
                 logger: parts.logger,
                 handOver: served.handOver
             )
@@ -248,13 +248,17 @@ package final class Node: Service, Sendable {
         clocks?.start(on: group.next())
         parts.certificates.start(on: group.next(), files: parts.readers)
         coordinator.start()
-        mover = GroupMover(shards: context.shards, system: context.system, logger: parts.logger)
-        mover.start()
+        reconciler = MembershipReconciler(
+            shards: context.shards,
+            system: context.system,
+            logger: parts.logger
+        )
+        reconciler.start()
         work = Task { [features] in await features.work() }
-        let pulse = Pulse(loops: group, log: log, meters: parts.meters)
+        let livenessCheck = LivenessCheck(loops: group, log: log, meters: parts.meters)
         operations.health.started(
             NodeHealth.Running(
-                pulse: pulse,
+                livenessCheck: livenessCheck,
                 context: context,
                 metrics: MetricSources(
                     meters: parts.meters,
@@ -273,7 +277,7 @@ package final class Node: Service, Sendable {
                 )
             )
         )
-        operations.watch(pulse)
+        operations.watch(livenessCheck)
     }
 
     /// Whether a token opens anything: the first admin's may have been revoked.
@@ -327,18 +331,18 @@ package final class Node: Service, Sendable {
         network?.leadsNoMore()
         health.shutDown()
         coordinator.stop()
-        mover.stop()
+        reconciler.stop()
         registration?.cancel()
         recovery.cancel()
         work.cancel()
         // Others take over first, while every call is still served: who leads nothing can go unnoticed.
-        if handsOver { await HandOver(context: context).run(parts.logger) }
+        if handsOver { await LeadershipDrain(context: context).run(parts.logger) }
         await work.value
         clocks?.stop()
         parts.certificates.stop()
         features.endWatches()
         await server.drain(within: .seconds(Self.drainSeconds))
-        roster.stop()
+        replicaManager.stop()
         for shard in context.shards { shard.local?.stop() }
         context.system.replica.stop()
         await network?.stop()

@@ -23,10 +23,10 @@ final class NodeAssembly: Sendable {
     let readers: NIOThreadPool
     let log: LogWriter
     let clock: SystemClock
-    let successors = Successors()
-    let lanes: [SerialLane]
-    let checkpointLane = SerialLane(name: "checkpoint")
-    let snapshotLane = SerialLane(name: "snapshot")
+    let transferTargets = TransferTargets()
+    let lanes: [SerialThread]
+    let checkpointLane = SerialThread(name: "checkpoint")
+    let snapshotLane = SerialThread(name: "snapshot")
     let ticker: ReplicaTicker
     let phases: PhaseReport?
     let certificates: CertificateWatch
@@ -124,7 +124,7 @@ final class NodeAssembly: Sendable {
             )
         }
         places = ListenerPlaces(shares, meters: calls)
-        lanes = (0..<configuration.storeThreads).map { SerialLane(name: "store-\($0)") }
+        lanes = (0..<configuration.storeThreads).map { SerialThread(name: "store-\($0)") }
         group = MultiThreadedEventLoopGroup(numberOfThreads: configuration.loopThreads)
         ticker = ReplicaTicker(eventLoop: group.next())
         readers = NIOThreadPool(numberOfThreads: max(2, configuration.storeThreads))

@@ -56,16 +56,16 @@ extension ReplicaDriver {
         return true
     }
 
-    /// Gives leadership back to who is to lead, once that member has been fit for a while: see `LeaderReturn`.
+    /// Gives leadership back to who is to lead, once that member has been fit for a while: see `PreferredLeader`.
     mutating func giveBackIfFit() {
         let standing = standingOfPreferred()
-        guard leaderReturn.tick(standing), let preferredLeader else { return }
+        guard leaderPreference.tick(standing), let preferredLeader else { return }
         leaderReturns += 1
         beginTransfer(to: preferredLeader)
     }
 
     /// Nil where there is nothing to say of it.
-    private mutating func standingOfPreferred() -> LeaderReturn.Standing? {
+    private mutating func standingOfPreferred() -> PreferredLeader.Standing? {
         guard let node = preferredLeader, node != id, !isStopped else { return nil }
         guard leads else { return raft.brief.lead == node ? .leads : nil }
         guard !isHandingOver else { return nil }

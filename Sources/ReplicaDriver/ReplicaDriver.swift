@@ -54,7 +54,7 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
     var noticesAreAwaited = false
     /// Who is to lead, all being well; nil where it is all the same, and while the shell knows that it is not well.
     package var preferredLeader: NodeID?
-    var leaderReturn: LeaderReturn
+    var leaderPreference: PreferredLeader
     /// What was committed two ticks and one tick ago, while somebody else is to lead.
     var committedBefore: (LogIndex, LogIndex) = (.zero, .zero)
     /// How often this replica began to give leadership back to it.
@@ -91,7 +91,7 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
         self.applied = applied
         self.limits = limits
         self.ports = ports
-        leaderReturn = LeaderReturn(
+        leaderPreference = PreferredLeader(
             fitTicks: limits.returnTicks
                 + Self.returnTurn(of: settings.group) * limits.returnTicksApart,
             pauseMin: limits.returnPauseMin,

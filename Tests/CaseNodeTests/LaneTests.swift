@@ -8,7 +8,7 @@ import Testing
 
 @Suite struct LaneTests {
     @Test func aLaneKeepsTheOrderOfEachCaller() async {
-        let lane = SerialLane(name: "test")
+        let lane = SerialThread(name: "test")
         let seen = Locked<[Int: [Int]]>([:])
         await withTaskGroup(of: Void.self) { group in
             for caller in 0..<4 {
@@ -26,7 +26,7 @@ import Testing
     }
 
     @Test func aClosedLaneDoesWhatItWasGivenAndSaysThatItTakesNoMore() {
-        let lane = SerialLane(name: "test")
+        let lane = SerialThread(name: "test")
         let count = Locked(0)
         for _ in 0..<100 { #expect(lane.submit { count.withLock { $0 += 1 } }) }
         lane.close()
@@ -37,7 +37,7 @@ import Testing
     }
 
     @Test func aGateLetsOneInAtATimeUnderEachKey() async {
-        let gate = KeyGate()
+        let gate = KeyedLock()
         let state = Locked((inside: [String: Int](), most: 0, done: 0))
         await withTaskGroup(of: Void.self) { group in
             for number in 0..<200 {

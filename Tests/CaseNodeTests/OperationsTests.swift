@@ -82,16 +82,16 @@ import Testing
 
     @Test func whoIsAskedOftenOwesOneAnswer() {
         let answers = Mutex<[@Sendable () -> Void]>([])
-        let pulse = Pulse([
-            Pulse.Beat(name: "one") { answer in answers.withLock { $0.append(answer) } },
-            Pulse.Beat(name: "two") { answer in answer() },
+        let livenessCheck = LivenessCheck([
+            LivenessCheck.Beat(name: "one") { answer in answers.withLock { $0.append(answer) } },
+            LivenessCheck.Beat(name: "two") { answer in answer() },
         ])
-        for _ in 0..<3 { pulse.ask() }
-        #expect(pulse.owing.map(\.name) == ["one"])
+        for _ in 0..<3 { livenessCheck.ask() }
+        #expect(livenessCheck.owing.map(\.name) == ["one"])
         let given = answers.withLock { $0 }
         #expect(given.count == 1)
         for answer in given { answer() }
-        #expect(pulse.owing.isEmpty)
+        #expect(livenessCheck.owing.isEmpty)
     }
 
     @Test func aStartingNodeIsAliveAndAStoppingOneIsNotReady() async throws {

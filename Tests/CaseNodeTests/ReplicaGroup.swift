@@ -22,7 +22,7 @@ final class DirectTransport: PeerTransport {
     }
 
     private let state = Mutex(State())
-    private let lane = SerialLane(name: "transfer")
+    private let lane = SerialThread(name: "transfer")
 
     /// Snapshots that arrived.
     var snapshots: Int { state.withLock { $0.snapshots } }
@@ -127,7 +127,7 @@ final class GroupNode: Sendable {
     let id: NodeID
     let host: ReplicaHost<ShardMachine>
     let log: LogWriter
-    private let lanes: [SerialLane]
+    private let lanes: [SerialThread]
     private let failures = Locked<[String]>([])
 
     /// Why the host said that the node must end.
@@ -192,7 +192,7 @@ final class GroupNode: Sendable {
         var limits = DriverLimits()
         limits.retainedBytes = options.retainedBytes
         limits.heldBytesMax = 4 * options.retainedBytes
-        lanes = ["store", "checkpoint", "snapshot"].map { SerialLane(name: $0) }
+        lanes = ["store", "checkpoint", "snapshot"].map { SerialThread(name: $0) }
         host = try ReplicaHost(
             settings: settings,
             limits: limits,

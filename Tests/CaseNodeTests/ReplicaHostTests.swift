@@ -108,9 +108,9 @@ private final class EchoMachine: StateMachine {
     /// One replica of a group of one, on real threads.
     private final class Rig: Sendable {
         let machine = EchoMachine()
-        let lane = SerialLane(name: "store")
-        let checkpoints = SerialLane(name: "checkpoint")
-        let snapshots = SerialLane(name: "snapshot")
+        let lane = SerialThread(name: "store")
+        let checkpoints = SerialThread(name: "checkpoint")
+        let snapshots = SerialThread(name: "snapshot")
         let log: LogWriter
         let host: Host
         private let failed = FailureCount()

@@ -12,10 +12,10 @@ struct CoordinatorSimulation {
     private static let tellTicksMax = PlannerLimits.tellMillisecondsMax / tickMilliseconds
 
     private enum Delivery {
-        case tell(ShardID, ShardCommand, Errand)
-        case propose(SystemCommand, Errand)
+        case tell(ShardID, ShardCommand, AttemptID)
+        case propose(SystemCommand, AttemptID)
         case event(CoordinatorEvent)
-        case read(ShardID, DispatchPlace, Errand)
+        case read(ShardID, DispatchPlace, AttemptID)
         case take(CaseID, PrincipalID, Reservation)
     }
 
@@ -176,15 +176,15 @@ struct CoordinatorSimulation {
         guard let position = coordinators.firstIndex(where: { $0.term == term }) else { return }
         for effect in coordinators[position].value.step(event) {
             switch effect {
-            case .tell(let shard, let command, let errand):
+            case .tell(let shard, let command, let attemptID):
                 if case .offer(_, let id, let agent, _, _) = command {
                     offers.append((id, agent.id))
                 }
-                if !(isFaulty && chance(10)) { deliver(.tell(shard, command, errand), to: term) }
-            case .propose(let command, let errand):
-                if !(isFaulty && chance(10)) { deliver(.propose(command, errand), to: term) }
-            case .read(let shard, let place, let errand):
-                if !(isFaulty && chance(10)) { deliver(.read(shard, place, errand), to: term) }
+                if !(isFaulty && chance(10)) { deliver(.tell(shard, command, attemptID), to: term) }
+            case .propose(let command, let attemptID):
+                if !(isFaulty && chance(10)) { deliver(.propose(command, attemptID), to: term) }
+            case .read(let shard, let place, let attemptID):
+                if !(isFaulty && chance(10)) { deliver(.read(shard, place, attemptID), to: term) }
             case .stop:
                 stopped += 1
                 coordinators.removeAll { $0.term == term }
@@ -196,7 +196,7 @@ struct CoordinatorSimulation {
         switch delivery {
         case .event(let event):
             step(event, at: term)
-        case .tell(let shard, let command, let errand):
+        case .tell(let shard, let command, let attemptID):
             var answer = ShardAnswer.failed
             if !(isFaulty && chance(5)) {
                 let result = shards[Int(shard.rawValue)].apply(
@@ -208,11 +208,11 @@ struct CoordinatorSimulation {
                 answer = ShardAnswer(result)
             }
             if !(isFaulty && chance(10)) {
-                deliver(.event(.shardAnswered(errand, answer)), to: term)
+                deliver(.event(.shardAnswered(attemptID, answer)), to: term)
             }
-        case .read(let shard, let place, let errand):
+        case .read(let shard, let place, let attemptID):
             let page = shards[Int(shard.rawValue)].desk.page(from: place)
-            if !(isFaulty && chance(10)) { deliver(.event(.shardRead(errand, page)), to: term) }
+            if !(isFaulty && chance(10)) { deliver(.event(.shardRead(attemptID, page)), to: term) }
         case .take(let id, let agent, let reservation):
             let position = Int(id.shard.rawValue)
             guard reservation.epoch == shards[position].epoch else { return }
@@ -226,12 +226,12 @@ struct CoordinatorSimulation {
             announce(position)
             guard !(isFaulty && chance(20)) else { return }
             deliver(.event(.reservationUsed(reservation, wasAccepted: isTheirs)), to: term)
-        case .propose(let command, let errand):
+        case .propose(let command, let attemptID):
             var answer = ProposalAnswer.failed
             // Without a leader nothing commits; with a later one it does, under that one's term.
             if !isLeaderless, !(isFaulty && chance(5)) { answer = ProposalAnswer(apply(command)) }
             if !(isFaulty && chance(10)) {
-                deliver(.event(.proposalAnswered(errand, answer)), to: term)
+                deliver(.event(.proposalAnswered(attemptID, answer)), to: term)
             }
         }
     }

@@ -89,10 +89,12 @@ import Testing
             let now = Timestamp(rawValue: 1_000 + tick * 100)
             var effects = sweeps.tick(now: now, &attempts)
             while let effect = effects.popLast() {
-                guard case .tell(_, .sweep(_, let asOf, _), let errand) = effect else { continue }
+                guard case .tell(_, .sweep(_, let asOf, _), let attemptID) = effect else {
+                    continue
+                }
                 asked += 1
                 let stuck = ShardAnswer.page(count: 0, more: true, nextDueAt: asOf)
-                effects += sweeps.answered(errand.attempt, stuck, &attempts)
+                effects += sweeps.answered(attemptID.attempt, stuck, &attempts)
             }
         }
         #expect((10...25).contains(asked), "asked \(asked) times in ten seconds")
@@ -199,11 +201,11 @@ import Testing
         let effects = coordinator.step(tick)
         // A sweep and an end of old places for each shard.
         #expect(effects.count == 8)
-        guard case .tell(_, _, let errand)? = effects.first else {
+        guard case .tell(_, _, let attemptID)? = effects.first else {
             Issue.record("\(effects)")
             return
         }
-        #expect(coordinator.step(.shardAnswered(errand, .staleEpoch)) == [.stop])
+        #expect(coordinator.step(.shardAnswered(attemptID, .staleEpoch)) == [.stop])
         #expect(coordinator.step(tick) == [])
     }
 
@@ -259,12 +261,14 @@ import Testing
     }
 
     /// What one shard is told, sweeps apart, with the errands.
-    private func told(_ effects: [CoordinatorEffect]) -> [(command: ShardCommand, errand: Errand)] {
+    private func told(
+        _ effects: [CoordinatorEffect]
+    ) -> [(command: ShardCommand, attemptID: AttemptID)] {
         effects.compactMap { effect in
-            guard case .tell(_, let command, let errand) = effect else { return nil }
+            guard case .tell(_, let command, let attemptID) = effect else { return nil }
             if case .sweep = command { return nil }
             if case .endReservations = command { return nil }
-            return (command, errand)
+            return (command, attemptID)
         }
     }
 
@@ -289,7 +293,7 @@ import Testing
             later.map(\.command) == [.ownerBack(epoch: cluster.epoch, principal: anna)]
         )
         let page = ShardAnswer.page(count: 0, more: false, nextDueAt: nil)
-        #expect(coordinator.step(.shardAnswered(gone.errand, page)) == [])
+        #expect(coordinator.step(.shardAnswered(gone.attemptID, page)) == [])
     }
 
     /// Goal: a shard that does not know of the night is told again that it begins.
@@ -312,10 +316,10 @@ import Testing
         let page = ShardAnswer.page(count: 0, more: true, nextDueAt: nil)
         var step = try #require(told(coordinator.step(tick(cluster))).first)
         #expect(step.command == begin)
-        #expect(coordinator.step(.shardAnswered(step.errand, page)) == [])
+        #expect(coordinator.step(.shardAnswered(step.attemptID, page)) == [])
         step = try #require(told(coordinator.step(tick(cluster))).first)
         #expect(step.command == archive)
-        #expect(coordinator.step(.shardAnswered(step.errand, .failed)) == [])
+        #expect(coordinator.step(.shardAnswered(step.attemptID, .failed)) == [])
         step = try #require(told(coordinator.step(tick(cluster))).first)
         #expect(step.command == begin)
     }
@@ -422,9 +426,9 @@ import Testing
     }
 }
 
-@Suite struct WorkSlotsTests {
+@Suite struct RetryQueueTests {
     @Test func firstComeFirstServedWithinTheLimit() {
-        var slots = WorkSlots<Int>(limit: 2)
+        var slots = RetryQueue<Int>(limit: 2)
         var attempts: UInt64 = 0
         for key in [3, 1, 2, 3] { slots.want(key) }
         #expect(slots.start(&attempts).map(\.key) == [3, 1])
@@ -438,7 +442,7 @@ import Testing
     }
 
     @Test func failuresRestLongerUpToABound() {
-        var slots = WorkSlots<Int>(limit: 1)
+        var slots = RetryQueue<Int>(limit: 1)
         var attempts: UInt64 = 0
         slots.want(7)
         var rests: [Int] = []

@@ -198,13 +198,13 @@ import Testing
         var attempts: UInt64 = 0
         var planner = PlacementPlanner(epoch: cluster.epoch)
         let first = planner.tick(cluster.state, &attempts)
-        guard case .propose(.placeShards(let targets, _), let errand) = first.first else {
+        guard case .propose(.placeShards(let targets, _), let attemptID) = first.first else {
             Issue.record("nothing was planned")
             return
         }
         #expect(targets.count == 2 && first.count == 1)
         #expect(planner.tick(cluster.state, &attempts).isEmpty)
-        planner.recorded(errand.attempt, .failed)
+        planner.recorded(attemptID.attempt, .failed)
         var successor = PlacementPlanner(epoch: cluster.epoch)
         let second = successor.tick(cluster.state, &attempts)
         #expect(second.count == 1)

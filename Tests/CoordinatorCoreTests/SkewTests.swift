@@ -42,9 +42,11 @@ import Testing
             now = now + TimeSpan(milliseconds: 100)
             var effects = coordinator.step(.tick(now: now, state: cluster.state, zone: .utc))
             while let effect = effects.popLast() {
-                guard case .tell(_, .sweep(_, let asOf, _), let errand) = effect else { continue }
+                guard case .tell(_, .sweep(_, let asOf, _), let attemptID) = effect else {
+                    continue
+                }
                 let answer = ShardAnswer(shard.sweep(asOf: asOf, now: now))
-                effects += coordinator.step(.shardAnswered(errand, answer))
+                effects += coordinator.step(.shardAnswered(attemptID, answer))
             }
         }
         let closedAsOf = try #require(shard.closedAsOf, "it was never closed")
@@ -70,9 +72,11 @@ import Testing
             if now == agrees { shard.skew = .seconds(0) }
             var effects = coordinator.step(.tick(now: now, state: cluster.state, zone: .utc))
             while let effect = effects.popLast() {
-                guard case .tell(_, .sweep(_, let asOf, _), let errand) = effect else { continue }
+                guard case .tell(_, .sweep(_, let asOf, _), let attemptID) = effect else {
+                    continue
+                }
                 let answer = ShardAnswer(shard.sweep(asOf: asOf, now: now))
-                effects += coordinator.step(.shardAnswered(errand, answer))
+                effects += coordinator.step(.shardAnswered(attemptID, answer))
             }
         }
         #expect(shard.refusals > 2)

@@ -16,13 +16,13 @@ extension ServiceContext {
     func query<Query: ShardQuery>(
         _ query: Query,
         of shard: GroupRoute<ShardMachine>,
-        _ freshness: Freshness = .linearizable,
+        _ consistency: ReadConsistency = .linearizable,
         for call: RPCContext? = nil,
         _ reply: @escaping @Sendable (Result<Query.Answer, WireError>) -> Void
     ) {
         if let error = versionError(of: query) { return reply(.failure(error)) }
         guard shard.readsHere else { return ask(query, shard, reply) }
-        guard case .linearizable = freshness else {
+        guard case .linearizable = consistency else {
             return readStore(shard, for: call, query.read, reply)
         }
         shard.grantRead { [self] grant in
@@ -37,13 +37,13 @@ extension ServiceContext {
     /// Asks every shard, and answers once with all values in the shards' order, or with the first error.
     func queryAll<Query: ShardQuery>(
         _ query: Query,
-        _ freshness: Freshness = .linearizable,
+        _ consistency: ReadConsistency = .linearizable,
         for call: RPCContext? = nil,
         _ reply: @escaping @Sendable (Result<[Query.Answer], WireError>) -> Void
     ) {
         let gather = Gather<Query.Answer>(count: shards.count, reply: reply)
         for (position, shard) in shards.enumerated() {
-            self.query(query, of: shard, freshness, for: call) { gather.take($0, at: position) }
+            self.query(query, of: shard, consistency, for: call) { gather.take($0, at: position) }
         }
     }
 

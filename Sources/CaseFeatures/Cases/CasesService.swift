@@ -154,11 +154,11 @@ struct CasesService: Sendable {
             context.answering(reply) { actor throws(WireError) in
                 try Self.requireReader(actor)
                 let (id, shard) = try locate(request.caseID)
-                let freshness = context.freshness(reply.context, [shard])
-                if case .linearizable = freshness { try context.follow(shard, reply.context) }
+                let consistency = context.consistency(reply.context, [shard])
+                if case .linearizable = consistency { try context.follow(shard, reply.context) }
                 let query = Query(caller: actor, id: id, request: request)
-                context.query(query, of: shard, freshness, for: reply.context) { result in
-                    let guidance = context.guidance(shard).merging(freshness.guidance)
+                context.query(query, of: shard, consistency, for: reply.context) { result in
+                    let guidance = context.guidance(shard).merging(consistency.guidance)
                     reply.answer(result, metadata: guidance) { response in
                         var response = response
                         Query.finish(&response, context.system.machine.state)

@@ -43,9 +43,9 @@ struct ListService: Sendable {
                 return query
             }
             let context = cases.context
-            let freshness = context.freshness(reply.context, context.shards)
-            context.queryAll(CountCases(queries), freshness, for: reply.context) { result in
-                reply.answer(result, metadata: freshness.guidance) { shards in
+            let consistency = context.consistency(reply.context, context.shards)
+            context.queryAll(CountCases(queries), consistency, for: reply.context) { result in
+                reply.answer(result, metadata: consistency.guidance) { shards in
                     .with {
                         $0.counts = queries.indices.map { place in
                             shards.reduce(0) { $0 + $1[place] }
@@ -64,7 +64,7 @@ struct ListService: Sendable {
             if request.statuses.isEmpty, !request.isOfWork { query.statuses.append(.archived) }
             query.includesOthers = actor.role == .agent && request.isOfCustomer
             let deadline = NIODeadline.now() + .milliseconds(Self.searchMilliseconds)
-            pages(query, [], by: deadline, reply) { [query, cases] page, freshness in
+            pages(query, [], by: deadline, reply) { [query, cases] page, consistency in
                 let state = cases.context.system.machine.version.state
                 reply.complete(
                     PBListResponse.with {
@@ -78,7 +78,7 @@ struct ListService: Sendable {
                         $0.nextPageToken = Self.token(next, query.sort)
                         if query.sort == .liveFirst { $0.reach = PBListReach(next) }
                     },
-                    metadata: freshness.guidance
+                    metadata: consistency.guidance
                 )
             }
         }
@@ -91,16 +91,16 @@ struct ListService: Sendable {
         _ found: [CaseRecord],
         by deadline: NIODeadline,
         _ reply: MessageReply<PBListResponse>,
-        _ done: @escaping @Sendable (CasePage, Freshness) -> Void
+        _ done: @escaping @Sendable (CasePage, ReadConsistency) -> Void
     ) {
-        page(query, isWhole: !query.isByColumns, reply) { [self] page, freshness in
-            customers(query, page.records, freshness, reply) { [self] records in
+        page(query, isWhole: !query.isByColumns, reply) { [self] page, consistency in
+            customers(query, page.records, consistency, reply) { [self] records in
                 let found = found + records
                 let room = query.limit - records.count
                 let bytes = found.reduce(0) { $0 + $1.pageBytes }
                 let isTime = NIODeadline.now() < deadline && bytes < Self.searchBytesMax
                 guard let next = page.next, room > 0, isTime, !reply.context.isCancelled else {
-                    return done(CasePage(records: found, next: page.next), freshness)
+                    return done(CasePage(records: found, next: page.next), consistency)
                 }
                 var rest = query
                 rest.after = next
@@ -118,7 +118,7 @@ struct ListService: Sendable {
     private func customers(
         _ query: CaseQuery,
         _ records: [CaseRecord],
-        _ freshness: Freshness,
+        _ consistency: ReadConsistency,
         _ reply: MessageReply<PBListResponse>,
         _ done: @escaping @Sendable ([CaseRecord]) -> Void
     ) {
@@ -137,7 +137,7 @@ struct ListService: Sendable {
             return done(records.filter { CaseMachine.maySee(caller, $0) })
         }
         let served = ReadServed(caller: caller, customers: Array(Set(names.values.joined())))
-        cases.context.queryAll(served, freshness, for: reply.context) { [names] result in
+        cases.context.queryAll(served, consistency, for: reply.context) { [names] result in
             switch result {
             case .failure(let error): reply.fail(RPCStatus(error))
             case .success(let shards):
@@ -159,21 +159,21 @@ struct ListService: Sendable {
         _ query: CaseQuery,
         isWhole: Bool,
         _ reply: MessageReply<PBListResponse>,
-        _ done: @escaping @Sendable (CasePage, Freshness) -> Void
+        _ done: @escaping @Sendable (CasePage, ReadConsistency) -> Void
     ) {
         let context = cases.context
-        let freshness = context.freshness(reply.context, context.shards)
+        let consistency = context.consistency(reply.context, context.shards)
         var part = query
         if !isWhole {
             let share = query.limit / context.shards.count
             part.limit = min(query.limit, share * 2 + Self.shareReserve)
         }
-        context.queryAll(ListCases(part), freshness, for: reply.context) { [self] result in
+        context.queryAll(ListCases(part), consistency, for: reply.context) { [self] result in
             switch result {
             case .success(let pages):
                 let page = Self.merge(pages, query.sort, limit: query.limit)
                 guard page.records.count < query.limit, page.next != nil, !isWhole else {
-                    return done(page, freshness)
+                    return done(page, consistency)
                 }
                 self.page(query, isWhole: true, reply, done)
             case .failure(let error): reply.fail(RPCStatus(error))

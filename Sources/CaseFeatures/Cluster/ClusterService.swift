@@ -19,7 +19,7 @@ package struct ClusterService: Sendable {
     let log: LogWriter
     let startedAt: Int64
     /// Asks other nodes; nil on one that can have none.
-    let calls: PeerCalls?
+    let calls: RPCPeerClient?
     /// The figures of this node, as of now; nil until it serves.
     let load: @Sendable () async throws -> PBLoadResponse?
     let logger: Logger
@@ -29,7 +29,7 @@ package struct ClusterService: Sendable {
         context: ServiceContext,
         log: LogWriter,
         startedAt: Int64,
-        calls: PeerCalls?,
+        calls: RPCPeerClient?,
         load: @escaping @Sendable () async throws -> PBLoadResponse?,
         logger: Logger
     ) {

@@ -13,7 +13,7 @@ struct NodesService: Sendable {
 
     let context: ServiceContext
     /// Asks other nodes; nil on one that can have none.
-    let calls: PeerCalls?
+    let calls: RPCPeerClient?
 
     func register(in router: inout RPCRouter) {
         router.unary(ClusterMethods.addNode, calling: add)

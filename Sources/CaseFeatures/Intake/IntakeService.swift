@@ -17,7 +17,7 @@ struct IntakeService: Sendable {
     static let name = "casecluster.v1.Intake"
 
     let context: ServiceContext
-    let gate = KeyGate()
+    let gate = KeyedLock()
 
     func register(in router: inout RPCRouter) {
         router.unary(IntakeMethods.submit) { (request, call: RPCContext) in

@@ -14,7 +14,7 @@ final class NodeHealth: Sendable {
 
     /// What a running node is judged by.
     struct Running: Sendable {
-        let pulse: Pulse
+        let livenessCheck: LivenessCheck
         let context: ServiceContext
         let metrics: MetricSources
     }
@@ -51,14 +51,14 @@ final class NodeHealth: Sendable {
     /// What speaks against this process being alive; nothing if it is. A start that recovers much is alive.
     /// - Returns: after `answerMillisecondsMax` at most.
     func faults() async throws -> [String] {
-        guard let pulse = known?.pulse else { return [] }
-        pulse.ask()
+        guard let livenessCheck = known?.livenessCheck else { return [] }
+        livenessCheck.ask()
         let end = SystemClock.monotonicMilliseconds() + Self.answerMillisecondsMax
-        while !pulse.owing.isEmpty, SystemClock.monotonicMilliseconds() < end {
+        while !livenessCheck.owing.isEmpty, SystemClock.monotonicMilliseconds() < end {
             try await Task.sleep(for: .milliseconds(Self.lookMilliseconds))
         }
         // What another probe has asked for just now is no fault yet.
-        return pulse.owing.filter { $0.milliseconds >= Self.answerMillisecondsMax }.map {
+        return livenessCheck.owing.filter { $0.milliseconds >= Self.answerMillisecondsMax }.map {
             "\($0.name): no sign of life for \($0.milliseconds) ms"
         }
     }

@@ -7,7 +7,7 @@ import Synchronization
 /// first moment of a start to the last of a stop.
 final class Operations: Sendable {
     /// Between two signs of life, in seconds.
-    static let pulseSeconds: Int64 = 1
+    static let livenessCheckSeconds: Int64 = 1
 
     let health = NodeHealth()
     /// `host:port`; nil where it is off, or where the derived port was taken.
@@ -60,10 +60,10 @@ final class Operations: Sendable {
     }
 
     /// Has the node's threads give signs of life from now on, so that how late they are can be counted.
-    func watch(_ pulse: Pulse) {
-        let delay = TimeAmount.seconds(Self.pulseSeconds)
+    func watch(_ livenessCheck: LivenessCheck) {
+        let delay = TimeAmount.seconds(Self.livenessCheckSeconds)
         let task = server?.eventLoop.scheduleRepeatedTask(initialDelay: delay, delay: delay) { _ in
-            pulse.ask()
+            livenessCheck.ask()
         }
         watching.withLock { $0 = task }
     }
@@ -81,7 +81,7 @@ final class Operations: Sendable {
         do {
             try await over.futureResult.get()
         } catch {
-            logger.error("the pulse did not end", metadata: ["error": "\(error)"])
+            logger.error("the liveness check did not end", metadata: ["error": "\(error)"])
         }
     }
 

@@ -16,7 +16,7 @@ final class PeerNetwork: Sendable {
     static let registrationMilliseconds: Int64 = 500
 
     let links: PeerLinks
-    let routes: RouteService
+    let routes: PeerGroupService
     private let node: NodeID
     private let addresses: PeerAddresses
     private let listening: RPCServer.Configuration
@@ -123,7 +123,7 @@ final class PeerNetwork: Sendable {
             }
         )
         self.links = links
-        routes = RouteService(
+        routes = PeerGroupService(
             peers: service,
             system: parts.systemMachine,
             links: links,
@@ -175,7 +175,7 @@ final class PeerNetwork: Sendable {
     /// - Throws: `.lost` if it had.
     func assertNothingLost(_ parts: NodeAssembly) async throws {
         guard access(parts.directory.foundedPath, F_OK) != 0 else { return }
-        let calls = PeerCalls(links: links)
+        let calls = RPCPeerClient(links: links)
         let time = TimeAmount.milliseconds(Self.registrationMilliseconds)
         // Alone in the list there is nobody to ask, and nobody who could have been told anything.
         while !links.peers.isEmpty {
@@ -194,7 +194,7 @@ final class PeerNetwork: Sendable {
             }
             // With this one they are a quorum: fewer can't found or go on without it.
             if answers + 1 > (links.peers.count + 1) / 2 { return }
-            try await Task.sleep(for: .milliseconds(Founding.pauseMilliseconds))
+            try await Task.sleep(for: .milliseconds(ClusterBootstrap.pauseMilliseconds))
         }
     }
 

@@ -94,7 +94,7 @@ final class ReplicaFactory: ShardFactory {
         _ id: GroupID,
         _ machine: Machine,
         _ recovered: (log: MemoryLog, hardState: HardState),
-        lane: SerialLane,
+        lane: SerialThread,
         limits: DriverLimits
     ) throws -> ReplicaHost<Machine> {
         var settings = RaftConfiguration(
@@ -114,7 +114,7 @@ final class ReplicaFactory: ShardFactory {
             environment: ReplicaHost<Machine>.Environment(
                 eventLoop: parts.group.next(),
                 clock: parts.clock,
-                successors: parts.successors,
+                transferTargets: parts.transferTargets,
                 log: parts.log,
                 storeLane: lane,
                 checkpointLane: parts.checkpointLane,

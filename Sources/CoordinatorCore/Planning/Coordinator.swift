@@ -8,16 +8,16 @@ package enum CoordinatorEvent: Sendable {
     /// `zone` is its zone's rules.
     case tick(now: Timestamp, state: SystemState, zone: ZoneRules)
     /// A shard answered, or could not be reached.
-    case shardAnswered(Errand, ShardAnswer)
+    case shardAnswered(AttemptID, ShardAnswer)
     /// The system group answered, or the proposal was lost.
-    case proposalAnswered(Errand, ProposalAnswer)
+    case proposalAnswered(AttemptID, ProposalAnswer)
     /// A shard's first due time moved earlier, or the shard has a new leader, which announces its
     /// first due time.
     case dueAt(ShardID, Timestamp)
     /// Cases of a shard began to wait, changed hands or left them.
     case shardChanged(ShardID)
     /// What a shard's cases are; nil where nobody could read them.
-    case shardRead(Errand, DispatchPage?)
+    case shardRead(AttemptID, DispatchPage?)
     /// A node says who works there.
     case presence(PresenceReport)
     /// A command that had a place with somebody was carried out, or refused.
@@ -62,35 +62,35 @@ package struct Coordinator: Sendable {
         case .tick(let now, let state, let zone):
             guard state.epoch <= epoch else { return stop() }
             return tick(now: now, state, zone)
-        case .shardAnswered(let errand, _) where errand.epoch != epoch,
-            .proposalAnswered(let errand, _) where errand.epoch != epoch:
+        case .shardAnswered(let attemptID, _) where attemptID.epoch != epoch,
+            .proposalAnswered(let attemptID, _) where attemptID.epoch != epoch:
             // To a predecessor on this node. That one was fenced off, or not; this one is not meant.
             return []
         case .shardAnswered(_, .staleEpoch), .proposalAnswered(_, .staleEpoch):
             return stop()
-        case .shardAnswered(let errand, let answer):
-            switch errand.planner {
-            case .sweep: return sweeps.answered(errand.attempt, answer, &attempts)
-            case .night: return nights.answered(errand.attempt, answer, &attempts)
-            case .notice: return notices.answered(errand.attempt, answer, &attempts)
-            case .ending: return dispatcher.ended(errand.attempt, answer, &attempts)
-            case .offer: return dispatcher.offered(errand.attempt, answer, &attempts)
+        case .shardAnswered(let attemptID, let answer):
+            switch attemptID.planner {
+            case .sweep: return sweeps.answered(attemptID.attempt, answer, &attempts)
+            case .night: return nights.answered(attemptID.attempt, answer, &attempts)
+            case .notice: return notices.answered(attemptID.attempt, answer, &attempts)
+            case .ending: return dispatcher.ended(attemptID.attempt, answer, &attempts)
+            case .offer: return dispatcher.offered(attemptID.attempt, answer, &attempts)
             case .nightRecord, .noticeRecord, .placement, .presence, .read: return []
             }
-        case .proposalAnswered(let errand, let answer):
-            switch errand.planner {
-            case .nightRecord: nights.recorded(errand.attempt, answer)
-            case .noticeRecord: notices.recorded(errand.attempt, answer)
-            case .placement: placement.recorded(errand.attempt, answer)
+        case .proposalAnswered(let attemptID, let answer):
+            switch attemptID.planner {
+            case .nightRecord: nights.recorded(attemptID.attempt, answer)
+            case .noticeRecord: notices.recorded(attemptID.attempt, answer)
+            case .placement: placement.recorded(attemptID.attempt, answer)
             case .sweep, .night, .notice, .ending, .offer, .presence, .read: break
             }
             return []
         case .dueAt(let shard, let time):
             return sweeps.announced(shard, dueAt: time, &attempts)
         case .shardChanged(let shard): return dispatcher.changed(shard, &attempts)
-        case .shardRead(let errand, let page):
-            guard errand.epoch == epoch else { return [] }
-            return dispatcher.read(errand.attempt, page, &attempts)
+        case .shardRead(let attemptID, let page):
+            guard attemptID.epoch == epoch else { return [] }
+            return dispatcher.read(attemptID.attempt, page, &attempts)
         case .presence(let report): return dispatcher.heard(report, &attempts)
         case .reservationUsed(let reservation, let wasAccepted):
             guard reservation.epoch == epoch else { return [] }

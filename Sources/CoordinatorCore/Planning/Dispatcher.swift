@@ -70,8 +70,8 @@ struct Dispatcher: Sendable {
     private var lastPlace: UInt64 = 0
     /// When each agent last got a place, by its number: who waits longest for a case gets the next.
     private var lastPlaceOf = Table<TextKey, UInt64>()
-    private var endings = WorkSlots<ShardID>(limit: PlannerLimits.sweepsInFlightMax)
-    private var reads = WorkSlots<ShardID>(limit: PlannerLimits.sweepsInFlightMax)
+    private var endings = RetryQueue<ShardID>(limit: PlannerLimits.sweepsInFlightMax)
+    private var reads = RetryQueue<ShardID>(limit: PlannerLimits.sweepsInFlightMax)
     private var ticks: UInt64 = 0
     private var now = Timestamp.zero
 
@@ -138,7 +138,7 @@ struct Dispatcher: Sendable {
             let number = shards[Int(shard.rawValue)].ending ?? 0
             shards[Int(shard.rawValue)].endingTold = number
             let command = ShardCommand.endReservations(epoch: epoch, through: number)
-            effects.append(.tell(shard, command, errand(.ending, attempt)))
+            effects.append(.tell(shard, command, attemptID(.ending, attempt)))
         }
         for (shard, attempt) in reads.start(&attempts) {
             let position = Int(shard.rawValue)
@@ -146,13 +146,13 @@ struct Dispatcher: Sendable {
             shards[position].reads += 1
             shards[position].readAtTick = ticks
             let place = shards[position].place ?? .start
-            effects.append(.read(shard, place, errand(.read, attempt)))
+            effects.append(.read(shard, place, attemptID(.read, attempt)))
         }
         return effects + offers()
     }
 
-    private func errand(_ planner: Errand.Planner, _ attempt: UInt64) -> Errand {
-        Errand(epoch: epoch, planner: planner, attempt: attempt)
+    private func attemptID(_ planner: AttemptID.Planner, _ attempt: UInt64) -> AttemptID {
+        AttemptID(epoch: epoch, planner: planner, attempt: attempt)
     }
 
     // MARK: What shards say
@@ -209,7 +209,7 @@ struct Dispatcher: Sendable {
                 missed[agent] = ticks + PlannerLimits.timeoutTicks
                 attempts += 1
                 let command = SystemCommand.setPresence(agent, .away)
-                effects.append(.propose(command, errand(.presence, attempts)))
+                effects.append(.propose(command, attemptID(.presence, attempts)))
             }
         }
         shards[position].place = page.next
@@ -439,7 +439,7 @@ struct Dispatcher: Sendable {
                         reservation: number,
                         lasting: time
                     ),
-                    errand(.offer, number)
+                    attemptID(.offer, number)
                 )
             )
         }

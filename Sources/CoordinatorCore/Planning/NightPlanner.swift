@@ -30,8 +30,8 @@ struct NightPlanner: Sendable {
     /// Of the running night: who began it, and who has nothing left to archive.
     private var begun: Table<ShardID, Bool> = Table()
     private var archived: Table<ShardID, Bool> = Table()
-    private var shards = WorkSlots<ShardID>(limit: PlannerLimits.nightShardsInFlightMax)
-    private var records = WorkSlots<Record>(limit: PlannerLimits.proposalsInFlightMax)
+    private var shards = RetryQueue<ShardID>(limit: PlannerLimits.nightShardsInFlightMax)
+    private var records = RetryQueue<Record>(limit: PlannerLimits.proposalsInFlightMax)
 
     init(epoch: Epoch) { self.epoch = epoch }
 
@@ -68,7 +68,7 @@ struct NightPlanner: Sendable {
             command(record, number: view.nextNumber, boundary: boundary).map {
                 CoordinatorEffect.propose(
                     $0,
-                    Errand(epoch: epoch, planner: .nightRecord, attempt: attempt)
+                    AttemptID(epoch: epoch, planner: .nightRecord, attempt: attempt)
                 )
             }
         }
@@ -159,7 +159,7 @@ struct NightPlanner: Sendable {
         return .tell(
             shard,
             command,
-            Errand(epoch: epoch, planner: .night, attempt: attempt)
+            AttemptID(epoch: epoch, planner: .night, attempt: attempt)
         )
     }
 }

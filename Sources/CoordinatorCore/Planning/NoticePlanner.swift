@@ -31,8 +31,8 @@ struct NoticePlanner: Sendable {
     private var notices = Table<UInt64, OwnerNotice>()
     /// Told, and perhaps not recorded.
     private var told = Table<Key, Bool>()
-    private var shards = WorkSlots<Key>(limit: PlannerLimits.noticesInFlightMax)
-    private var records = WorkSlots<Key>(limit: PlannerLimits.proposalsInFlightMax)
+    private var shards = RetryQueue<Key>(limit: PlannerLimits.noticesInFlightMax)
+    private var records = RetryQueue<Key>(limit: PlannerLimits.proposalsInFlightMax)
 
     init(epoch: Epoch) { self.epoch = epoch }
 
@@ -107,7 +107,7 @@ struct NoticePlanner: Sendable {
                         shard: key.shard,
                         epoch: epoch
                     ),
-                    Errand(epoch: epoch, planner: .noticeRecord, attempt: attempt)
+                    AttemptID(epoch: epoch, planner: .noticeRecord, attempt: attempt)
                 )
             }
         }
@@ -132,7 +132,7 @@ struct NoticePlanner: Sendable {
         return .tell(
             key.shard,
             command,
-            Errand(epoch: epoch, planner: .notice, attempt: attempt)
+            AttemptID(epoch: epoch, planner: .notice, attempt: attempt)
         )
     }
 }

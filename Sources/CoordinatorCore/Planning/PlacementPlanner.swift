@@ -10,7 +10,7 @@ struct PlacementPlanner: Sendable {
     private static let key = 0
 
     private let epoch: Epoch
-    private var slots = WorkSlots<Int>(limit: 1)
+    private var slots = RetryQueue<Int>(limit: 1)
     private var changes: [ShardTarget] = []
     /// Of the map that `changes` was derived from.
     private var mapVersion: UInt64?
@@ -34,7 +34,7 @@ struct PlacementPlanner: Sendable {
         return slots.start(&attempts).map { _, attempt in
             .propose(
                 .placeShards(changes, epoch: epoch),
-                Errand(epoch: epoch, planner: .placement, attempt: attempt)
+                AttemptID(epoch: epoch, planner: .placement, attempt: attempt)
             )
         }
     }

@@ -36,7 +36,7 @@ package enum PlannerLimits {
     /// wait too.
     package static let laneCasesMax = 100
     /// Cases in one page, or in the pages of all shards that work at the same time: what two cores do in a third of a
-    /// tick. The rest is for whoever else writes (`WorkSlots.pause`).
+    /// tick. The rest is for whoever else writes (`RetryQueue.pause`).
     package static let pageCasesMax: UInt32 = 250
 
     /// One shard's part of them, where so many shards work at a time.

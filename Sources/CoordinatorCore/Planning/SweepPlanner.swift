@@ -57,7 +57,7 @@ struct SweepPlanner: Sendable {
 
     private let epoch: Epoch
     private var shards: [Shard]
-    private var slots = WorkSlots<ShardID>(limit: PlannerLimits.sweepsInFlightMax)
+    private var slots = RetryQueue<ShardID>(limit: PlannerLimits.sweepsInFlightMax)
     private var now = Timestamp.zero
     private var ticks: UInt64 = 0
 
@@ -150,7 +150,7 @@ struct SweepPlanner: Sendable {
             return .tell(
                 shard,
                 .sweep(epoch: epoch, asOf: asOf, limit: pageMax),
-                Errand(epoch: epoch, planner: .sweep, attempt: attempt)
+                AttemptID(epoch: epoch, planner: .sweep, attempt: attempt)
             )
         }
     }

@@ -1,7 +1,7 @@
 import CaseModel
 import ClusterPrimitives
 
-// Founding, members, settings, epochs.
+// Bootstrap, members, settings, epochs.
 extension SystemState {
     /// The id of the team and the queue that every cluster begins with.
     static let defaultID = "default"

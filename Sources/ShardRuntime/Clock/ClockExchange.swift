@@ -7,7 +7,7 @@ import Synchronization
 
 /// Looks at the other nodes, at their clocks most of all: time is their median. Before it has seen most of them this
 /// node does not stand for election, and while its own is off it hands over what it leads. From what the others say of
-/// themselves it finds to whom leadership may be given (`Successors`).
+/// themselves it finds to whom leadership may be given (`TransferTargets`).
 ///
 /// Rejected: that a node whose clock is off does not stand either. What it stamps is the median all the same, and
 /// where another node is away it may be the only one whose log is complete.
@@ -51,7 +51,7 @@ package final class ClockExchange: Sendable {
     private let clock: SystemClock
     private let handOver: @Sendable () -> Void
     private let watch = ClockWatch()
-    private let successors: Successors
+    private let transferTargets: TransferTargets
     private let logger: Logger
     private let state = Mutex(State())
 
@@ -61,7 +61,7 @@ package final class ClockExchange: Sendable {
         peers: any PeerClient,
         system: SystemMachine,
         clock: SystemClock,
-        successors: Successors,
+        transferTargets: TransferTargets,
         logger: Logger,
         handOver: @escaping @Sendable () -> Void
     ) {
@@ -69,7 +69,7 @@ package final class ClockExchange: Sendable {
         self.peers = peers
         self.system = system
         self.clock = clock
-        self.successors = successors
+        self.transferTargets = transferTargets
         self.logger = logger
         self.handOver = handOver
     }
@@ -117,7 +117,7 @@ package final class ClockExchange: Sendable {
     /// A node alone has nobody to compare with.
     private func beAlone() {
         clock.followNobody()
-        successors.set([])
+        transferTargets.set([])
         state.withLock { state in
             state.hasCompared = false
             state.isOff = false
@@ -171,7 +171,7 @@ package final class ClockExchange: Sendable {
         switch verdict {
         // What was followed last holds on; with nothing to hold on to there is one guess.
         case .unsettled(let clocks):
-            successors.set([])
+            transferTargets.set([])
             guard !state.withLock({ $0.hasCompared }) else { return }
             let floor = clock.floor
             guard let guess = ClockJudge.guess(among: clocks, wall: wall, floor: floor) else {
@@ -183,7 +183,7 @@ package final class ClockExchange: Sendable {
             }
         case .sound(let median), .off(let median):
             let right = watch.agreeing(with: median, wall: wall, monotonic: monotonic)
-            successors.set(right.filter { mayLead($0) })
+            transferTargets.set(right.filter { mayLead($0) })
             let hasChanged = state.withLock { state in
                 defer { state.isOff = isOff }
                 clock.follow(median: median, wall: wall, monotonic: monotonic)
@@ -192,7 +192,7 @@ package final class ClockExchange: Sendable {
             }
             if hasChanged { report(isOff, median) }
         // Then no group has a quorum here; what was seen last holds on.
-        case .unknown: successors.set([])
+        case .unknown: transferTargets.set([])
         }
         #if CASECLUSTER_FAULTS
         if DeliberateFault.ignoresWrongClock.isOn { return }

@@ -248,25 +248,25 @@ package final class CoordinatorHost: ShardListener {
         case .stop:
             logger.notice("a later coordinator was here", metadata: ["node": "\(node)"])
             state.value.coordinator = nil
-        case .tell(let shard, let command, let errand):
+        case .tell(let shard, let command, let attemptID):
             let time = TimeAmount.milliseconds(PlannerLimits.tellMillisecondsMax)
             shards[Int(shard.rawValue)].propose(command, within: time) {
                 [self] outcome in
                 let answer = outcome.value.map { ShardAnswer($0) } ?? .failed
                 eventLoop.execute { [self] in
                     count(answer, of: shard, command)
-                    step(.shardAnswered(errand, answer))
+                    step(.shardAnswered(attemptID, answer))
                 }
             }
-        case .read(let shard, let place, let errand):
+        case .read(let shard, let place, let attemptID):
             read(shard, place) { [self] page in
-                eventLoop.execute { [self] in step(.shardRead(errand, page)) }
+                eventLoop.execute { [self] in step(.shardRead(attemptID, page)) }
             }
-        case .propose(let command, let errand):
+        case .propose(let command, let attemptID):
             let stamped = StampedSystemCommand(at: .zero, command: command)
             system.propose(stamped) { [self] outcome in
                 let answer = outcome.value.map { ProposalAnswer($0) } ?? .failed
-                eventLoop.execute { [self] in step(.proposalAnswered(errand, answer)) }
+                eventLoop.execute { [self] in step(.proposalAnswered(attemptID, answer)) }
             }
         }
     }

@@ -84,7 +84,7 @@ package final class LogWriter: @unchecked Sendable {
     ///   - onFull: called when the disk is found full, and when there is room again.
     package init(
         log: ReplicationLog,
-        lane: any Lane = SerialLane(name: "log-writer"),
+        lane: any Lane = SerialThread(name: "log-writer"),
         observer: (any ReplicaObserver)? = nil,
         onFailure: @escaping @Sendable (any Error) -> Void,
         onFull: @escaping @Sendable (Bool) -> Void

@@ -119,7 +119,7 @@ extension ReplicaHost {
         let isLed = state.driver.currentLeadership.leader == preferred
         // It may lead already, whatever can be said of it.
         state.driver.preferredLeader = preferred.flatMap {
-            isLed || successors.contains($0) ? $0 : nil
+            isLed || transferTargets.contains($0) ? $0 : nil
         }
     }
 

@@ -146,7 +146,7 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
     package let machine: Machine
     package let eventLoop: any EventLoop
     package let clock: SystemClock
-    package let successors: Successors
+    package let transferTargets: TransferTargets
     package let log: LogWriter
     package let checkpointLane: any Lane
     package let checkpointEntries: UInt64
@@ -167,7 +167,7 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
     /// When the leader was last heard of, by the monotonic clock in milliseconds.
     package let heardAt = Mutex(Int64.min)
     /// What a read of this store alone may miss.
-    package let age: Mutex<StoreAge>
+    package let age: Mutex<Staleness>
     /// The membership of a group in which none was ever changed.
     let foundingConfiguration: Configuration
     /// Handed over to the loop by `start`.
@@ -177,7 +177,7 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
     package struct Environment: Sendable {
         package var eventLoop: any EventLoop
         package var clock: SystemClock
-        package var successors: Successors
+        package var transferTargets: TransferTargets
         package var log: LogWriter
         package var storeLane: any Lane
         package var checkpointLane: any Lane
@@ -196,7 +196,7 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
         package init(
             eventLoop: any EventLoop,
             clock: SystemClock,
-            successors: Successors = Successors(),
+            transferTargets: TransferTargets = TransferTargets(),
             log: LogWriter,
             storeLane: any Lane,
             checkpointLane: any Lane,
@@ -211,7 +211,7 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
         ) {
             self.eventLoop = eventLoop
             self.clock = clock
-            self.successors = successors
+            self.transferTargets = transferTargets
             self.log = log
             self.storeLane = storeLane
             self.checkpointLane = checkpointLane
@@ -242,7 +242,7 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
         self.machine = machine
         eventLoop = environment.eventLoop
         clock = environment.clock
-        successors = environment.successors
+        transferTargets = environment.transferTargets
         log = environment.log
         checkpointLane = environment.checkpointLane
         checkpointEntries = UInt64(environment.checkpointEntries)
@@ -256,7 +256,7 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
         self.onLeadership = onLeadership
         onFailure = environment.onFailure
         let applied = machine.applied
-        age = Mutex(StoreAge(applied: applied.index))
+        age = Mutex(Staleness(applied: applied.index))
         foundingConfiguration = recovered.log.configuration
         checkpointIndexCell = Mutex(recovered.log.base.index)
         uncoveredSince = Mutex(

@@ -26,7 +26,7 @@ final class NodeProcess: @unchecked Sendable {
     /// What a sync has made durable, by group.
     private var durable: [GroupID: LogIndex] = [:]
     private let meters = NodeMeters()
-    private let successors = Successors()
+    private let transferTargets = TransferTargets()
     private(set) lazy var peers = SimulatedPeers(self)
     private(set) lazy var log = LogWriter(
         log: opened,
@@ -47,8 +47,8 @@ final class NodeProcess: @unchecked Sendable {
     private var shardReplicas: [ReplicaHost<CheckedShard>] = []
     /// Those that this life has given away.
     private var retired: [ReplicaHost<CheckedShard>] = []
-    private var roster: ShardRoster<NodeProcess>?
-    private var mover: GroupMover<CheckedShard>?
+    private var replicaManager: ReplicaManager<NodeProcess>?
+    private var reconciler: MembershipReconciler<CheckedShard>?
     private(set) lazy var recovery = ReplicaRecovery(
         node: node.id,
         log: log,
@@ -150,8 +150,13 @@ final class NodeProcess: @unchecked Sendable {
         let logger = Logger(label: "simulated") { _ in SwiftLogNoOpLogHandler() }
         if world.options.placesReplicas {
             let lane = SimulatedLane(self) { $0.applyTime() }
-            let roster = try ShardRoster(self, system: system, lane: lane, logger: logger)
-            (self.roster, shards) = (roster, roster.routes)
+            let replicaManager = try ReplicaManager(
+                self,
+                system: system,
+                lane: lane,
+                logger: logger
+            )
+            (self.replicaManager, shards) = (replicaManager, replicaManager.routes)
         } else {
             // The world itself moves members, and any node may come to have any shard.
             shards = try (0..<world.options.shards).map { position in
@@ -180,11 +185,11 @@ final class NodeProcess: @unchecked Sendable {
             presenceTimes: World.presenceTimes
         )
         self.coordinator = coordinator
-        if let roster {
-            roster.start()
-            let mover = GroupMover(shards: shards, system: system, logger: logger)
-            self.mover = mover
-            mover.start()
+        if let replicaManager {
+            replicaManager.start()
+            let reconciler = MembershipReconciler(shards: shards, system: system, logger: logger)
+            self.reconciler = reconciler
+            reconciler.start()
         } else {
             for (position, replica) in shards.compactMap(\.local).enumerated() {
                 introduce(replica)
@@ -199,7 +204,7 @@ final class NodeProcess: @unchecked Sendable {
             peers: peers,
             system: system.machine,
             clock: clock,
-            successors: successors,
+            transferTargets: transferTargets,
             logger: logger,
             handOver: { [weak self] in self?.handOver() }
         )
@@ -258,7 +263,7 @@ final class NodeProcess: @unchecked Sendable {
             environment: ReplicaHost<Machine>.Environment(
                 eventLoop: SimulatedLoop(self),
                 clock: clock,
-                successors: successors,
+                transferTargets: transferTargets,
                 log: log,
                 storeLane: SimulatedLane(self) { $0.applyTime() },
                 checkpointLane: checkpoints,
@@ -332,7 +337,7 @@ final class NodeProcess: @unchecked Sendable {
             } catch {
                 return failed(error)
             }
-            if roster == nil { followWorld() }
+            if replicaManager == nil { followWorld() }
             guard let system, system.isLeader else { return }
             let state = system.machine.state
             if state.cluster == nil {
@@ -497,7 +502,7 @@ final class NodeProcess: @unchecked Sendable {
         world.bury(replicas + retired)
         system = nil
         (shards, shardReplicas, retired) = ([], [], [])
-        (roster, mover, coordinator, mails) = (nil, nil, nil, nil)
+        (replicaManager, reconciler, coordinator, mails) = (nil, nil, nil, nil)
         (presence, absent) = (nil, nil)
         clocks = nil
     }

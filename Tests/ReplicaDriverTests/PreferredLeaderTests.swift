@@ -5,13 +5,13 @@ import Testing
 @testable import ReplicaDriver
 
 /// Leadership goes back to who is to lead.
-@Suite struct LeaderReturnTests {
-    private func returns() -> LeaderReturn {
-        LeaderReturn(fitTicks: 3, pauseMin: 6, pauseMax: 12, silentTicksMax: 2)
+@Suite struct PreferredLeaderTests {
+    private func returns() -> PreferredLeader {
+        PreferredLeader(fitTicks: 3, pauseMin: 6, pauseMax: 12, silentTicksMax: 2)
     }
 
     /// After how many ticks of a fit member leadership goes back.
-    private func ticks(_ returns: inout LeaderReturn) -> Int {
+    private func ticks(_ returns: inout PreferredLeader) -> Int {
         for tick in 1...100 where returns.tick(.fit) { return tick }
         return .max
     }
@@ -22,8 +22,8 @@ import Testing
         #expect(first == 3)
     }
 
-    @Test(arguments: [LeaderReturn.Standing.unfit, .leads, nil])
-    func whoIsNotBeginsAnew(standing: LeaderReturn.Standing?) {
+    @Test(arguments: [PreferredLeader.Standing.unfit, .leads, nil])
+    func whoIsNotBeginsAnew(standing: PreferredLeader.Standing?) {
         var returns = returns()
         let early = [returns.tick(.fit), returns.tick(.fit), returns.tick(standing)]
         #expect(!early.contains(true))

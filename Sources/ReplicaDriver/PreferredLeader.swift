@@ -7,7 +7,7 @@
 ///
 /// Rejected: campaigns of whoever should lead. A leader that is displaced fails what it is at; one that hands over
 /// finishes it.
-struct LeaderReturn {
+struct PreferredLeader {
     /// How the member that is to lead is, as of one tick.
     enum Standing {
         case leads

@@ -1,7 +1,7 @@
 import Synchronization
 
 /// Lets one task at a time in under each key; the others wait in order.
-final class KeyGate: Sendable {
+final class KeyedLock: Sendable {
     private let waiting = Mutex<[String: [CheckedContinuation<Bool, Never>]]>([:])
 
     /// Waits until nobody else is in under the key.

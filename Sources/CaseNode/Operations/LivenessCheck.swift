@@ -6,7 +6,7 @@ import Synchronization
 /// Asks each of the threads that everything depends on for a sign of life, and says who owes one.
 ///
 /// Each has at most one question open, however often it is asked: a thread that hangs for hours costs no memory.
-final class Pulse: Sendable {
+final class LivenessCheck: Sendable {
     /// One thread: its name, and a way to have it answer.
     struct Beat: Sendable {
         let name: String

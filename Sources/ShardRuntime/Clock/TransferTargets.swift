@@ -6,7 +6,7 @@ import Synchronization
 ///
 /// Such a node's clock is surely right; it is not about to stop, and its disk takes more; it hears every node that this
 /// one hears, so that it cuts nobody off. `ClockExchange` finds that out with its looks.
-package final class Successors: Sendable {
+package final class TransferTargets: Sendable {
     private let nodes = Mutex<Set<NodeID>>([])
 
     package init() {}

@@ -12,7 +12,7 @@ import Synchronization
 /// It keeps nothing: what is left to do follows from the groups' own membership and the replicated map, so that
 /// any leader goes on where another ended. Before each change the map is read linearizably: a leader that knew
 /// less than the one before it could bring a member back.
-package final class GroupMover<Machine: RoutedMachine>: Sendable {
+package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
     /// Between two looks, in milliseconds: a join of a small shard takes several looks.
     package static var milliseconds: Int64 { 100 }
     /// Groups in which newcomers may be catching up at a time, on one leader: as many as there may be snapshots

@@ -2,7 +2,7 @@ import RPC
 import ShardRuntime
 
 /// What a read may miss.
-enum Freshness: Sendable {
+enum ReadConsistency: Sendable {
     /// Nothing that was acknowledged before it came.
     case linearizable
     /// What was acknowledged in the last milliseconds, so many.
@@ -26,8 +26,8 @@ enum Freshness: Sendable {
 extension ServiceContext {
     /// What the caller asks for. A replica that was never known to be complete has no age to name: it is read by way of
     /// the leader.
-    func freshness(_ call: RPCContext, _ shards: [GroupRoute<ShardMachine>]) -> Freshness {
-        guard call.metadata[Freshness.header] == "1" else { return .linearizable }
+    func consistency(_ call: RPCContext, _ shards: [GroupRoute<ShardMachine>]) -> ReadConsistency {
+        guard call.metadata[ReadConsistency.header] == "1" else { return .linearizable }
         var oldest: Int64 = 0
         for shard in shards {
             guard let age = shard.local?.ageMilliseconds else {

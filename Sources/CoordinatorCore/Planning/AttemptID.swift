@@ -3,7 +3,7 @@ import ClusterPrimitives
 
 /// The name of one try: an answer carries it back, so that late answers to earlier tries are passed
 /// over, those to an earlier coordinator of the same node among them.
-package struct Errand: Hashable, Sendable {
+package struct AttemptID: Hashable, Sendable {
     enum Planner: UInt8, Sendable {
         case sweep
         case night
@@ -70,11 +70,11 @@ package enum ProposalAnswer: Hashable, Sendable {
 package enum CoordinatorEffect: Hashable, Sendable {
     /// Propose to the shard, wherever its leader is, within `PlannerLimits.tellMillisecondsMax` or
     /// not at all; answer with `.shardAnswered`.
-    case tell(ShardID, ShardCommand, Errand)
+    case tell(ShardID, ShardCommand, AttemptID)
     /// Read a shard on from a place, linearizably; answer with `.shardRead`.
-    case read(ShardID, DispatchPlace, Errand)
+    case read(ShardID, DispatchPlace, AttemptID)
     /// Propose to the system group, as the cluster itself; answer with `.proposalAnswered`.
-    case propose(SystemCommand, Errand)
+    case propose(SystemCommand, AttemptID)
     /// A later coordinator was here: drop this one.
     case stop
 }

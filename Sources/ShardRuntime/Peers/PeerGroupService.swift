@@ -50,7 +50,7 @@ extension GroupRoute: GroupAnswering {
 }
 
 /// The unary half of `casecluster.v1.Peer`: what other nodes ask of this one's groups.
-package final class RouteService: Sendable {
+package final class PeerGroupService: Sendable {
     private let peers: PeerService
     private let groups = Mutex<[GroupID: any GroupAnswering]>([:])
     private let system: SystemMachine

@@ -6,7 +6,7 @@ import ReplicaDriver
 import SwiftProtobuf
 
 /// Asks over the links.
-package struct PeerCalls: PeerClient {
+package struct RPCPeerClient: PeerClient {
     package let links: PeerLinks
 
     package init(links: PeerLinks) { self.links = links }

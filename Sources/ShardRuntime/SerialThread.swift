@@ -20,7 +20,7 @@ package protocol Lane: Sendable {
 ///
 /// Why a thread and not a dispatch queue: blocking in fdatasync or SQLite must never take a thread away
 /// from anybody else, and a thread has a name that a profiler shows.
-package final class SerialLane: Lane {
+package final class SerialThread: Lane {
     /// Jobs that may wait. Reached only if the proposers' own limits fail, hence a programming error.
     static let jobsMax = 1 << 20
 

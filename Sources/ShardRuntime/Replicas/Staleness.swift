@@ -12,7 +12,7 @@ import ClusterPrimitives
 /// that is cut off, until it notices.
 ///
 /// A pure value; times are milliseconds of the monotonic clock.
-package struct StoreAge {
+package struct Staleness {
     /// Words of the leader that are kept while the store is behind them: with this many it may be three seconds
     /// behind before the age grows by more than it has to.
     static let marksMax = 128

@@ -14,7 +14,7 @@ extension ServiceContext {
 
 /// The first step of a stop: has other nodes take over every group that this one leads, the coordinator's among
 /// them, and waits until that has come about. Calls are served meanwhile.
-struct HandOver {
+struct LeadershipDrain {
     /// How long it may take, in milliseconds: several tries of an election timeout each. Whoever is not rid of a
     /// group by then leaves it to the others' election, as a killed node would.
     static let millisecondsMax: Int64 = 3_000

@@ -89,9 +89,9 @@ extension ShardFactory {
 /// The map as applied here lags. What it gives may be opened early: an empty replica waits for its group's word. What it
 /// takes away may have been given back since, and then the group counts on what is here: so the map is read
 /// linearizably before a replica rests, and once more before anything of it is removed. Behind that read nothing brings
-/// the shard back but the map: a leader moves members only after it has read it linearizably too (`GroupMover`).
+/// the shard back but the map: a leader moves members only after it has read it linearizably too (`MembershipReconciler`).
 /// Work is done on a lane of its own, in order: opening reads files.
-package final class ShardRoster<Factory: ShardFactory>: Sendable {
+package final class ReplicaManager<Factory: ShardFactory>: Sendable {
     package typealias Machine = Factory.Machine
 
     /// Until something is tried again that nobody could say, or that had no room, in milliseconds: about an election.
@@ -117,7 +117,7 @@ package final class ShardRoster<Factory: ShardFactory>: Sendable {
     package init(
         _ factory: Factory,
         system: GroupRoute<SystemMachine>,
-        lane: any Lane = SerialLane(name: "roster"),
+        lane: any Lane = SerialThread(name: "replicas"),
         logger: Logger
     ) throws {
         self.factory = factory

@@ -3,7 +3,7 @@
 ///
 /// Invariants: a key is in one state at a time; no more tries are out than the limit; a key that
 /// failed comes back by itself; first come, first served among those that are ready.
-struct WorkSlots<Key: Hashable & Comparable & Sendable>: Sendable {
+struct RetryQueue<Key: Hashable & Comparable & Sendable>: Sendable {
     private enum Phase: Sendable {
         case ready
         case out(attempt: UInt64, sinceTick: UInt64)

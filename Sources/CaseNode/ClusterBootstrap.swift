@@ -12,7 +12,7 @@ import ShardRuntime
 /// directory.
 ///
 /// Of several nodes whichever leads the system group founds; the group takes one founding and refuses others.
-struct Founding {
+struct ClusterBootstrap {
     /// How long a node that does not lead waits before it looks again, in milliseconds.
     static let pauseMilliseconds: Int64 = 50
     /// The first admin's name in the directory.

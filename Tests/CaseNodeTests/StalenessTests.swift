@@ -4,12 +4,12 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
-@Suite struct StoreAgeTests {
+@Suite struct StalenessTests {
     /// A store that shows so much, and what it hears; times in milliseconds.
     private struct Store {
-        var age: StoreAge
+        var age: Staleness
 
-        init(shows index: UInt64) { age = StoreAge(applied: LogIndex(index)) }
+        init(shows index: UInt64) { age = Staleness(applied: LogIndex(index)) }
 
         mutating func hears(_ committed: UInt64, at now: Int64) {
             age.heard(LogIndex(committed), at: now)
@@ -55,7 +55,7 @@ import Testing
         store.hears(1, at: 0)
         store.hears(2, at: 100)
         // Not kept: too soon after the last.
-        store.hears(3, at: 100 + StoreAge.apart - 1)
+        store.hears(3, at: 100 + Staleness.apart - 1)
         store.shows(2)
         #expect(store.age.milliseconds(at: 200) == 100)
         store.shows(3)
@@ -65,7 +65,7 @@ import Testing
     @Test func wordsAreKeptUpToALimit() {
         var store = Store(shows: 1)
         store.hears(1, at: 0)
-        let limit = StoreAge.marksMax
+        let limit = Staleness.marksMax
         for step in 1...(2 * limit) { store.hears(UInt64(1 + step), at: Int64(step) * 100) }
         let last = UInt64(1 + 2 * limit)
         let now = Int64(2 * limit) * 100
@@ -107,18 +107,18 @@ import Testing
         store.age.ticked(at: 0)
         store.hears(5, at: 10)
         store.age.ticked(at: 25)
-        let woken = 25 + StoreAge.gapMax + 1
+        let woken = 25 + Staleness.gapMax + 1
         // Before the tick, and behind it.
         store.hears(5, at: woken)
         #expect(store.age.milliseconds(at: woken) == woken - 10)
         store.age.ticked(at: woken)
-        for now in stride(from: woken, to: woken + StoreAge.doubt, by: 25) {
+        for now in stride(from: woken, to: woken + Staleness.doubt, by: 25) {
             store.age.ticked(at: now)
             store.hears(6, at: now)
             store.hears(5, at: now)
             #expect(store.age.milliseconds(at: now) == now - 10)
         }
-        let end = woken + StoreAge.doubt
+        let end = woken + Staleness.doubt
         store.hears(5, at: end)
         #expect(store.age.milliseconds(at: end) == 0)
     }
@@ -135,8 +135,8 @@ import Testing
     @Test func aLateTickIsNone() {
         var store = Store(shows: 5)
         store.age.ticked(at: 0)
-        store.age.ticked(at: StoreAge.gapMax)
-        store.hears(5, at: 2 * StoreAge.gapMax)
-        #expect(store.age.milliseconds(at: 2 * StoreAge.gapMax) == 0)
+        store.age.ticked(at: Staleness.gapMax)
+        store.hears(5, at: 2 * Staleness.gapMax)
+        #expect(store.age.milliseconds(at: 2 * Staleness.gapMax) == 0)
     }
 }
