@@ -83,7 +83,8 @@ let shellTargets: [Target] = [
     .target(
         name: "CaseStore",
         dependencies: [
-            "ClusterPrimitives", "CaseModel", "CoordinatorCore", "CSQLiteSettings", grdb,
+            "ClusterPrimitives", "CaseModel", "CoordinatorCore", "CSQLiteSettings", "RaftCore",
+            grdb,
             grdbSQLite,
         ]
     ),
@@ -281,7 +282,8 @@ let tests: [Target] = [
     .testTarget(
         name: "CaseStoreTests",
         dependencies: [
-            "CaseStore", "CaseModel", "CoordinatorCore", "ClusterPrimitives", grdb, grdbSQLite,
+            "CaseStore", "CaseModel", "CoordinatorCore", "ClusterPrimitives", "RaftCore", grdb,
+            grdbSQLite,
         ]
     ),
     .testTarget(

@@ -1,6 +1,7 @@
 import CaseModel
 import ClusterPrimitives
 import GRDB
+import RaftCore
 import Synchronization
 
 /// One shard's state: an SQLite file that a replicated log is applied to.
@@ -107,7 +108,7 @@ package final class ShardStore: Sendable {
     ///   passed over; the rest must follow on without a gap.
     /// - Returns: one result an entry, in order. A refusal is a result.
     /// - Throws: `.diskFull`: nothing changed, free space and call again. Anything else: stop the replica.
-    package func apply(_ batch: [CommittedEntry]) throws(StoreError) -> [AppliedResult] {
+    package func apply(_ batch: [Entry]) throws(StoreError) -> [AppliedResult] {
         let results = try extend(batch)
         try commit()
         return results
@@ -120,7 +121,7 @@ package final class ShardStore: Sendable {
     /// - Parameter batch: as for `apply`, behind what is in the open transaction.
     /// - Returns: as `apply`.
     /// - Throws: as `apply`; the whole open transaction is undone, and its batches have to be given again.
-    package func extend(_ batch: [CommittedEntry]) throws(StoreError) -> [AppliedResult] {
+    package func extend(_ batch: [Entry]) throws(StoreError) -> [AppliedResult] {
         guard !batch.isEmpty else { return [] }
         return try file.extend {
             writer.undo()

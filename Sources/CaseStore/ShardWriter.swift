@@ -1,30 +1,7 @@
 import CaseModel
 import ClusterPrimitives
 import GRDB
-
-/// One committed entry of a shard's log.
-package struct CommittedEntry: Hashable, Sendable {
-    /// Its place.
-    package var index: LogIndex
-    /// The term of the leader that made it.
-    package var term: Term
-    /// An encoded `StampedShardCommand`; empty for a leader's no-op or a change of membership.
-    package var payload: [UInt8]
-    /// The group's membership from here on, as the replica encodes it; nil where the entry leaves it.
-    package var configuration: [UInt8]?
-
-    package init(
-        index: LogIndex,
-        term: Term,
-        payload: [UInt8],
-        configuration: [UInt8]? = nil
-    ) {
-        self.index = index
-        self.term = term
-        self.payload = payload
-        self.configuration = configuration
-    }
-}
+import RaftCore
 
 /// What came of one entry.
 package struct AppliedResult: Hashable, Sendable {
@@ -129,7 +106,7 @@ final class ShardWriter {
     }
 
     /// Applies a batch. Entries that are in the store already are passed over; the rest must follow on.
-    func apply(_ batch: [CommittedEntry]) throws(StoreError) -> [AppliedResult] {
+    func apply(_ batch: [Entry]) throws(StoreError) -> [AppliedResult] {
         var results: [AppliedResult] = []
         results.reserveCapacity(batch.count)
         // A transaction that raised the version may have been undone.
@@ -154,13 +131,13 @@ final class ShardWriter {
         return results
     }
 
-    private func apply(_ entry: CommittedEntry) throws(StoreError) -> AppliedResult {
+    private func apply(_ entry: Entry) throws(StoreError) -> AppliedResult {
         assert(entry.term >= memory.state.appliedTerm, "terms never fall along a log")
         memory.state.appliedIndex = entry.index
         memory.state.appliedTerm = entry.term
         if let configuration = entry.configuration { memory.state.configuration = configuration }
         var result = AppliedResult(index: entry.index, outcome: .noOperation, changes: [])
-        guard !entry.payload.isEmpty else { return result }
+        guard entry.command != nil else { return result }
         let stamped = try decode(entry)
         memory.state.shardTime = max(memory.state.shardTime, stamped.at)
         try expireKeys()
@@ -242,7 +219,7 @@ final class ShardWriter {
         unwritten.forget()
     }
 
-    private func decode(_ entry: CommittedEntry) throws(StoreError) -> StampedShardCommand {
+    private func decode(_ entry: Entry) throws(StoreError) -> StampedShardCommand {
         do {
             return try StampedShardCommand(decoding: entry.payload)
         } catch {

@@ -1,31 +1,8 @@
 import ClusterPrimitives
 import CoordinatorCore
 import GRDB
+import RaftCore
 import Synchronization
-
-/// One entry of the system group's log, applied: what it changed.
-package struct SystemEntry: Hashable, Sendable {
-    /// Its place.
-    package var index: LogIndex
-    /// The term of the leader that made it.
-    package var term: Term
-    /// What the state machine changed, in order; empty for a no-op.
-    package var mutations: [SystemMutation]
-    /// The group's membership from here on, as the replica encodes it; nil where the entry leaves it.
-    package var configuration: [UInt8]?
-
-    package init(
-        index: LogIndex,
-        term: Term,
-        mutations: [SystemMutation],
-        configuration: [UInt8]? = nil
-    ) {
-        self.index = index
-        self.term = term
-        self.mutations = mutations
-        self.configuration = configuration
-    }
-}
 
 /// How far the system group's file has come.
 package struct SystemStoreState: Hashable, Sendable {
@@ -109,7 +86,7 @@ package final class SystemStore: Sendable {
     /// Applies a batch in one transaction. Entries at or below `appliedIndex` are passed over; the rest must
     /// follow on.
     /// - Throws: `.diskFull`: nothing changed, free space and call again. Anything else: stop the replica.
-    package func apply(_ batch: [SystemEntry]) throws(StoreError) {
+    package func apply(_ batch: [(entry: Entry, mutations: [SystemMutation])]) throws(StoreError) {
         guard !batch.isEmpty else { return }
         let state = try file.write { db throws(StoreError) in
             var state = try Self.loadState(db)
@@ -121,11 +98,11 @@ package final class SystemStore: Sendable {
                 db,
                 "DELETE FROM records WHERE kind = ? AND key = ?"
             )
-            for entry in batch where entry.index > state.appliedIndex {
+            for (entry, mutations) in batch where entry.index > state.appliedIndex {
                 guard entry.index == state.appliedIndex.next else {
                     throw .gap(expected: state.appliedIndex.next, got: entry.index)
                 }
-                for mutation in entry.mutations { try Self.carryOut(mutation, put, delete) }
+                for mutation in mutations { try Self.carryOut(mutation, put, delete) }
                 state.appliedIndex = entry.index
                 state.appliedTerm = entry.term
                 if let configuration = entry.configuration { state.configuration = configuration }

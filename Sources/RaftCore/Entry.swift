@@ -17,12 +17,25 @@ package struct Entry: Hashable, Sendable {
     package var kind: PayloadKind
     /// Opaque to the core.
     package var payload: [UInt8]
+    /// The group's encoded `Configuration` after this entry, which the store keeps. The driver sets it when a membership
+    /// change commits; it is never logged or sent.
+    package var configuration: [UInt8]?
 
-    package init(term: Term, index: LogIndex, kind: PayloadKind = .normal, payload: [UInt8] = []) {
+    /// The state machine's command; nil for a leader's no-op and for a membership change.
+    package var command: [UInt8]? { kind == .normal && !payload.isEmpty ? payload : nil }
+
+    package init(
+        term: Term,
+        index: LogIndex,
+        kind: PayloadKind = .normal,
+        payload: [UInt8] = [],
+        configuration: [UInt8]? = nil
+    ) {
         self.term = term
         self.index = index
         self.kind = kind
         self.payload = payload
+        self.configuration = configuration
     }
 }
 

@@ -104,7 +104,7 @@ extension ReplicaDriver {
             var item = DeliveredEntry(entry: entry, ticket: takeTicket(for: entry))
             if entry.kind == .configurationChange {
                 // In force from here: it is committed and durable, and the store keeps it with this index.
-                item.configuration = raft.applyConfigurationChange(entry)
+                item.entry.configuration = raft.applyConfigurationChange(entry).encodedBytes
                 hasChangedMembership = true
             }
             delivered.append(item)

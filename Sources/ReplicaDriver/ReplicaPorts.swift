@@ -34,9 +34,6 @@ package struct DeliveredEntry<Ticket: Sendable>: Sendable {
     package var entry: Entry
     /// The proposer, if it was proposed here in this entry's term.
     package var ticket: Ticket?
-    /// The membership from here on, for the store to keep with its applied index; nil where the entry is no
-    /// change of it.
-    package var configuration: Configuration?
 }
 
 /// What a replica's effects are performed on. The server's ports hop to the log's and the store's threads;

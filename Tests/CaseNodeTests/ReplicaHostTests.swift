@@ -55,7 +55,7 @@ private final class EchoMachine: StateMachine {
 
     var file: (any MachineFile)? { nil }
 
-    func apply(_ entries: [MachineEntry]) throws -> [LogIndex?] {
+    func apply(_ entries: [Entry]) throws -> [LogIndex?] {
         try state.withLock { state in
             switch state.fault {
             case .none, .diskFullAtCommit: break

@@ -38,7 +38,7 @@ import Testing
     }
 
     private func apply(_ entries: [Entry], to machine: ShardMachine) throws {
-        _ = try machine.apply(entries.map { MachineEntry(entry: $0) })
+        _ = try machine.apply(entries)
         try machine.commit()
     }
 
@@ -200,7 +200,9 @@ import Testing
         let four = Configuration(voters: [2, 3, 4].map { NodeID($0) })
         let machine = try machine(at: location)
         let change = Entry(term: Term(1), index: LogIndex(1), kind: .configurationChange)
-        _ = try machine.apply([MachineEntry(entry: change, configuration: four)])
+        var committed = change
+        committed.configuration = four.encodedBytes
+        _ = try machine.apply([committed])
         try machine.close()
         let (log, _) = try GroupNode.openLog(path, id)
         try log.append([.entries(GroupNode.group, [change])])

@@ -69,7 +69,7 @@ import Testing
             index: LogIndex(index),
             payload: stamped.encodedBytes
         )
-        let answer = try #require(try machine.apply([MachineEntry(entry: entry)]).first ?? nil)
+        let answer = try #require(try machine.apply([entry]).first ?? nil)
         try machine.commit()
         guard case .accepted(let receipt) = answer else {
             throw Unexpected(answer: answer)

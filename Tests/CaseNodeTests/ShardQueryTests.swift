@@ -42,7 +42,7 @@ import Testing
         )
         let stamped = StampedShardCommand(at: Self.now, command: .onCase(command, Self.key))
         _ = try store.apply([
-            CommittedEntry(index: LogIndex(1), term: Term(1), payload: stamped.encodedBytes)
+            Entry(term: Term(1), index: LogIndex(1), payload: stamped.encodedBytes)
         ])
         return ShardMachine(store: store) { Issue.record($0) }
     }

@@ -1,5 +1,6 @@
 import CaseModel
 import ClusterPrimitives
+import RaftCore
 import Testing
 
 @testable import CaseStore
@@ -68,12 +69,12 @@ import Testing
     @Test func aGapStopsTheReplica() throws {
         let fixture = try ShardFixture()
         try fixture.succeed(People.kim, newCase())
-        let entry = CommittedEntry(index: LogIndex(3), term: Term(1), payload: [])
+        let entry = Entry(term: Term(1), index: LogIndex(3), payload: [])
         #expect(throws: StoreError.gap(expected: LogIndex(2), got: LogIndex(3))) {
             try fixture.store.apply([entry])
         }
         // Fatal: nothing is taken after it, also what would fit.
-        let next = CommittedEntry(index: LogIndex(2), term: Term(1), payload: [])
+        let next = Entry(term: Term(1), index: LogIndex(2), payload: [])
         #expect(throws: StoreError.stopped) { try fixture.store.apply([next]) }
     }
 
@@ -128,7 +129,7 @@ import Testing
         #expect(fixture.store.state == before)
         #expect(try fixture.record(made.id).version == 1)
         // One that does not follow on undoes all of it.
-        let gap = CommittedEntry(index: LogIndex(99), term: Term(1), payload: entries[3].payload)
+        let gap = Entry(term: Term(1), index: LogIndex(99), payload: entries[3].payload)
         #expect(throws: StoreError.self) { try fixture.store.extend([gap]) }
         #expect(try fixture.record(made.id).version == 1)
     }
@@ -224,7 +225,7 @@ import Testing
                     command: .onCase(command(People.boss, .note(text), on: made.id), scope)
                 )
                 _ = try fixture.store.apply([
-                    CommittedEntry(index: next, term: Term(1), payload: stamped.encodedBytes)
+                    Entry(term: Term(1), index: next, payload: stamped.encodedBytes)
                 ])
             } catch let thrown {
                 error = thrown
@@ -239,9 +240,9 @@ import Testing
         fixture.log.add(command(People.boss, .note(text), on: made.id), key: "again")
         let entry = try #require(fixture.log.entries.last)
         let results = try fixture.store.apply([
-            CommittedEntry(
-                index: state.appliedIndex.next,
+            Entry(
                 term: Term(1),
+                index: state.appliedIndex.next,
                 payload: entry.payload
             )
         ])

@@ -1,6 +1,7 @@
 import CaseModel
 import ClusterPrimitives
 import Foundation
+import RaftCore
 import Testing
 
 @testable import CaseStore
@@ -109,7 +110,7 @@ import Testing
         }
         // The connection is as good as before, and a failed read stops nothing.
         #expect(try store.replicaChecksum() != .zero)
-        let next = CommittedEntry(index: LogIndex(601), term: Term(99), payload: [])
+        let next = Entry(term: Term(99), index: LogIndex(601), payload: [])
         #expect(try store.apply([next]).count == 1)
     }
 

@@ -1,5 +1,6 @@
 import CaseModel
 import ClusterPrimitives
+import RaftCore
 
 @testable import CaseStore
 
@@ -11,7 +12,7 @@ struct RandomLog {
     private var random: SeededGenerator
     private var sent: [ShardCommand] = []
 
-    var entries: [CommittedEntry] { maker.entries }
+    var entries: [Entry] { maker.entries }
 
     init(seed: UInt64, count: Int, retention: StoreRetention = StoreRetention()) {
         random = SeededGenerator(seed: seed)

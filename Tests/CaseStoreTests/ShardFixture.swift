@@ -1,6 +1,7 @@
 import CaseModel
 import ClusterPrimitives
 import Foundation
+import RaftCore
 import Testing
 
 @testable import CaseStore
@@ -60,7 +61,7 @@ let firstEpoch = Epoch(incarnation: 1, term: Term(3))
 
 /// A log in the making: gives commands their index, time and key.
 struct LogMaker {
-    private(set) var entries: [CommittedEntry] = []
+    private(set) var entries: [Entry] = []
     var now = noon
     var term = Term(1)
     private var keyCount = 0
@@ -74,9 +75,9 @@ struct LogMaker {
     mutating func add(payload: [UInt8], configuration: [UInt8]? = nil) {
         let index = LogIndex(UInt64(entries.count) + 1)
         entries.append(
-            CommittedEntry(
-                index: index,
+            Entry(
                 term: term,
+                index: index,
                 payload: payload,
                 configuration: configuration
             )

@@ -1,5 +1,6 @@
 import ClusterPrimitives
 import CoordinatorCore
+import RaftCore
 import Testing
 
 @testable import CaseStore
@@ -10,7 +11,7 @@ import Testing
         _ random: inout SeededGenerator,
         from index: LogIndex,
         into model: inout [String: [UInt8]]
-    ) -> [SystemEntry] {
+    ) -> [(entry: Entry, mutations: [SystemMutation])] {
         var index = index
         return (0..<Int.random(in: 1...6, using: &random)).map { _ in
             index = index.next
@@ -22,7 +23,7 @@ import Testing
                 model[name(kind, key)] = value
                 return SystemMutation(key: SystemRecordKey(kind: kind, key: key), value: value)
             }
-            return SystemEntry(index: index, term: Term(2), mutations: mutations)
+            return (Entry(term: Term(2), index: index), mutations)
         }
     }
 
@@ -68,8 +69,8 @@ import Testing
         let directory = try TemporaryDirectory()
         let store = try SystemStore(at: directory.location())
         try store.apply([
-            SystemEntry(index: LogIndex(1), term: Term(1), mutations: [], configuration: [1, 2]),
-            SystemEntry(index: LogIndex(2), term: Term(1), mutations: []),
+            (Entry(term: Term(1), index: LogIndex(1), configuration: [1, 2]), []),
+            (Entry(term: Term(1), index: LogIndex(2)), []),
         ])
         try store.close()
         let state = try SystemStore(at: directory.location()).state
@@ -84,14 +85,14 @@ import Testing
         let put = SystemMutation(key: key, value: [1])
         #expect(throws: StoreError.gap(expected: LogIndex(2), got: LogIndex(3))) {
             try store.apply([
-                SystemEntry(index: LogIndex(1), term: Term(1), mutations: [put]),
-                SystemEntry(index: LogIndex(3), term: Term(1), mutations: []),
+                (Entry(term: Term(1), index: LogIndex(1)), [put]),
+                (Entry(term: Term(1), index: LogIndex(3)), []),
             ])
         }
         #expect(store.appliedIndex == .zero)
         #expect(try store.loadAll().records.isEmpty)
         #expect(throws: StoreError.stopped) {
-            try store.apply([SystemEntry(index: LogIndex(1), term: Term(1), mutations: [])])
+            try store.apply([(Entry(term: Term(1), index: LogIndex(1)), [])])
         }
     }
 

@@ -4,6 +4,7 @@ import ClusterPrimitives
 import ClusterSimulator
 import DiskSimulator
 import GRDB
+import RaftCore
 import Testing
 
 /// A machine whose name no other test has.
@@ -155,7 +156,7 @@ private final class Machine {
             let store = try ShardStore(at: machine.location("s"), shard: ShardID(1))
             machine.disk.operationsUntilCut = Int.random(in: 1...400, using: &random)
             for number in UInt64(1)...200 {
-                let entry = CommittedEntry(index: LogIndex(number), term: Term(1), payload: [])
+                let entry = Entry(term: Term(1), index: LogIndex(number), payload: [])
                 _ = try store.apply([entry])
                 last = LogIndex(number)
                 guard Int.random(in: 0..<10, using: &random) == 0 else { continue }

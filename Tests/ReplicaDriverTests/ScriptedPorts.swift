@@ -80,7 +80,7 @@ final class ScriptedPorts: ReplicaPorts {
         var tickets = 0
         for item in batch {
             store.append(item.entry)
-            if let configuration = item.configuration {
+            if let configuration = item.entry.membership {
                 configurations[item.entry.index] = configuration
             }
             guard let ticket = item.ticket else { continue }
@@ -173,4 +173,9 @@ struct DrivenDriver {
     }
 
     func outcome(_ ticket: Int) -> [ScriptedPorts.Outcome] { ports.outcomes[ticket] ?? [] }
+}
+
+extension Entry {
+    /// The decoded `configuration`; a test that expects one fails on nil.
+    var membership: Configuration? { configuration.flatMap { try? Configuration(decoding: $0) } }
 }

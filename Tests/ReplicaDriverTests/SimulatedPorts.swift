@@ -196,7 +196,7 @@ final class SimulatedPorts: ReplicaPorts {
         let batch = deliveries.removeFirst()
         for item in batch {
             precondition(item.entry.index <= disk.last.index, "applied before it is durable")
-            store.apply(item.entry, item.configuration)
+            store.apply(item.entry, item.entry.membership)
             notices.append(.applied(item.entry, store))
             if let ticket = item.ticket { notices.append(.answered(ticket, item.entry)) }
         }

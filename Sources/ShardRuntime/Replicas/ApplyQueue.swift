@@ -76,7 +76,7 @@ package struct ApplyQueue<Ticket: Sendable> {
         entries.append(contentsOf: delivered)
         for item in delivered {
             bytes += item.entry.payload.count
-            if item.configuration != nil { hasChange = true }
+            if item.entry.configuration != nil { hasChange = true }
         }
     }
 
@@ -177,8 +177,7 @@ package struct ApplyQueue<Ticket: Sendable> {
             if item.ticket != nil { open.tickets += 1 }
             item.ticket = nil
             open.bytes += item.entry.payload.count
-            let isFirstOfTerm = item.entry.kind == .normal && item.entry.payload.isEmpty
-            if isFirstOfTerm || item.configuration != nil { open.isUrgent = true }
+            if item.entry.command == nil { open.isUrgent = true }
             open.entries.append(item)
         }
     }
@@ -197,7 +196,7 @@ package struct ApplyQueue<Ticket: Sendable> {
         let again = open.entries + batch
         for item in again {
             bytes += item.entry.payload.count
-            if item.configuration != nil { hasChange = true }
+            if item.entry.configuration != nil { hasChange = true }
         }
         entries = again + entries
         ticksWaiting = max(ticksWaiting, ticksTaken ?? 0)

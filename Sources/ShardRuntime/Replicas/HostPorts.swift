@@ -105,7 +105,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
     // MARK: The store
 
     package func apply(_ entries: [DeliveredEntry<Ticket>]) {
-        observer?.delivered(entries.map { MachineEntry($0) }, of: group)
+        observer?.delivered(entries.map { $0.entry }, of: group)
         let now = NodeMeters.now()
         for entry in entries {
             guard case .command(_, at: let began) = entry.ticket else { continue }
@@ -182,7 +182,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         guard !batch.isEmpty else { return }
         let began = NodeMeters.now()
         let answers = try machine.apply(
-            batch.map { MachineEntry($0) }
+            batch.map { $0.entry }
         )
         precondition(answers.count == batch.count, "one answer for each entry")
         meters.apply.observe(nanoseconds: NodeMeters.now() - began)
@@ -215,7 +215,12 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         case .command(let reply, _):
             reply(answer.map { .success($0) } ?? .failure(.outcomeUnknown))
         case .change(let reply):
-            reply(item.configuration.map { .success($0) } ?? .failure(.outcomeUnknown))
+            do {
+                reply(.success(try Configuration(decoding: item.entry.configuration ?? [])))
+            } catch {
+                // Raft replaced the change by a no-op.
+                reply(.failure(.outcomeUnknown))
+            }
         case .read, .readIndex, nil: break
         }
     }

@@ -11,7 +11,7 @@ package protocol ReplicaObserver: Sendable {
     /// The log has durably forgotten a group: the node has given it away.
     func forgot(_ group: GroupID)
     /// A replica gives committed entries to its store.
-    func delivered(_ entries: [MachineEntry], of group: GroupID)
+    func delivered(_ entries: [Entry], of group: GroupID)
     /// A replica has taken all that had gathered for it.
     func stepped(_ status: RaftStatus)
 }

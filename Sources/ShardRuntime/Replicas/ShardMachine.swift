@@ -77,21 +77,8 @@ package final class ShardMachine: StoredMachine {
         StampedShardCommand(at: at, command: command).encodedBytes
     }
 
-    package func apply(_ entries: [MachineEntry]) throws -> [ShardResult?] {
-        answers(try extend(entries))
-    }
-
-    /// Puts entries into the open transaction.
-    package func extend(_ entries: [MachineEntry]) throws(StoreError) -> [AppliedResult] {
-        let batch = entries.map { item in
-            CaseStore.CommittedEntry(
-                index: item.entry.index,
-                term: item.entry.term,
-                payload: item.entry.kind == .normal ? item.entry.payload : [],
-                configuration: item.configuration?.encodedBytes
-            )
-        }
-        return try store.extend(batch)
+    package func apply(_ entries: [Entry]) throws -> [ShardResult?] {
+        answers(try store.extend(entries))
     }
 
     /// Tells whom it concerns what was applied.

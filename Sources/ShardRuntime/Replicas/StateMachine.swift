@@ -3,22 +3,6 @@ import ClusterPrimitives
 import RaftCore
 import ReplicaDriver
 
-/// A committed entry, as a state machine takes it.
-package struct MachineEntry: Sendable {
-    package var entry: Entry
-    /// The membership from here on; nil where the entry leaves it.
-    package var configuration: Configuration?
-
-    package init(entry: Entry, configuration: Configuration? = nil) {
-        self.entry = entry
-        self.configuration = configuration
-    }
-
-    package init<Ticket>(_ delivered: DeliveredEntry<Ticket>) {
-        self.init(entry: delivered.entry, configuration: delivered.configuration)
-    }
-}
-
 /// What a replica applies its entries to. Every call but `encode` and the views runs on the replica's store lane.
 package protocol StateMachine: Sendable {
     associatedtype Command: Sendable
@@ -40,7 +24,7 @@ package protocol StateMachine: Sendable {
     /// one and for a change of the membership. Readers may not see it before `commit`: until then a failure of
     /// either undoes everything since the last one.
     /// An error other than a full disk stops the node: nothing after it may be applied.
-    func apply(_ entries: [MachineEntry]) throws -> [Answer?]
+    func apply(_ entries: [Entry]) throws -> [Answer?]
 
     /// Lets readers see everything that was applied, all of it or nothing.
     func commit() throws

@@ -68,21 +68,20 @@ package final class SystemMachine: StoredMachine {
         return command.encodedBytes
     }
 
-    package func apply(_ entries: [MachineEntry]) throws -> [SystemResult?] {
+    package func apply(_ entries: [Entry]) throws -> [SystemResult?] {
         let version = version
         var (state, applied) = (version.state, version.applied)
         var answers: [SystemResult?] = []
-        var batch: [SystemEntry] = []
-        for item in entries {
-            let entry = item.entry
+        var batch: [(entry: Entry, mutations: [SystemMutation])] = []
+        for entry in entries {
             guard entry.index > applied.index else {
                 answers.append(nil)
                 continue
             }
             precondition(entry.index == applied.index.next, "the system group's log has a gap")
             var mutations: [SystemMutation] = []
-            if entry.kind == .normal, !entry.payload.isEmpty {
-                let command = try StampedSystemCommand(decoding: entry.payload)
+            if let bytes = entry.command {
+                let command = try StampedSystemCommand(decoding: bytes)
                 let outcome = state.apply(command, index: entry.index, term: entry.term)
                 try StoreError.require(
                     max(command.versionNeeded, state.clusterVersion),
@@ -93,14 +92,7 @@ package final class SystemMachine: StoredMachine {
             } else {
                 answers.append(nil)
             }
-            batch.append(
-                SystemEntry(
-                    index: entry.index,
-                    term: entry.term,
-                    mutations: mutations,
-                    configuration: item.configuration?.encodedBytes
-                )
-            )
+            batch.append((entry, mutations))
             applied = SnapshotID(index: entry.index, term: entry.term)
         }
         try store.apply(batch)

@@ -35,22 +35,22 @@ final class CheckedShard: RoutedMachine, MachineFile, @unchecked Sendable {
         return machine.encode(command, at: at)
     }
 
-    func apply(_ entries: [MachineEntry]) throws -> [ShardResult?] {
+    func apply(_ entries: [Entry]) throws -> [ShardResult?] {
         var answers: [ShardResult?] = []
         var rest = entries[...]
         let every = world.options.checksumEntries
         while let first = rest.first {
-            let boundary = (first.entry.index.rawValue + every - 1) / every * every
-            let part = Array(rest.prefix { $0.entry.index.rawValue <= boundary })
+            let boundary = (first.index.rawValue + every - 1) / every * every
+            let part = Array(rest.prefix { $0.index.rawValue <= boundary })
             rest = rest.dropFirst(part.count)
             if isOpen { world.coverage[.openTransactionGrew] += 1 }
             isOpen = true
-            let results = try machine.extend(part)
+            let results = try machine.store.extend(part)
             for (result, item) in zip(results, part) {
-                world.checks.timers.applied(machine.shard, result, item.entry)
+                world.checks.timers.applied(machine.shard, result, item)
             }
             answers += machine.answers(results)
-            guard part.last?.entry.index.rawValue == boundary else { continue }
+            guard part.last?.index.rawValue == boundary else { continue }
             try commit()
             try compareRows()
         }

@@ -558,15 +558,21 @@ extension NodeProcess: ReplicaObserver {
         if isAlive { world.checks.gaveAway(node.id, group) }
     }
 
-    func delivered(_ entries: [MachineEntry], of group: GroupID) {
+    func delivered(_ entries: [Entry], of group: GroupID) {
         guard isAlive else { return }
         world.checks.committed(
             node.id,
             group,
-            entries.map(\.entry),
+            entries.map {
+                Entry(term: $0.term, index: $0.index, kind: $0.kind, payload: $0.payload)
+            },
             durable: durable[group] ?? .zero
         )
-        for case let configuration? in entries.map(\.configuration) where configuration.isJoint {
+        for bytes in entries.compactMap(\.configuration) {
+            guard let configuration = try? Configuration(decoding: bytes) else {
+                return world.fail("a committed membership can't be decoded")
+            }
+            guard configuration.isJoint else { continue }
             world.coverage[.jointEntered] += 1
             let leader = group.shard.map { shards[Int($0.rawValue)].leader } ?? system?.leader
             if leader == node.id { world.jointBegan(configuration) }
