@@ -218,6 +218,25 @@ extension ShardWriter {
         cache.insert(archived)
     }
 
+    /// Claims a contact's key, creates its case and records that in the claim. A key that is claimed already creates nothing.
+    func claimAndCreate(
+        _ contact: ContactClaim,
+        _ command: CaseCommand,
+        _ scope: IdempotencyScope,
+        _ index: LogIndex,
+        _ changes: inout [FeedItem]
+    ) throws(StoreError) -> AppliedResult.Outcome {
+        let channel = scope.principal
+        let isNew = try claims.find(Claim.digest(key: contact.key, channel: channel)) == nil
+        let claimed = try claim(contact.key, channel, contact.contentHash, index)
+        guard isNew, case .claimed = claimed else { return .answered(claimed, remembered: false) }
+        let outcome = try once(command, scope, index, &changes)
+        if case .answered(.accepted(let receipt), _) = outcome {
+            _ = try recordClaim(contact.key, channel, receipt.id)
+        }
+        return outcome
+    }
+
     /// Claims a contact's key. The same contact again learns where it went, as far as that is known.
     func claim(
         _ key: String,

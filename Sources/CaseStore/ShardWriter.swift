@@ -149,7 +149,17 @@ final class ShardWriter {
             result.outcome = .answered(.refused(.needsVersion(needed)), remembered: false)
         case .onCase(let command, let scope):
             if let given = command.retention { memory.state.retention = given }
-            result.outcome = try once(command, scope, entry.index, &result.changes)
+            if let contact = command.claim {
+                result.outcome = try claimAndCreate(
+                    contact,
+                    command,
+                    scope,
+                    entry.index,
+                    &result.changes
+                )
+            } else {
+                result.outcome = try once(command, scope, entry.index, &result.changes)
+            }
         case .claim(let key, let channel, let contentHash):
             let answer = try claim(key, channel, contentHash, entry.index)
             result.outcome = .answered(answer, remembered: false)

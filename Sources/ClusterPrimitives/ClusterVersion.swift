@@ -15,7 +15,7 @@ public struct ClusterVersion: Hashable, Comparable, Sendable, CustomStringConver
     /// The oldest version; every later program opens its data.
     public static var first: ClusterVersion { 1 }
     /// The newest version that this program knows.
-    public static var newest: ClusterVersion { 2 }
+    public static var newest: ClusterVersion { 3 }
 
     /// Orders by number.
     public static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }

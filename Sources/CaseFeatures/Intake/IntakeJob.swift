@@ -55,6 +55,7 @@ struct IntakeJob: Sendable {
 
     /// Takes the contact, or finds out what became of it.
     mutating func run() async throws -> PBSubmitResponse {
+        if let response = try await createInOneCommand() { return response }
         let known = try await claim()
         let created = scope(key)
         let earlier = try await context.query(ReadKey(created), of: home)
@@ -75,6 +76,36 @@ struct IntakeJob: Sendable {
             return try await create()
         }
         return try await join(try await withFollowUps(target), saying: contact.text)
+    }
+
+    /// Opens the case of a contact that refers to no other message.
+    /// - Returns: nil if the contact must be taken step by step: it may be a reply, or its key is claimed already.
+    private func createInOneCommand() async throws -> PBSubmitResponse? {
+        guard context.system.machine.version.state.clusterVersion >= 3, contact.references.isEmpty,
+            contact.caseIDHint == nil, contact.report == nil
+        else { return nil }
+        // A duplicate must not count against the limit of acknowledgements.
+        if acknowledgedAddress != nil,
+            try await context.query(ReadClaim(key: key, channel: channel), of: home) != nil
+        {
+            return nil
+        }
+        var command = await creation()
+        command.claim = ContactClaim(
+            key: ShardCommand.digest(ofName: key),
+            contentHash: contact.contentHash
+        )
+        switch try await context.propose(.onCase(command, scope(key)), to: home) {
+        case .accepted(let receipt):
+            return .with {
+                $0.caseID = receipt.id.description
+                $0.outcome = .created
+                $0.externalKey = key
+                $0.status = PBCaseStatus(receipt.status)
+            }
+        case .claimed, .swept, .refused(.keyReused): return nil
+        case .refused(let refusal): throw WireError(refusal)
+        }
     }
 
     // MARK: The claim
@@ -394,10 +425,10 @@ struct IntakeJob: Sendable {
     // MARK: A new case
 
     /// `ended` is the case that the contact answers, if it answers one.
-    private func create(
+    private func creation(
         after ended: CaseRecord? = nil,
         by speaker: Speaker = .stranger
-    ) async throws -> PBSubmitResponse {
+    ) async -> CaseCommand {
         let old = ended.flatMap { Self.link(to: $0, by: speaker) }
         let address = contact.sender.address
         let isFollowUp = old?.kind == .followUpOf
@@ -434,7 +465,15 @@ struct IntakeJob: Sendable {
             acknowledgement: customer == nil ? await acknowledgement() : "",
             senders: isFollowUp ? ended?.senders ?? [] : []
         )
-        let command = context.command(intakeActor, target: nil, action: .create(new))
+        return context.command(intakeActor, target: nil, action: .create(new))
+    }
+
+    private func create(
+        after ended: CaseRecord? = nil,
+        by speaker: Speaker = .stranger
+    ) async throws -> PBSubmitResponse {
+        let old = ended.flatMap { Self.link(to: $0, by: speaker) }
+        let command = await creation(after: ended, by: speaker)
         let result = try await context.propose(.onCase(command, scope(key)), to: home)
         switch result {
         case .accepted(let receipt):
@@ -454,25 +493,28 @@ struct IntakeJob: Sendable {
         return [NamedValue(CaseRecord.answersTo, address)]
     }
 
-    /// The text that tells the sender at once that the mail has come; empty for none.
+    /// The address that gets an acknowledgement of this mail, as a URI; nil for none.
     ///
-    /// Anybody can write in a stranger's name. So none goes to an address that the mail server calls forged, nor to one that
-    /// Reply-To alone names, and both the address and the centre have a limit.
-    private func acknowledgement() async -> String {
+    /// A sender can claim any address. So none goes to an address that the mail server calls forged, or that only Reply-To names.
+    private var acknowledgedAddress: String? {
         let state = context.system.machine.state
-        let address = contact.sender.address
+        let address = contact.sender.address.value
         guard contact.channel == .email, contact.automatic == .none, contact.allowsAutomaticAnswer,
-            !contact.isForged, answersTo.isEmpty,
-            state.mailFacts != nil, state.queue(queue.id)?.acknowledges == true,
-            !state.isOwn(address: address.value), let uri = ContactURI.mail(address.value)
-        else { return "" }
-        // A form names the recipient: where the mail server can tell, it must be the centre's own form.
-        guard
+            !contact.isForged, answersTo.isEmpty, state.mailFacts != nil,
+            state.queue(queue.id)?.acknowledges == true, !state.isOwn(address: address),
+            // A web form names its own recipient: if the mail server can tell, it must be the centre's form.
             contact.isOwnWord || state.settings.trustedMailServers.isEmpty
                 || contact.origin?.proof == .proved
-        else { return "" }
-        guard await mayAcknowledge(uri, perHour: state.settings.automaticMails),
-            await mayAcknowledge("all", perHour: state.settings.acknowledgements)
+        else { return nil }
+        return ContactURI.mail(address)
+    }
+
+    /// The acknowledgement's text; empty for none. Counts it against the limits of the address and of the centre.
+    private func acknowledgement() async -> String {
+        let settings = context.system.machine.state.settings
+        guard let uri = acknowledgedAddress,
+            await mayAcknowledge(uri, perHour: settings.automaticMails),
+            await mayAcknowledge("all", perHour: settings.acknowledgements)
         else { return "" }
         return Acknowledgement.text(in: contact.language)
     }

@@ -140,6 +140,9 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
     package var copies: CopyChoice
     /// The cluster's version when the command was checked. A shard that follows a lower one rises to it first.
     package var clusterVersion: ClusterVersion
+    /// For a create by a contact: the shard claims the contact's key, creates the case and records it
+    /// in one step. If the key is claimed already, it answers as `ShardCommand.claim` does.
+    package var claim: ContactClaim?
 
     package init(
         actor: Actor,
@@ -154,7 +157,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
         mail: MailFacts? = nil,
         assignment: AssignmentFacts? = nil,
         copies: CopyChoice = CopyChoice(),
-        clusterVersion: ClusterVersion = .first
+        clusterVersion: ClusterVersion = .first,
+        claim: ContactClaim? = nil
     ) {
         self.actor = actor
         self.target = target
@@ -169,9 +173,11 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
         self.assignment = assignment
         self.copies = copies
         self.clusterVersion = clusterVersion
+        self.claim = claim
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(14, self.claim)
         writer.plain(13, self.clusterVersion)
         writer.plain(12, self.copies)
         writer.optional(11, self.assignment)
@@ -201,12 +207,44 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
         self.assignment = try reader.optional(11)
         self.copies = try reader.plain(12)
         self.clusterVersion = try reader.plain(13)
+        self.claim = try reader.optional(14)
     }
 
     package var versionNeeded: ClusterVersion {
         var needed = ClusterVersion.first
         needed = max(needed, self.action.versionNeeded)
+        if self.claim != nil { needed = max(needed, 3) }
         return needed
+    }
+}
+
+/// A contact's key and contents. Its channel is the principal of the command's scope.
+package struct ContactClaim: Hashable, Sendable, ProtoMessage {
+    package var key: String
+    package var contentHash: SHA256Digest
+
+    package init(
+        key: String = "",
+        contentHash: SHA256Digest
+    ) {
+        self.key = key
+        self.contentHash = contentHash
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.contentHash)
+        writer.plain(1, self.key)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.key = try reader.plain(1)
+        self.contentHash = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.key.hasSameBytes(as: right.key) else { return false }
+        guard left.contentHash == right.contentHash else { return false }
+        return true
     }
 }
 

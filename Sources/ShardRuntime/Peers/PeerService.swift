@@ -118,7 +118,7 @@ package final class PeerService: Sendable {
     }
 
     private func greet(_ bytes: [UInt8], _ call: StreamCall) throws(RPCStatus) -> NodeID {
-        let hello = try MessageCoding.decode(PBPeerFrame.self, bytes).hello
+        let hello = try MessageCoding.request(PBPeerFrame.self, bytes).hello
         let from = try check(hello, call.context)
         let answer = PBPeerFrame.with { $0.hello = handshake.hello(to: from) }
         call.writer.write(try MessageCoding.encode(answer))
@@ -127,7 +127,7 @@ package final class PeerService: Sendable {
 
     private func deliver(_ bytes: [UInt8], from: NodeID) throws(RPCStatus) {
         try requireMember(from)
-        let frame = try MessageCoding.decode(PBPeerFrame.self, bytes)
+        let frame = try MessageCoding.request(PBPeerFrame.self, bytes)
         let items: [PeerBatch.Item]
         do {
             items = try PeerBatch.decode([UInt8](frame.messages))

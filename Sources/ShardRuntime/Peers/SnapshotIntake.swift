@@ -50,7 +50,7 @@ package final class SnapshotIntake: Sendable {
         guard let first = try await frames.next() else {
             throw RPCStatus(.invalidArgument, "head: is missing")
         }
-        let head = try MessageCoding.decode(PBSnapshotFrame.self, first).head
+        let head = try MessageCoding.request(PBSnapshotFrame.self, first).head
         let group = GroupID(rawValue: head.group)
         let from = try check(head.hello, group)
         let message: ReplicaMessage
@@ -101,7 +101,7 @@ package final class SnapshotIntake: Sendable {
         var offset: UInt64 = 0
         var checksum: UInt32 = 0
         while let bytes = try await frames.next() {
-            let chunk = try MessageCoding.decode(PBSnapshotFrame.self, bytes)
+            let chunk = try MessageCoding.request(PBSnapshotFrame.self, bytes)
             let data = [UInt8](chunk.data)
             checksum = CRC32C.checksum(data, seed: checksum)
             guard chunk.offset == offset, chunk.checksum == checksum,

@@ -10,6 +10,26 @@ extension SimulatedClient {
 
     func submitMail() {
         let mail = world.mails.next(words: nextWords(), world)
+        var command = mail.command
+        command.claim = ContactClaim(key: mail.key, contentHash: mail.contentHash)
+        // Nodes of both versions take the same mail: in one command, or in three.
+        guard command.versionNeeded <= command.clusterVersion, world.chance(70) else {
+            return claim(mail)
+        }
+        let from = Int64(world.steps)
+        attempt(
+            home(of: mail.scope),
+            until: world.now + Self.stepTime,
+            .onCase(command, mail.scope)
+        ) { [self] reply in
+            guard case .result(.accepted(let receipt)) = reply else { return claim(mail) }
+            world.book.created(receipt, mail.command, key: mail.scope.digest, from: from)
+            world.mails.taken(mail, receipt.id)
+            rest()
+        }
+    }
+
+    private func claim(_ mail: MailBook.Mail) {
         let claim = ShardCommand.claim(
             key: mail.key,
             channel: MailBook.channel,
