@@ -5,92 +5,43 @@ struct TeamCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "team",
         abstract: "Teams in the directory.",
-        subcommands: [
-            Add.self, Set.self, List.self, Remove.self, BringBackCommand<Self>.self,
+        subcommands: TeamOptions.commands + [
+            BringBackCommand<Self>.self
         ]
     )
 
-    /// `team add`.
-    struct Add: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(
-            commandName: "add",
-            abstract: "Add a team."
-        )
+}
 
-        @Option(help: "A name for people to read.")
-        var displayName: String = ""
+private struct TeamOptions: EntryOptions {
+    static let noun = "a team"
+    static let removal = "Remove a team that has no queues and no members."
 
-        @OptionGroup var target: NameOptions
+    @Option(help: "The name that people see.")
+    var displayName: String?
 
-        func run() async throws {
-            try await target.change("is a team") { session, name in
-                let team = TeamEntry.with {
-                    $0.name = name
-                    $0.displayName = displayName
-                }
-                return try await session.client.put(team, if: .isNew, options: session.call)
-            }
-        }
+    func apply(to entry: inout TeamEntry) {
+        if let displayName { entry.displayName = displayName }
     }
 
-    /// `team set`.
-    struct Set: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(
-            commandName: "set",
-            abstract: "Change a team's name for people to read."
-        )
+    static func new(_ name: String) -> TeamEntry { .with { $0.name = name } }
 
-        @Argument(help: "The name.")
-        var name: String
-
-        @Option(help: "A name for people to read.")
-        var displayName: String
-
-        @OptionGroup var global: GlobalOptions
-
-        func run() async throws {
-            try await Session.run(global) { session in
-                try await session.change(name) {
-                    try await session.client.teams().first { $0.name == name }
-                } edit: {
-                    $0.displayName = displayName
-                } put: {
-                    try await session.client.put($0, if: $1)
-                }
-            }
-        }
+    static func find(_ name: String, _ client: CaseClient) async throws -> TeamEntry? {
+        try await client.teams().first { $0.name == name }
     }
 
-    /// `team list`.
-    struct List: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(
-            commandName: "list",
-            abstract: "List teams."
-        )
-
-        @OptionGroup var global: GlobalOptions
-
-        func run() async throws {
-            try await Session.run(global) { session in
-                let teams = try await session.client.teams()
-                try session.show(teams, columns: "name", "display_name")
-            }
-        }
+    static func list(_ session: Session) async throws {
+        try session.show(try await session.client.teams(), columns: "name", "display_name")
     }
 
-    /// `team remove`.
-    struct Remove: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(
-            commandName: "remove",
-            abstract: "Remove a team that no queue and nobody refers to."
-        )
+    static func put(
+        _ entry: TeamEntry,
+        if condition: DirectoryCondition,
+        _ session: Session
+    ) async throws -> UInt64 {
+        try await session.client.put(entry, if: condition, options: session.call)
+    }
 
-        @OptionGroup var target: NameOptions
-
-        func run() async throws {
-            try await target.change("is removed") { session, name in
-                try await session.client.removeTeam(name, options: session.call)
-            }
-        }
+    static func remove(_ name: String, _ session: Session) async throws -> UInt64 {
+        try await session.client.removeTeam(name, options: session.call)
     }
 }

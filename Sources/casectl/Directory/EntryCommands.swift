@@ -1,0 +1,110 @@
+import ArgumentParser
+import CaseClient
+
+/// The options of one kind of directory entry, which `add` and `set` share. An option that is not given changes nothing.
+protocol EntryOptions: ParsableArguments {
+    associatedtype Entry: ListRow, Equatable, Sendable
+
+    /// The kind with its article, for help and messages: "a queue".
+    static var noun: String { get }
+    /// Help for `remove`.
+    static var removal: String { get }
+
+    static func new(_ name: String) -> Entry
+    static func find(_ name: String, _ client: CaseClient) async throws -> Entry?
+    static func put(
+        _ entry: Entry,
+        if condition: DirectoryCondition,
+        _ session: Session
+    ) async throws -> UInt64
+    static func remove(_ name: String, _ session: Session) async throws -> UInt64
+    static func list(_ session: Session) async throws
+
+    func apply(to entry: inout Entry)
+}
+
+extension EntryOptions {
+    static var commands: [any ParsableCommand.Type] {
+        [AddEntry<Self>.self, SetEntry<Self>.self, ListEntries<Self>.self, RemoveEntry<Self>.self]
+    }
+}
+
+extension EntryOptions where Entry == Principal {
+    static func put(
+        _ entry: Entry,
+        if condition: DirectoryCondition,
+        _ session: Session
+    ) async throws -> UInt64 {
+        try await session.client.put(entry, if: condition, options: session.call)
+    }
+
+    static func remove(_ name: String, _ session: Session) async throws -> UInt64 {
+        try await session.client.removePrincipal(name, options: session.call)
+    }
+}
+
+private struct AddEntry<Options: EntryOptions>: AsyncParsableCommand {
+    static var configuration: CommandConfiguration {
+        CommandConfiguration(commandName: "add", abstract: "Add \(Options.noun).")
+    }
+
+    @OptionGroup var options: Options
+    @OptionGroup var target: NameOptions
+
+    func run() async throws {
+        try await target.change(
+            Options.Entry.self == Principal.self ? "is in the directory" : "is \(Options.noun)"
+        ) { session, name in
+            var entry = Options.new(name)
+            options.apply(to: &entry)
+            return try await Options.put(entry, if: .isNew, session)
+        }
+    }
+}
+
+private struct SetEntry<Options: EntryOptions>: AsyncParsableCommand {
+    static var configuration: CommandConfiguration {
+        CommandConfiguration(
+            commandName: "set",
+            abstract: "Change \(Options.noun); options that are not given keep their values.",
+            discussion: "A repeatable option replaces the whole list; one empty value clears it."
+        )
+    }
+
+    @Argument(help: "The name.") var name: String
+    @OptionGroup var options: Options
+    @OptionGroup var global: GlobalOptions
+
+    func run() async throws {
+        try await Session.run(global) { session in
+            try await session.change(
+                name,
+                read: { try await Options.find(name, session.client) },
+                edit: options.apply,
+                put: { try await Options.put($0, if: $1, session) }
+            )
+        }
+    }
+}
+
+private struct ListEntries<Options: EntryOptions>: AsyncParsableCommand {
+    static var configuration: CommandConfiguration {
+        CommandConfiguration(commandName: "list", abstract: "List all entries of this kind.")
+    }
+
+    @OptionGroup var global: GlobalOptions
+
+    func run() async throws { try await Session.run(global, Options.list) }
+}
+
+private struct RemoveEntry<Options: EntryOptions>: AsyncParsableCommand {
+    static var configuration: CommandConfiguration {
+        CommandConfiguration(commandName: "remove", abstract: Options.removal)
+    }
+
+    @OptionGroup var target: NameOptions
+
+    func run() async throws {
+        try await target.change("is removed") { try await Options.remove($1, $0) }
+    }
+}
