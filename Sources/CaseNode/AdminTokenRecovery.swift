@@ -20,23 +20,16 @@ package enum AdminTokenRecovery {
     /// - Returns: the file that it is in, as soon as the node has started.
     /// - Throws: where the directory is no node's, or is in use.
     package static func prepare(dataDirectory path: String) throws -> String {
-        let identity = path + "/identity"
-        guard access(identity, F_OK) == 0 else {
-            throw ConfigurationError(option: "data-directory", reason: "\(path) is no node's")
-        }
-        // Keeps the node from starting meanwhile. Its identity stands, so that these ids are not used.
-        let directory = try DataDirectory(
-            path: path,
-            newNodeID: NodeID(1),
-            newClusterID: [UInt8](repeating: 0, count: ClusterFounding.idBytes)
-        )
+        let directory = try DataDirectory.existing(at: path)
         defer { directory.release() }
         let secret = TokenSecret.make()
         let prepared = directory.newAdminTokenPath
         try DataDirectory.writeDurably(Array((secret.text + "\n").utf8), to: prepared, mode: 0o600)
         // Run by root, it makes a file that the node has to read.
         var owner = stat()
-        guard stat(identity, &owner) == 0, chown(prepared, owner.st_uid, owner.st_gid) == 0 else {
+        guard stat(path + "/identity", &owner) == 0,
+            chown(prepared, owner.st_uid, owner.st_gid) == 0
+        else {
             throw DataDirectoryError.io(path: prepared, reason: String(cString: strerror(errno)))
         }
         return directory.adminTokenPath

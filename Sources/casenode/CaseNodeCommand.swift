@@ -25,7 +25,7 @@ struct CaseNodeCommand: AsyncParsableCommand {
             configuration or the data directory can't be used; 1 anything else.
             """,
         version: NodeVersion.text,
-        subcommands: [HealthCommand.self, AdminTokenCommand.self]
+        subcommands: [HealthCommand.self, AdminTokenCommand.self, DebugCommand.self]
     )
 
     @OptionGroup var options: NodeFlags

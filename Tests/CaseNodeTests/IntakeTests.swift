@@ -30,6 +30,27 @@ import Testing
         try await node.call("Cases/Get", PBGetRequest.with { $0.caseID = id }, token: token)
     }
 
+    /// Also the test of `Replay`, which shows the log's commands.
+    @Test(arguments: [(2, 3), (3, 1)])
+    func aNewCaseIsOneCommand(version: Int, commands: Int) async throws {
+        var configuration = NodeConfiguration()
+        configuration.dataDirectory = temporary.path + "/data"
+        let node = try await RunningNode.start(configuration.dataDirectory) {
+            ($0.shardCount, $0.clusterVersionMax) = (1, version)
+        }
+        _ = try await submit(node, mail("1@x", "it is dead"), node.add("mailbox", .intake))
+        try await node.stop()
+        var steps: [Replay.Step] = []
+        _ = try Replay.run(configuration, shard: 0, olderStore: nil, showing: 1...100) {
+            if $0.command.contains("channel:email") { steps.append($0) }
+        }
+        #expect(steps.count == commands)
+        let create = try #require(steps.first { $0.decision.contains("accepted") })
+        #expect(create.events.first?.contains("it is dead") == true)
+        #expect(create.rows.contains { $0.hasPrefix("insert cases:") })
+        #expect(steps.last?.rows.contains { $0.hasPrefix("update claims:") } == true)
+    }
+
     /// With one shard every key's home is every case's shard: no step may find another step's result.
     @Test(arguments: [1, 8])
     func eachContactDoesItsThingOnce(shards: Int) async throws {

@@ -51,7 +51,10 @@ import Testing
             default: break
             }
             let image = try store.loadAll()
-            #expect(image.state.appliedIndex == batch.last?.index, "SIM_SEED=\(seed) \(round)")
+            #expect(
+                image.state.appliedIndex == batch.last?.entry.index,
+                "SIM_SEED=\(seed) \(round)"
+            )
             let found = image.records.map { name($0.0.kind, $0.0.key) }
             #expect(Set(found) == Set(model.keys), "SIM_SEED=\(seed) \(round)")
             for (key, value) in image.records {

@@ -139,6 +139,21 @@ final class DataDirectory: Sendable {
         lock = Mutex(descriptor)
     }
 
+    /// Opens and locks the directory of a stopped node.
+    static func existing(at path: String) throws -> DataDirectory {
+        guard access(path + "/identity", F_OK) == 0 else {
+            throw ConfigurationError(
+                option: "data-directory",
+                reason: "\(path) is not a node's data directory"
+            )
+        }
+        return try DataDirectory(
+            path: path,
+            newNodeID: .none,
+            newClusterID: [UInt8](repeating: 0, count: 16)
+        )
+    }
+
     /// Who a directory belongs to.
     private struct Identity {
         let node: NodeID
