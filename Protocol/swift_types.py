@@ -74,6 +74,11 @@ class Field:
         return None if self.wrapper else TYPES.get(self.described.type_name)
 
     @property
+    def scalar(self):
+        """The Swift type and zero of a number, a text or bytes."""
+        return SCALARS[self.described.type]
+
+    @property
     def element(self):
         if not self.described.type_name and self.described.type not in SCALARS:
             sys.exit(f"{self.described.name}: {PB.Type.Name(self.described.type)} is not supported")
@@ -340,8 +345,6 @@ def source(origin, imports, parts):
 
 
 def sources():
-    for file in FILES:
-        load(file)
     for file in sorted((f for f in FILES if option(f, "module")), key=lambda f: MODULES.index(option(f, "module"))):
         module = option(file, "module")
         for type in [t for t in TYPES.values() if t.home is file]:
@@ -355,10 +358,17 @@ def sources():
     yield "Sources/CaseProtocol/Generated/Bridges.swift", source("casecluster/node", ["ClusterPrimitives", *MODULES[:2]], bridges)
 
 
-for name, text in sources():
-    target = ROOT / name
-    if not target.exists() or target.read_text() != text:
-        if "--check" in sys.argv:
-            sys.exit(f"{name} is out of date: run Protocol/generate")
-        target.parent.mkdir(exist_ok=True)
-        target.write_text(text)
+def write(files):
+    for name, text in files:
+        target = ROOT / name
+        if not target.exists() or target.read_text() != text:
+            if "--check" in sys.argv:
+                sys.exit(f"{name} is out of date: run Protocol/generate")
+            target.parent.mkdir(exist_ok=True)
+            target.write_text(text)
+
+
+for described in FILES:
+    load(described)
+if __name__ == "__main__":
+    write(sources())

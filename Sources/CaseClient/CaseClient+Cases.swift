@@ -54,6 +54,9 @@ extension CaseClient {
         options: CaseCallOptions = CaseCallOptions(),
         moved: (CommandReceipt) -> Void
     ) async throws(CaseClientError) {
+        // Each command needs a key of its own.
+        var options = options
+        options.idempotencyKey = nil
         if try await principal(named: agent, options: options)?.takesCases == true {
             try await setPresence(.away, of: agent, options: options)
         }

@@ -18,7 +18,7 @@ struct CaseNews {
     init(_ form: FormValues, for action: String, by writer: String) {
         begun = UInt64(form["version"]) ?? 0
         seen = UInt64(form["seen"]) ?? 0
-        isWritten = Move.all.first { $0.action == action }?.fields.isEmpty != true
+        isWritten = Move.named(action)?.fields.isEmpty != true
         self.writer = writer
     }
 

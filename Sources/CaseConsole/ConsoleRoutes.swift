@@ -340,7 +340,7 @@ struct ConsoleRoutes: Sendable {
         let isNote = form["kind"] == "note" && ["comment", "request-info"].contains(name)
         let name = isNote ? "note" : name
         let view = DeskView(form["view"]) ?? .mine
-        guard let action = CaseOperation(name, form, now: session.now) else {
+        guard let action = CaseOperation.requested(name, by: form, now: session.now) else {
             return Response(status: .notFound)
         }
         let desk = Desk(client: client, session: session)
@@ -353,7 +353,7 @@ struct ConsoleRoutes: Sendable {
             let isGone =
                 name == "transfer-to-queue"
                 ? try await desk.actions(on: caseID)?.contains("take-back") != true
-                : Move.awayFromHere.contains(name)
+                : Move.named(name)?.leavesDesk == true
             return .redirect(to: "/desk/\(view.address)\(isGone ? "" : "/\(caseID)")")
         } catch let error as CaseClientError {
             // A fact that stays as it was has been saved.

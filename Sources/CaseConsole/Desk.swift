@@ -150,8 +150,6 @@ struct Desk: Sendable {
     static let entriesMax: UInt64 = 2_000
     /// Cases of the same customer beside one.
     static let othersShown: UInt32 = 6
-    /// Queues with a count of their own.
-    static let queuesMax = 40
 
     /// A case that is open on the desk.
     struct Opened: Sendable {
@@ -215,6 +213,7 @@ struct Desk: Sendable {
         }
     }
 
+    /// Reads a page with one query. `place` is the list's page token; `onlyCase` leaves out the list and the counts.
     func load(
         _ view: DeskView,
         _ caseID: String?,
@@ -222,62 +221,54 @@ struct Desk: Sendable {
         whole: Bool = false,
         onlyCase: Bool = false
     ) async throws -> Content {
-        // In a large centre they are more than all else together.
-        let needsColleagues = caseID != nil || view.isColleagues
-        async let colleagues = needsColleagues ? client.principals(options: options) : []
-        async let opened = caseID.asyncMap { try await open($0, whole: whole) }
-        async let page = onlyCase ? CaseListPage() : list(view, from: place)
-        let allQueues = try await client.queues(options: options)
-        var cases = try await page.cases
-        if view == .over, session.me.role == .agent {
-            // Colleagues read and end what is theirs.
-            let machines = try await client.principals(options: options).filter {
-                $0.role == .aiAgent
+        let counted: [DeskView] = session.me.role == .supervisor ? [.mine, .help] : [.mine]
+        let query = DeskQuery.with {
+            if !onlyCase {
+                ($0.lists, $0.counts) = (lists(of: view, from: place), counted.map(\.query))
             }
+            // In a large centre the people outweigh the rest of the page.
+            $0.principals = caseID != nil || view.isColleagues || view == .over
+            $0.caseID = caseID ?? ""
+            $0.entries = whole ? Self.entriesMax : Self.entriesShown
+            $0.customersCases = Self.othersShown + 1
+        }
+        let page = try await client.desk(query, options: options)
+        let list = page.lists.first ?? CaseListPage()
+        var cases = page.lists.flatMap(\.cases)
+        if view == .over, session.me.role == .agent {
+            // Colleagues end their own cases.
+            let machines = page.principals.principals.filter { $0.role == .aiAgent }
             let owners = Set(machines.map(\.name) + ["", session.me.name])
             cases.removeAll { !owners.contains($0.owner) }
         }
-        let queues = allQueues.filter { session.hasView(ofTeam: $0.team) }.prefix(Self.queuesMax)
-        let own: [DeskView] = session.me.role == .supervisor ? [.mine, .help] : [.mine]
-        let counted = onlyCase ? [] : own + queues.map { .queue($0.name) }
-        let counts =
-            onlyCase ? [] : try await client.count(counted.map(\.query), options: options)
+        var counts = Dictionary(uniqueKeysWithValues: zip(counted, page.counts))
+        for line in page.waiting { counts[.queue(line.queue)] = line.count }
         return Content(
             view: view,
             isOnlyCase: onlyCase,
             isFirstPage: place.isEmpty,
-            counts: Dictionary(zip(counted, counts)) { first, _ in first },
-            queues: Array(queues),
-            allQueues: allQueues,
-            colleagues: try await colleagues,
+            counts: counts,
+            queues: page.queues.queues.filter { counts[.queue($0.name)] != nil },
+            allQueues: page.queues.queues,
+            colleagues: page.principals.principals,
             cases: cases,
-            nextPage: try await page.nextPageToken,
-            reach: try await page.hasReach ? page.reach : nil,
-            opened: try await opened
+            nextPage: list.nextPageToken,
+            reach: list.hasReach ? list.reach : nil,
+            opened: page.hasOpened ? opened(in: page) : nil
         )
     }
 
-    private func list(_ view: DeskView, from place: String) async throws -> CaseListPage {
-        let query = view.query.with {
+    /// A view's list. "My cases" also shows ended cases with a customer's comment that the owner has not read.
+    private func lists(of view: DeskView, from place: String) -> [CaseFilter] {
+        let list = view.query.with {
             $0.pageSize = view.order == .stage ? Self.ownRows : Self.listRows
             $0.pageToken = place
         }
-        async let unread = view == .mine && place.isEmpty ? unreadCases() : []
-        var page = try await client.list(query, options: options)
-        page.cases += try await unread
-        return page
-    }
-
-    /// Cases that ended with words which wait for this person to read them, archived ones too.
-    private func unreadCases() async throws -> [CaseDetails] {
-        let query = CaseFilter.with {
-            $0.owner = "me"
-            $0.statuses = [.closed, .archived]
-            $0.unread = true
-            $0.order = .changedDescending
-            $0.pageSize = Self.listRows
+        guard view == .mine, place.isEmpty else { return [list] }
+        let unread = list.with {
+            ($0.statuses, $0.unread, $0.pageSize) = ([.closed, .archived], true, Self.listRows)
         }
-        return try await client.list(query, options: options).cases
+        return [list, unread]
     }
 
     /// Solves cases whose customers want nothing more, without a mail: as before where they answered a solution. One that has
@@ -306,23 +297,16 @@ struct Desk: Sendable {
         }
     }
 
-    private func open(_ caseID: String, whole: Bool) async throws -> Opened {
-        async let replies = client.replies(options: options)
-        async let readers = lookers(caseID)
-        let record = try await client.get(caseID, options: options)
-        let entries = try await entries(of: record, whole: whole)
-        let query = DeskView.customer(record.requester.principal).query.with {
-            $0.pageSize = Self.othersShown + 1
-        }
-        let page = try await client.list(query, options: options)
-        let others = page.cases.filter { $0.id != record.id }
+    private func opened(in page: DeskContents) -> Opened {
+        let others = page.customersCases.cases.filter { $0.id != page.opened.id }
         return Opened(
-            record: record,
-            entries: entries,
+            record: page.opened,
+            entries: page.history.entries,
             others: Array(others.prefix(Int(Self.othersShown))),
-            hasMoreOthers: others.count > Self.othersShown || !page.nextPageToken.isEmpty,
-            readers: await readers,
-            replies: try await replies
+            hasMoreOthers: others.count > Self.othersShown
+                || !page.customersCases.nextPageToken.isEmpty,
+            readers: page.viewers,
+            replies: page.replies.replies
         )
     }
 
@@ -338,14 +322,6 @@ struct Desk: Sendable {
         return entries
     }
 
-    /// Empty without a coordinator: the page doesn't wait for this.
-    private func lookers(_ caseID: String) async -> [String] {
-        do {
-            return try await client.look(at: caseID, options: options)
-        } catch {
-            return []
-        }
-    }
 }
 
 extension CaseFilter {
@@ -353,14 +329,5 @@ extension CaseFilter {
         var query = self
         change(&query)
         return query
-    }
-}
-
-extension Optional where Wrapped: Sendable {
-    func asyncMap<Value>(_ body: (Wrapped) async throws -> Value) async rethrows -> Value? {
-        switch self {
-        case .some(let wrapped): try await body(wrapped)
-        case .none: nil
-        }
     }
 }

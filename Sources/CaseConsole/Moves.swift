@@ -12,99 +12,33 @@ struct Move: Sendable {
         case sure
     }
 
-    /// As the cluster spells it.
+    // `Action.Button` in options.proto explains these values.
     let action: String
-    /// On the keyboard; empty for none.
+    let english: String
+    let swedish: String
+    let icon: Icon
     let key: String
     let fields: [Field]
-    let title: KeyPath<Phrases, String> & Sendable
-    /// Stands alone where there is no room for the title.
-    var icon: Icon?
+    let isNext: Bool
+    let leavesDesk: Bool
 
-    static let all: [Move] = [
-        Move(action: "thanks", key: "Y", fields: [], title: \.wasThanks, icon: .solved),
-        Move(action: "assign-to-me", key: "A", fields: [], title: \.take, icon: .plus),
-        Move(action: "take-back", key: "", fields: [], title: \.takeBack, icon: .undo),
-        Move(action: "helped", key: "", fields: [], title: \.helped, icon: .check),
-        Move(action: "accept", key: "A", fields: [], title: \.accept, icon: .check),
-        Move(action: "mark-read", key: "A", fields: [], title: \.markRead, icon: .check),
-        Move(action: "decline", key: "", fields: [.reason], title: \.decline, icon: .close),
-        Move(action: "resume", key: "U", fields: [], title: \.resume, icon: .undo),
-        Move(
-            action: "propose-solution",
-            key: "S",
-            fields: [.message, .note],
-            title: \.solve,
-            icon: .check
-        ),
-        Move(action: "park", key: "P", fields: [.reason, .until], title: \.park, icon: .parked),
-        Move(action: "reopen", key: "O", fields: [.reason], title: \.reopen, icon: .undo),
-        Move(
-            action: "transfer-to-queue",
-            key: "T",
-            fields: [.queue, .reason],
-            title: \.transfer,
-            icon: .move
-        ),
-        Move(
-            action: "escalate",
-            key: "E",
-            fields: [.target, .reason],
-            title: \.escalate,
-            icon: .up
-        ),
-        Move(
-            action: "transfer-to-agent",
-            key: "",
-            fields: [.agent, .reason],
-            title: \.toAgent,
-            icon: .person
-        ),
-        Move(
-            action: "wait-for-external",
-            key: "",
-            fields: [.party, .reason],
-            title: \.waitForOther,
-            icon: .clock
-        ),
-        Move(
-            action: "reassign",
-            key: "",
-            fields: [.agent, .reason],
-            title: \.assign,
-            icon: .person
-        ),
-        Move(action: "review", key: "", fields: [.mark, .remarks], title: \.review, icon: .eye),
-        Move(action: "close", key: "", fields: [.note], title: \.close, icon: .solved),
-        Move(action: "restore", key: "", fields: [], title: \.restore, icon: .undo),
-        Move(action: "delete", key: "", fields: [.reason], title: \.delete, icon: .bin),
-        Move(action: "erase", key: "", fields: [.reason, .sure], title: \.erase, icon: .bin),
-    ]
-}
+    static func named(_ action: String) -> Move? { all.first { $0.action == action } }
 
-extension Move {
-    /// The step that usually comes next: it keeps its words where others are icons, and is filled where it takes one press.
-    var isNext: Bool {
-        ["assign-to-me", "accept", "mark-read", "resume", "propose-solution", "review"].contains(
-            action
-        )
-    }
-
-    /// Moves after which the case may be another team's, or in the bin, where this person does not see it.
-    static let awayFromHere: Set<String> = [
-        "transfer-to-agent", "escalate", "reassign", "delete", "erase",
-    ]
+    func title(_ phrases: Phrases) -> String { phrases.isSwedish ? swedish : english }
 }
 
 /// The values of a form. Lines end as everywhere else, and not as browsers send them.
 struct FormValues: Sendable {
-    private let values: [String: String]
+    private var values: [String: String]
 
     init(_ values: [String: String] = [:]) {
         self.values = values.mapValues { $0.replacing("\r\n", with: "\n") }
     }
 
-    subscript(name: String) -> String { values[name] ?? "" }
+    subscript(name: String) -> String {
+        get { values[name] ?? "" }
+        set { values[name] = newValue }
+    }
 
     /// Cases that a form names, with the versions that it showed.
     var cases: [(id: String, version: UInt64)] {
@@ -124,20 +58,12 @@ struct FormValues: Sendable {
 }
 
 extension CaseOperation {
-    /// The action that a form asks for; nil for one that there is no form for.
-    init?(_ name: String, _ form: FormValues, now: Date) {
-        let reason = form["reason"]
+    /// The action that a form asks for; nil for an unknown name. A form's fields are named like the action's, except those below.
+    static func requested(_ name: String, by form: FormValues, now: Date) -> CaseOperation? {
+        var form = form
         switch name {
-        case "comment": self = .comment(form["text"]).inCopy(form)
-        case "note": self = .note(form["text"])
-        case "request-info":
-            // A box that is not ticked is not sent.
-            let keepOpen = !form["may-solve"].isEmpty && form["silence-solves"].isEmpty
-            self = .requestInfo(form["text"], keepOpen: keepOpen).inCopy(form)
-        case "thanks": self = .thanks
-        case "add-address": self = .update(.with { $0.requesterAddress = form["address"] })
-        case "update":
-            self = .update(
+        case "update", "add-address":
+            return .update(
                 .with {
                     if let title = form.given("title") { $0.title = title }
                     if let name = form.given("name") { $0.requesterName = name }
@@ -146,51 +72,24 @@ extension CaseOperation {
                     $0.priority = CasePriority(label: form["priority"]) ?? .unspecified
                 }
             )
-        case "add-tag": self = .addTag(form["text"])
-        case "remove-tag": self = .removeTag(form["text"])
-        case "assign-to-me":
-            self = form["from"].isEmpty ? .assignToMe : .takeOver(from: form["from"])
-        case "take-back": self = .takeBack
-        case "helped": self = .helped
-        case "mark-sender":
-            self = .markSender(
-                form["address"],
-                as: CaseSenderKind(label: form["as"]) ?? .unspecified
-            )
-        case "split": self = .split(entry: UInt64(form["entry"]) ?? 0)
-        case "review": self = .review(mark: UInt32(form["mark"]) ?? 0, remarks: form["remarks"])
-        case "answer-without-taking": self = .answerWithoutTaking(form["text"])
-        case "accept": self = .accept
-        case "decline": self = .decline(reason: reason)
-        case "resume": self = .resume
-        case "park":
-            let hours = Int64(UInt16(form["until"]) ?? 0)
-            let end =
-                hours > 0 ? Int64(now.timeIntervalSince1970 * 1_000) + hours * 3_600_000 : 0
-            self = .park(reason: reason, until: end)
-        case "propose-solution":
-            let note = form["note"].isEmpty ? form["message"] : form["note"]
-            self = .proposeSolution(note: note, message: form["message"]).inCopy(form)
-        case "reopen": self = .reopen(reason: reason)
-        case "transfer-to-queue": self = .transfer(toQueue: form["queue"], reason: reason)
-        case "transfer-to-agent": self = .transfer(toAgent: form["agent"], reason: reason)
-        case "reassign": self = .reassign(to: form["agent"], reason: reason)
-        case "wait-for-external":
-            self = .waitForExternal(party: form["party"], reason: reason)
         case "escalate":
             let team = form["target"]
-            self = .escalate(to: team.isEmpty ? .supervisor : .team(team), reason: reason)
-        case "close": self = .close(notes: form["note"])
-        case "restore": self = .restore
-        case "delete": self = .delete(reason: reason)
-        case "erase": self = .erase(reason: reason)
-        case "accept-solution": self = .acceptSolution(saying: form["text"])
-        case "withdraw": self = .withdraw
-        case "mark-read": self = .markRead
-        case "reject-solution": self = .rejectSolution(reason: form["text"])
-        case "submit-survey":
-            self = .submitSurvey(rating: UInt32(form["rating"]) ?? 0, text: form["text"])
-        default: return nil
+            return .escalate(to: team.isEmpty ? .supervisor : .team(team), reason: form["reason"])
+        // Browsers do not send a box that is not ticked.
+        case "request-info" where form["silence-solves"].isEmpty:
+            form["keep_open"] = form["may-solve"]
+        case "park":
+            let hours = Int64(UInt16(form["until"]) ?? 0)
+            let end = Int64(now.timeIntervalSince1970 * 1_000) + hours * 3_600_000
+            form["until"] = hours > 0 ? "\(end)" : ""
+        case "propose-solution" where form["note"].isEmpty: form["note"] = form["message"]
+        case "mark-sender": form["kind"] = form["as"]
+        case "close": form["text"] = form["note"]
+        case "reject-solution": form["reason"] = form["text"]
+        default: break
         }
+        let action = CaseOperation(named: name) { form[$0] }
+        return ["comment", "request-info", "propose-solution"].contains(name)
+            ? action?.inCopy(form) : action
     }
 }

@@ -84,6 +84,10 @@ package final class Features: Sendable {
         watch.register(in: &router)
         let directory = DirectoryService(context: context, assignments: assignments)
         directory.register(in: &router)
+        router.unary(
+            CasesMethods.desk,
+            calling: DeskService(cases: cases, directory: directory).answer
+        )
         ChangesService(context: context, directory: directory).register(in: &router)
         cluster.register(in: &router)
         upgrades.register(in: &router)

@@ -1,8 +1,8 @@
 import ClusterPrimitives
 
 extension QueueMove {
-    package init(of record: CaseRecord, by reconciler: PrincipalID, at instant: Timestamp) {
-        by = reconciler
+    package init(of record: CaseRecord, by mover: PrincipalID, at instant: Timestamp) {
+        by = mover
         at = instant
         status = record.status
         owner = record.owner

@@ -27,9 +27,7 @@ extension PBCreateRequest {
         try Check.count(fields.count, "fields", max: CaseLimits.fieldsMax)
         try Check.count(links.count, "links", max: CaseLimits.linksMax)
         try Check.count(channelInfo.count, "channel_info", max: CaseLimits.fieldsMax)
-        guard let facts = directory.queueFacts(named: queue) else {
-            throw RequestFault("queue", "there is no queue of this name")
-        }
+        let facts: QueueFacts = try directory.resolve(queue, "queue")
         var links: [CaseLink] = []
         for (position, link) in self.links.enumerated() {
             links.append(try link.model("links[\(position)]"))
@@ -111,221 +109,78 @@ extension PBCreateRequest {
     }
 }
 
-extension PBExecuteRequest {
-    /// The action, checked field by field.
-    package func caseAction(directory: some DirectoryLookup) throws(RequestFault) -> CaseAction {
-        guard let action else { throw RequestFault("action", "is required, or is not known here") }
-        switch action {
-        case .comment(let body):
-            return .comment(CaseMessage(text: try body.required("comment.text")))
-        case .note(let body): return .note(try body.required("note.text"))
-        case .draft(let body): return .draft(try body.required("draft.text"))
-        case .helped: return .helped
-        case .takeBack: return .takeBack
-        case .markSender(let body):
-            return .markSender(
-                Sender(
-                    address: try Check.name(
-                        body.address,
-                        "mark_sender.address",
-                        bytesMax: CaseLimits.nameBytesMax
-                    ),
-                    kind: try body.kind.required("mark_sender.kind")
-                )
-            )
-        case .split(let body):
-            guard let queue = directory.queueFacts(named: "") else {
-                throw RequestFault("split", "there is no default queue")
-            }
-            return .split(entry: body.entry, defaultQueue: queue)
-        case .review(let body): return .review(Review(mark: body.mark, remarks: body.remarks))
-        case .answerWithoutTaking(let body):
-            return .answerWithoutTaking(try body.required("answer_without_taking.text"))
-        case .assign(let body):
-            return .assign(
-                try body.facts("assign", directory),
-                reason: try body.checkedReason("assign")
-            )
-        case .accept: return .accept
-        case .decline(let body): return .decline(reason: try body.checked("decline.reason"))
-        case .assignToMe: return .assignToMe
-        case .escalate(let body): return try body.action(directory)
-        case .park(let body): return try body.action()
-        case .requestInfo(let body):
-            let question = try Check.name(
-                body.text,
-                "request_info.text",
-                bytesMax: CaseLimits.textBytesMax
-            )
-            return .requestInfo(question: question, keepsOpen: body.keepOpen)
-        case .waitForExternal(let body):
-            return .waitForExternal(
-                party: try Check.name(
-                    body.party,
-                    "wait_for_external.party",
-                    bytesMax: CaseLimits.nameBytesMax
-                ),
-                reason: try Check.name(
-                    body.reason,
-                    "wait_for_external.reason",
-                    bytesMax: CaseLimits.textBytesMax
-                )
-            )
-        case .resume: return .resume
-        case .proposeSolution(let body): return try body.action()
-        case .acceptSolution(let body):
-            return .acceptSolution(words: try body.checked("accept_solution.text"))
-        case .rejectSolution(let body):
-            return .rejectSolution(reason: try body.checked("reject_solution.reason"))
-        case .reopen(let body): return .reopen(reason: try body.checked("reopen.reason"))
-        case .close(let body): return .close(notes: try body.checked("close.text"))
-        case .transferToQueue(let body): return try body.action(directory)
-        case .transferToAgent(let body):
-            return .transferToAgent(
-                try body.facts("transfer_to_agent", directory),
-                reason: try body.checkedReason("transfer_to_agent")
-            )
-        case .reassign(let body):
-            return .reassign(
-                try body.facts("reassign", directory),
-                reason: try body.checkedReason("reassign")
-            )
-        case .delete(let body): return .delete(reason: try body.checked("delete.reason"))
-        case .restore: return .restore
-        case .erase(let body): return .erase(reason: try body.checked("erase.reason"))
-        case .withdraw: return .withdraw
-        case .thanks: return .thanks
-        case .markRead: return .markRead
-        case .update(let body): return .update(try body.model(directory))
-        case .addTag(let body): return .addTag(try body.tag("add_tag.text"))
-        case .removeTag(let body): return .removeTag(try body.tag("remove_tag.text"))
-        case .link(let body): return .link(try body.model("link"))
-        case .submitSurvey(let body):
-            guard (1...5).contains(body.rating), let rating = UInt8(exactly: body.rating) else {
-                throw RequestFault("submit_survey.rating", "must be 1 to 5")
-            }
-            let text = try Check.length(
-                body.text,
-                "submit_survey.text",
-                bytesMax: CaseLimits.textBytesMax
-            )
-            return .submitSurvey(Survey(rating: rating, text: text))
-        }
-    }
-}
+// Generated/Actions.swift calls `resolve` where a request's field and the action's value have different types.
+extension DirectoryLookup {
+    func resolve(_ text: String, _ field: String) -> CaseMessage { CaseMessage(text: text) }
 
-extension PBTextAction {
-    func required(_ field: String) throws(RequestFault) -> String {
-        try Check.name(text, field, bytesMax: CaseLimits.textBytesMax)
+    func resolve(_ time: Int64, _ field: String) throws(RequestFault) -> Timestamp? {
+        guard time >= 0 else { throw RequestFault(field, "must not be negative") }
+        return time == 0 ? nil : Timestamp(rawValue: time)
     }
 
-    func checked(_ field: String) throws(RequestFault) -> String {
-        try Check.length(text, field, bytesMax: CaseLimits.textBytesMax)
-    }
-
-    func tag(_ field: String) throws(RequestFault) -> String {
-        try Check.name(text, field, bytesMax: CaseLimits.nameBytesMax)
-    }
-}
-
-extension PBReasonAction {
-    func checked(_ field: String) throws(RequestFault) -> String {
-        try Check.length(reason, field, bytesMax: CaseLimits.textBytesMax)
-    }
-}
-
-extension PBAgentAction {
-    func facts(
-        _ field: String,
-        _ directory: some DirectoryLookup
-    ) throws(RequestFault) -> AgentFacts {
-        let name = try Check.name(agent, "\(field).agent", bytesMax: CaseLimits.nameBytesMax)
-        guard let facts = directory.agentFacts(named: name) else {
-            throw RequestFault("\(field).agent", "there is no agent of this name")
+    func resolve(_ name: String, _ field: String) throws(RequestFault) -> AgentFacts {
+        guard let facts = agentFacts(named: name) else {
+            throw RequestFault(field, "there is no agent of this name")
         }
         return facts
     }
 
-    func checkedReason(_ field: String) throws(RequestFault) -> String {
-        try Check.length(reason, "\(field).reason", bytesMax: CaseLimits.textBytesMax)
-    }
-}
-
-extension PBQueueAction {
-    func action(_ directory: some DirectoryLookup) throws(RequestFault) -> CaseAction {
-        guard !queue.isEmpty else { throw RequestFault("transfer_to_queue.queue", "is required") }
-        guard let facts = directory.queueFacts(named: queue) else {
-            throw RequestFault("transfer_to_queue.queue", "there is no queue of this name")
+    func resolve(_ name: String, _ field: String) throws(RequestFault) -> QueueFacts {
+        guard let facts = queueFacts(named: name) else {
+            throw RequestFault(field, "there is no queue of this name")
         }
-        let reason = try Check.length(
-            reason,
-            "transfer_to_queue.reason",
-            bytesMax: CaseLimits.textBytesMax
-        )
-        return .transferToQueue(facts, reason: reason)
+        return facts
     }
-}
 
-extension PBEscalateAction {
-    func action(_ directory: some DirectoryLookup) throws(RequestFault) -> CaseAction {
-        let reason = try Check.name(
-            reason,
-            "escalate.reason",
-            bytesMax: CaseLimits.textBytesMax
-        )
-        let target = try target.model("escalate.target")
+    func resolve(
+        _ given: PBEscalationTarget,
+        _ field: String
+    ) throws(RequestFault) -> EscalationTarget {
+        let target = try given.model(field)
         switch target {
-        case .queue(let id):
-            guard directory.queueFacts(named: id.rawValue) != nil else {
-                throw RequestFault("escalate.target.queue", "there is no queue of this name")
-            }
-        case .team(let id):
-            guard directory.hasTeam(named: id.rawValue) else {
-                throw RequestFault("escalate.target.team", "there is no team of this name")
-            }
-        case .supervisor:
-            break
+        case .queue(let id) where queueFacts(named: id.rawValue) == nil:
+            throw RequestFault("\(field).queue", "there is no queue of this name")
+        case .team(let id) where !hasTeam(named: id.rawValue):
+            throw RequestFault("\(field).team", "there is no team of this name")
+        default: return target
         }
-        return .escalate(
-            reason: reason,
-            target: target,
-            summary: try Check.length(
-                summary,
-                "escalate.summary",
-                bytesMax: CaseLimits.textBytesMax
-            )
-        )
     }
 }
 
-extension PBParkAction {
-    func action() throws(RequestFault) -> CaseAction {
-        guard until >= 0 else { throw RequestFault("park.until", "must not be negative") }
-        return .park(
-            reason: try Check.name(reason, "park.reason", bytesMax: CaseLimits.textBytesMax),
-            until: until == 0 ? nil : Timestamp(rawValue: until)
-        )
+extension PBTakeAction {
+    /// The former owner travels beside the action, in `CaseCommand.assignment`.
+    func action(_ directory: some DirectoryLookup) throws(RequestFault) -> CaseAction {
+        .assignToMe
     }
 }
 
-extension PBSolutionAction {
-    func action() throws(RequestFault) -> CaseAction {
-        .proposeSolution(
-            note: try Check.name(note, "propose_solution.note", bytesMax: CaseLimits.textBytesMax),
-            message: try Check.length(
-                message,
-                "propose_solution.message",
-                bytesMax: CaseLimits.textBytesMax
-            )
-        )
+extension PBSplitAction {
+    func action(_ directory: some DirectoryLookup) throws(RequestFault) -> CaseAction {
+        .split(entry: entry, defaultQueue: try directory.resolve("", "split"))
+    }
+}
+
+extension PBCaseLink {
+    func action(_ directory: some DirectoryLookup) throws(RequestFault) -> CaseAction {
+        .link(try model("link"))
+    }
+}
+
+extension PBSurvey {
+    func action(_ directory: some DirectoryLookup) throws(RequestFault) -> CaseAction {
+        guard (1...5).contains(rating) else {
+            throw RequestFault("submit_survey.rating", "must be 1 to 5")
+        }
+        let text = try Check.length(text, "submit_survey.text", bytesMax: CaseLimits.textBytesMax)
+        return .submitSurvey(Survey(rating: UInt8(rating), text: text))
     }
 }
 
 extension PBUpdateAction {
-    func model(_ directory: some DirectoryLookup) throws(RequestFault) -> FieldUpdate {
+    func action(_ directory: some DirectoryLookup) throws(RequestFault) -> CaseAction {
         try Check.count(fields.count, "update.fields", max: CaseLimits.fieldsMax)
         let names = CaseLimits.nameBytesMax
-        return FieldUpdate(
+        let update = FieldUpdate(
             title: hasTitle
                 ? try Check.length(title, "update.title", bytesMax: CaseLimits.titleBytesMax) : nil,
             requesterName: hasRequesterName
@@ -338,6 +193,7 @@ extension PBUpdateAction {
             priority: try priority.optional("update.priority"),
             fields: try fields.models("update.fields")
         )
+        return .update(update)
     }
 }
 

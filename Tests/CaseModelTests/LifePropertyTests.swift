@@ -105,8 +105,8 @@ private struct Life {
     private func rareChance(
         _ record: CaseRecord
     ) -> (action: CaseAction, who: Fixture.Who, at: Timestamp)? {
-        let reconciler = Fixture.Who.allCases.first { $0.actor.id == record.moved?.by }
-        if let reconciler { return (.takeBack, reconciler, now) }
+        let mover = Fixture.Who.allCases.first { $0.actor.id == record.moved?.by }
+        if let mover { return (.takeBack, mover, now) }
         if let remindAt = record.silence?.remindAt { return (.remind, .system, max(now, remindAt)) }
         if record.silence != nil, let dueAt = record.dueAt {
             return (.noAnswer, .system, max(now, dueAt))

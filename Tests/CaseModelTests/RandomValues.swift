@@ -246,8 +246,8 @@ struct RandomValues {
         record.helpCalls = list {
             HelpCall(reason: $0.pick(HelpReason.allCases), since: $0.time(), isOver: $0.flag())
         }
-        let (reconciler, instant) = (principal(), time())
-        if flag() { record.moved = QueueMove(of: record, by: reconciler, at: instant) }
+        let (mover, instant) = (principal(), time())
+        if flag() { record.moved = QueueMove(of: record, by: mover, at: instant) }
         return record
     }
 

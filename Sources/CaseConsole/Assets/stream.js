@@ -37,7 +37,9 @@ function showNews() {
 function showCase(row) {
   const opened = document.querySelector("#moves")?.dataset ?? {};
   const isGone = !row.firstElementChild, isNewer = Number(row.dataset.version) > Number(opened.version);
-  if (row.id === `case-${opened.case}` && (isGone || isNewer)) refresh(isGone ? "page" : "case");
+  // The response to a form that is being sent brings the case anyway, and this event is repeated after it.
+  const isSending = document.querySelector("[data-under-way]");
+  if (row.id === `case-${opened.case}` && (isGone || isNewer) && !isSending) refresh(isGone ? "page" : "case");
   if (document.querySelector("#board")) refresh();
   takeRow(row);
 }

@@ -69,7 +69,7 @@ struct DeskPage {
         case .find(let words): words
         case .customer(let name):
             content.cases.first.map { phrases.customer(of: $0) } ?? name
-        case .queue(let name): content.queues.first { $0.name == name }?.title ?? name
+        case .queue(let name): content.allQueues.first { $0.name == name }?.title ?? name
         }
     }
 

@@ -56,10 +56,10 @@ struct MoveForms {
     /// A move's fields and its button, for a second place where it can be asked for. Nil for a move that is not open.
     func fields(of action: String) -> HTML? {
         guard record.actions.contains(action),
-            let move = Move.all.first(where: { $0.action == action }),
+            let move = Move.named(action),
             !move.fields.contains(.queue) || !queues.isEmpty
         else { return nil }
-        let title = phrases[keyPath: move.title]
+        let title = move.title(phrases)
         return
             #"\#(move.fields.map { field($0, of: move, nil) })<button class="primary">\#(title)</button>"#
     }
@@ -81,8 +81,8 @@ struct MoveForms {
 
     private func button(_ move: Move) -> HTML {
         let key: HTML = move.key.isEmpty ? .nothing : " <kbd>\(move.key)</kbd>"
-        let title = phrases[keyPath: move.title]
-        let label: HTML = "\(move.icon?.html() ?? .nothing)<span>\(title)</span>\(key)"
+        let title = move.title(phrases)
+        let label: HTML = "\(move.icon.html())<span>\(title)</span>\(key)"
         let looks = !move.isNext ? "" : move.fields.isEmpty ? "next primary" : "next"
         let hint: HTML = #"class="\#(looks)" data-key="\#(move.key)" title="\#(title)""#
         let target = "/cases/\(record.id)/\(move.action)"

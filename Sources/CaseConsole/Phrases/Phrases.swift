@@ -32,17 +32,15 @@ struct Phrases: Sendable {
     let draftKept: String, clear: String, noAnswer: String, replies: String, looksToo: String
     let program: String, suggestion: String, useSuggestion: String
     // Moves
-    let take: String, accept: String, decline: String, resume: String, park: String
-    let transfer: String, toAgent: String, escalate: String, solve: String, waitForOther: String
-    let reopen: String, close: String, assign: String, more: String
-    let review: String, reviewMark: String, remarks: String
+    let more: String
+    let reviewMark: String, remarks: String
     // Beside another sender
     let isCustomerToo: String, belongsToThis: String, ownMatter: String, aMachine: String
     let unmarked: String, undo: String
     // More moves
-    let takeBack: String, helped: String, sendAndLeave: String
+    let helped: String, sendAndLeave: String
     let needsHelp: String, answerLate: String, solutionLate: String, isUrgent: String
-    let delete: String, restore: String, erase: String, bin: String, noWayBack: String
+    let bin: String, noWayBack: String
     let erased: String
     let reason: String, message: String, solutionNote: String, whom: String, until: String
     let openEnd: String, aSupervisor: String
@@ -51,7 +49,7 @@ struct Phrases: Sendable {
     let leaveOut: String, alsoTo: String, noWay: String, addAddress: String, callBack: String
     let yourCase: String, caseHint: String, openIt: String, centre: String
     // After an answer, or none
-    let wasThanks: String, mayBeOver: String, solves: String, automaticMail: String
+    let mayBeOver: String, solves: String, automaticMail: String
     let whenSilent: String, remindAfter: String, reminder: String, silenceAfter: String
     let thenSolved: String, silenceMessage: String
     let noReplyCame: String, silenceSolves: String, solveAll: String, nothingMore: String
@@ -63,7 +61,7 @@ struct Phrases: Sendable {
     let yourCases: String, doesItWork: String, itWorks: String, notYet: String, writeAnswer: String,
         you: String
     let find: String, phone: String, matter: String, cancel: String
-    let withdraw: String, toRead: String, markRead: String
+    let withdraw: String, toRead: String
     let closedNow: String, newCase: String, subject: String, howWasIt: String, thanks: String
     // Distribution
     let available: String, away: String, offline: String, presence: String, takeCases: String

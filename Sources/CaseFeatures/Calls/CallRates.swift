@@ -48,7 +48,7 @@ final class CallRates: Sendable {
 extension ServiceContext {
     private static let dearMethods: Set<String> = [
         CasesMethods.list.path, CasesMethods.count.path, CasesMethods.watch.path,
-        DirectoryMethods.signIn.path,
+        CasesMethods.desk.path, DirectoryMethods.signIn.path,
     ]
 
     /// The gate of everything that clients call: nothing of a request is read before its caller is known, and has

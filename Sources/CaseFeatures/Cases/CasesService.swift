@@ -150,7 +150,13 @@ struct CasesService: Sendable {
         _ query: Query.Type,
         in router: inout RPCRouter
     ) {
-        router.unary(Query.method) { request, reply in
+        router.unary(Query.method, calling: handler(query))
+    }
+
+    func handler<Query: CaseRead>(
+        _ query: Query.Type
+    ) -> @Sendable (Query.Request, MessageReply<Query.Answer>) -> Void {
+        { request, reply in
             context.answering(reply) { actor throws(WireError) in
                 try Self.requireReader(actor)
                 let (id, shard) = try locate(request.caseID)

@@ -29,7 +29,7 @@ struct ListService: Sendable {
     }
 
     @Sendable
-    private func count(_ request: PBCountRequest, _ reply: MessageReply<PBCountResponse>) {
+    func count(_ request: PBCountRequest, _ reply: MessageReply<PBCountResponse>) {
         cases.context.answering(reply) { actor throws(WireError) in
             try CasesService.requireReader(actor)
             guard (1...Self.countsMax).contains(request.lists.count) else {
@@ -57,7 +57,7 @@ struct ListService: Sendable {
     }
 
     @Sendable
-    private func list(_ request: PBListRequest, _ reply: MessageReply<PBListResponse>) {
+    func list(_ request: PBListRequest, _ reply: MessageReply<PBListResponse>) {
         cases.context.answering(reply) { actor throws(WireError) in
             try CasesService.requireReader(actor)
             var query = try cases.context.query(request, actor)

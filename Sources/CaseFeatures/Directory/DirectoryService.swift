@@ -91,14 +91,7 @@ struct DirectoryService: Sendable {
                 assignments.board { reply.answer($0) { PBBoardResponse($0) } }
             }
         }
-        list(&router, DirectoryMethods.listPrincipals) { state, page, isManager in
-            let known =
-                isManager
-                ? state.principals : state.principals.filter(\.role.isStaff).map(\.asColleague)
-            return page.cut(known, into: \.principals, name: { $0.id.rawValue }) {
-                PBPrincipal($0, state, context.presence)
-            }
-        }
+        list(&router, DirectoryMethods.listPrincipals, principals)
         list(&router, DirectoryMethods.listTeams) { state, page, _ in
             page.cut(state.teams, into: \.teams, name: { $0.id.rawValue }, PBTeam.init)
         }
@@ -114,6 +107,20 @@ struct DirectoryService: Sendable {
     }
 
     // MARK: Changes
+
+    /// A page of people. Only managers see customers and contact details.
+    @Sendable func principals(
+        _ state: SystemState,
+        _ page: Page,
+        isManager: Bool
+    ) -> PBListPrincipalsResponse {
+        let known =
+            isManager
+            ? state.principals : state.principals.filter(\.role.isStaff).map(\.asColleague)
+        return page.cut(known, into: \.principals, name: { $0.id.rawValue }) {
+            PBPrincipal($0, state, context.presence)
+        }
+    }
 
     /// A method that turns its request into one system command.
     private func unary<Request: KeyedRequest>(

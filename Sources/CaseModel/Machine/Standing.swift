@@ -33,7 +33,7 @@ package struct Standing: OptionSet, Hashable, Sendable {
     package static let correspondent = Standing(rawValue: 1 << 10)
 
     /// Moved the case to its queue a moment ago.
-    package static let reconciler = Standing(rawValue: 1 << 12)
+    package static let mover = Standing(rawValue: 1 << 12)
     /// A reviewer of the case's team.
     package static let reviewer = Standing(rawValue: 1 << 13)
 
@@ -41,8 +41,8 @@ package struct Standing: OptionSet, Hashable, Sendable {
     static func possible(for actor: Actor) -> Standing {
         switch actor.role {
         case .requester: actor.isByLink ? .link : .requester
-        case .agent: [.teamAgent, .owner, .reconciler]
-        case .supervisor: [.supervisor, .owner, .reconciler]
+        case .agent: [.teamAgent, .owner, .mover]
+        case .supervisor: [.supervisor, .owner, .mover]
         case .aiAgent: [.aiAgent, .aiOwner, .aiSender]
         case .system: .system
         case .intake: [.intake, .awaitedParty, .correspondent]
@@ -63,14 +63,14 @@ package struct Standing: OptionSet, Hashable, Sendable {
     /// The same for whom it does not depend on what they say.
     static func of(_ actor: Actor, in record: CaseRecord, doing action: ActionName) -> Standing {
         let owns = record.owner == actor.id
-        let reconciler: Standing = record.moved?.by == actor.id ? .reconciler : []
+        let mover: Standing = record.moved?.by == actor.id ? .mover : []
         switch actor.role {
         case .requester: return possible(for: actor)
         case .agent:
             if owns { return [.teamAgent, .owner] }
             return isOfTeam(actor, in: record, doing: action)
-                ? reconciler.union(.teamAgent) : reconciler
-        case .supervisor: return owns ? [.supervisor, .owner] : reconciler.union(.supervisor)
+                ? mover.union(.teamAgent) : mover
+        case .supervisor: return owns ? [.supervisor, .owner] : mover.union(.supervisor)
         case .aiAgent:
             let isFree = owns || record.owner == nil && record.returnedFrom != .aiAgent
             return [

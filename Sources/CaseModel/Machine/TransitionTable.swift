@@ -106,7 +106,7 @@ extension CaseMachine {
             by: [.owner, .supervisor],
             to: .status(.new)
         ),
-        Transition([.new], .takeBack, by: .reconciler, to: .asBeforeMove),
+        Transition([.new], .takeBack, by: .mover, to: .asBeforeMove),
         Transition(
             beforeClosed + [.deleted],
             .followQueue,

@@ -35,7 +35,7 @@ extension CaseMachine {
         team: TeamID,
         handedUpTo target: EscalationTarget?,
         alsoFor: [QueueFacts],
-        movedBy reconciler: PrincipalID?
+        movedBy mover: PrincipalID?
     ) -> Bool {
         guard actor.onlyCase == nil || actor.onlyCase == id else { return false }
         let seesTheBin = [.supervisor, .system, .intake].contains(actor.role)
@@ -43,7 +43,7 @@ extension CaseMachine {
         switch actor.role {
         case .requester: return !isWithdrawn && actor.answers(to: requester)
         case .agent:
-            if actor.teams.contains(team) || owner == actor.id || reconciler == actor.id {
+            if actor.teams.contains(team) || owner == actor.id || mover == actor.id {
                 return true
             }
             if alsoFor.contains(where: { actor.teams.contains($0.team) }) { return true }

@@ -22,6 +22,10 @@ package enum CasesMethods {
     package static let count = ProtocolMethod<PBCountRequest, PBCountResponse>(
         path: "/casecluster.v1.Cases/Count"
     )
+    /// `Desk`.
+    package static let desk = ProtocolMethod<PBDeskRequest, PBDeskResponse>(
+        path: "/casecluster.v1.Cases/Desk"
+    )
     /// `Figures`.
     package static let figures = ProtocolMethod<PBFiguresRequest, PBFiguresResponse>(
         path: "/casecluster.v1.Cases/Figures"

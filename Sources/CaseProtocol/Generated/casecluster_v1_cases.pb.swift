@@ -238,10 +238,14 @@ public nonisolated struct PBExecuteRequest: Sendable {
   /// Those of them who are to get it no more.
   public var without: [String] = []
 
-  /// What to do. Required.
+  /// The action. Required. This is the table of actions: casectl's verbs, the desk's buttons, the Swift
+  /// client's functions and the nodes' checks are generated from it (see `Action` in options.proto).
   public var action: PBExecuteRequest.OneOf_Action? = nil
 
-  /// A public comment. Staff who answer a new or escalated case have it then, also above their maximum.
+  /// Write a comment that the customer reads.
+  ///
+  /// Answering a waiting case takes it, even above the agent's maximum. The mail also goes to
+  /// everyone whom the customer had in copy.
   public var comment: PBTextAction {
     get {
       if case .comment(let v)? = action {return v}
@@ -250,7 +254,16 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .comment(newValue)}
   }
 
-  /// An internal note.
+  /// As a supervisor, answer a waiting case and leave it in its queue.
+  public var answerWithoutTaking: PBTextAction {
+    get {
+      if case .answerWithoutTaking(let v)? = action {return v}
+      return PBTextAction()
+    }
+    set {action = .answerWithoutTaking(newValue)}
+  }
+
+  /// Write a note that only staff can read.
   public var note: PBTextAction {
     get {
       if case .note(let v)? = action {return v}
@@ -259,61 +272,19 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .note(newValue)}
   }
 
-  /// Give it to an agent.
-  public var assign: PBAgentAction {
+  /// As an AI agent, suggest an answer.
+  ///
+  /// Staff see it beside the answer field until the next draft or answer. The customer never sees
+  /// it.
+  public var draft: PBTextAction {
     get {
-      if case .assign(let v)? = action {return v}
-      return PBAgentAction()
+      if case .draft(let v)? = action {return v}
+      return PBTextAction()
     }
-    set {action = .assign(newValue)}
+    set {action = .draft(newValue)}
   }
 
-  /// Start on it.
-  public var accept: PBEmptyAction {
-    get {
-      if case .accept(let v)? = action {return v}
-      return PBEmptyAction()
-    }
-    set {action = .accept(newValue)}
-  }
-
-  /// Hand an offer back.
-  public var decline: PBReasonAction {
-    get {
-      if case .decline(let v)? = action {return v}
-      return PBReasonAction()
-    }
-    set {action = .decline(newValue)}
-  }
-
-  /// Take it.
-  public var assignToMe: PBTakeAction {
-    get {
-      if case .assignToMe(let v)? = action {return v}
-      return PBTakeAction()
-    }
-    set {action = .assignToMe(newValue)}
-  }
-
-  /// Hand it up.
-  public var escalate: PBEscalateAction {
-    get {
-      if case .escalate(let v)? = action {return v}
-      return PBEscalateAction()
-    }
-    set {action = .escalate(newValue)}
-  }
-
-  /// Put it on hold.
-  public var park: PBParkAction {
-    get {
-      if case .park(let v)? = action {return v}
-      return PBParkAction()
-    }
-    set {action = .park(newValue)}
-  }
-
-  /// Ask the requester.
+  /// Ask the customer a question; the case waits for the answer.
   public var requestInfo: PBQuestionAction {
     get {
       if case .requestInfo(let v)? = action {return v}
@@ -322,70 +293,65 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .requestInfo(newValue)}
   }
 
-  /// Wait for somebody outside.
-  public var waitForExternal: PBExternalWait {
+  /// As the customer, rate a case that has ended. Works once.
+  public var submitSurvey: PBSurvey {
     get {
-      if case .waitForExternal(let v)? = action {return v}
-      return PBExternalWait()
+      if case .submitSurvey(let v)? = action {return v}
+      return PBSurvey()
     }
-    set {action = .waitForExternal(newValue)}
+    set {action = .submitSurvey(newValue)}
   }
 
-  /// Back to work.
-  public var resume: PBEmptyAction {
+  /// Offer a waiting case to an agent.
+  public var assign: PBAgentAction {
     get {
-      if case .resume(let v)? = action {return v}
+      if case .assign(let v)? = action {return v}
+      return PBAgentAction()
+    }
+    set {action = .assign(newValue)}
+  }
+
+  /// Start work on a case that was offered to you.
+  public var accept: PBEmptyAction {
+    get {
+      if case .accept(let v)? = action {return v}
       return PBEmptyAction()
     }
-    set {action = .resume(newValue)}
+    set {action = .accept(newValue)}
   }
 
-  /// A solution.
-  public var proposeSolution: PBSolutionAction {
+  /// Give back a case that was offered to you.
+  public var decline: PBReasonAction {
     get {
-      if case .proposeSolution(let v)? = action {return v}
-      return PBSolutionAction()
-    }
-    set {action = .proposeSolution(newValue)}
-  }
-
-  /// The requester is content. The text, which may be empty, is kept as their comment.
-  public var acceptSolution: PBTextAction {
-    get {
-      if case .acceptSolution(let v)? = action {return v}
-      return PBTextAction()
-    }
-    set {action = .acceptSolution(newValue)}
-  }
-
-  /// The requester is not.
-  public var rejectSolution: PBReasonAction {
-    get {
-      if case .rejectSolution(let v)? = action {return v}
+      if case .decline(let v)? = action {return v}
       return PBReasonAction()
     }
-    set {action = .rejectSolution(newValue)}
+    set {action = .decline(newValue)}
   }
 
-  /// Back from resolved.
-  public var reopen: PBReasonAction {
+  /// Take a case and start work on it.
+  ///
+  /// A case can be taken from its queue, from an AI agent, or from a colleague who is offline.
+  public var assignToMe: PBTakeAction {
     get {
-      if case .reopen(let v)? = action {return v}
-      return PBReasonAction()
+      if case .assignToMe(let v)? = action {return v}
+      return PBTakeAction()
     }
-    set {action = .reopen(newValue)}
+    set {action = .assignToMe(newValue)}
   }
 
-  /// End it; the text is the close notes, which staff must give.
-  public var close: PBTextAction {
+  /// Escalate a case to a queue, a team or a supervisor.
+  public var escalate: PBEscalateAction {
     get {
-      if case .close(let v)? = action {return v}
-      return PBTextAction()
+      if case .escalate(let v)? = action {return v}
+      return PBEscalateAction()
     }
-    set {action = .close(newValue)}
+    set {action = .escalate(newValue)}
   }
 
-  /// To another queue.
+  /// Move a case to another queue, where it is new.
+  ///
+  /// `take-back` undoes this for ten minutes, unless work on the case has begun.
   public var transferToQueue: PBQueueAction {
     get {
       if case .transferToQueue(let v)? = action {return v}
@@ -394,7 +360,7 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .transferToQueue(newValue)}
   }
 
-  /// To another agent.
+  /// Offer your case to another agent.
   public var transferToAgent: PBAgentAction {
     get {
       if case .transferToAgent(let v)? = action {return v}
@@ -403,7 +369,7 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .transferToAgent(newValue)}
   }
 
-  /// A supervisor gives it to anybody.
+  /// As a supervisor, give a case to any agent, even above their maximum.
   public var reassign: PBAgentAction {
     get {
       if case .reassign(let v)? = action {return v}
@@ -412,7 +378,135 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .reassign(newValue)}
   }
 
-  /// Put it into the bin, from which supervisors can take it for 30 days.
+  /// Undo your move of a case to another queue.
+  ///
+  /// The case gets its status and owner back. Works for ten minutes, unless work on the case has
+  /// begun.
+  public var takeBack: PBEmptyAction {
+    get {
+      if case .takeBack(let v)? = action {return v}
+      return PBEmptyAction()
+    }
+    set {action = .takeBack(newValue)}
+  }
+
+  /// As a supervisor, end a case's call for help.
+  public var helped: PBEmptyAction {
+    get {
+      if case .helped(let v)? = action {return v}
+      return PBEmptyAction()
+    }
+    set {action = .helped(newValue)}
+  }
+
+  /// Put a case on hold for an internal reason.
+  public var park: PBParkAction {
+    get {
+      if case .park(let v)? = action {return v}
+      return PBParkAction()
+    }
+    set {action = .park(newValue)}
+  }
+
+  /// Wait for a third party.
+  public var waitForExternal: PBExternalWait {
+    get {
+      if case .waitForExternal(let v)? = action {return v}
+      return PBExternalWait()
+    }
+    set {action = .waitForExternal(newValue)}
+  }
+
+  /// Resume work on a parked or pending case.
+  public var resume: PBEmptyAction {
+    get {
+      if case .resume(let v)? = action {return v}
+      return PBEmptyAction()
+    }
+    set {action = .resume(newValue)}
+  }
+
+  /// Solve a case; the customer can object during the reopen window.
+  public var proposeSolution: PBSolutionAction {
+    get {
+      if case .proposeSolution(let v)? = action {return v}
+      return PBSolutionAction()
+    }
+    set {action = .proposeSolution(newValue)}
+  }
+
+  /// As the customer, accept the solution; the case closes.
+  ///
+  /// An optional text is kept as the customer's comment.
+  public var acceptSolution: PBTextAction {
+    get {
+      if case .acceptSolution(let v)? = action {return v}
+      return PBTextAction()
+    }
+    set {action = .acceptSolution(newValue)}
+  }
+
+  /// As the customer, reject the solution; the case opens again.
+  public var rejectSolution: PBReasonAction {
+    get {
+      if case .rejectSolution(let v)? = action {return v}
+      return PBReasonAction()
+    }
+    set {action = .rejectSolution(newValue)}
+  }
+
+  /// Treat the customer's last message as a thank-you.
+  ///
+  /// A solved case is solved again and keeps the rest of its reopen window, at least a day. A
+  /// follow-up case that began with the thank-you closes.
+  public var thanks: PBEmptyAction {
+    get {
+      if case .thanks(let v)? = action {return v}
+      return PBEmptyAction()
+    }
+    set {action = .thanks(newValue)}
+  }
+
+  /// Mark the comment that came with the customer's "It works" as read.
+  public var markRead: PBEmptyAction {
+    get {
+      if case .markRead(let v)? = action {return v}
+      return PBEmptyAction()
+    }
+    set {action = .markRead(newValue)}
+  }
+
+  /// Reopen a resolved case.
+  public var reopen: PBReasonAction {
+    get {
+      if case .reopen(let v)? = action {return v}
+      return PBReasonAction()
+    }
+    set {action = .reopen(newValue)}
+  }
+
+  /// Close a case. Staff must give close notes; customers need none.
+  public var close: PBTextAction {
+    get {
+      if case .close(let v)? = action {return v}
+      return PBTextAction()
+    }
+    set {action = .close(newValue)}
+  }
+
+  /// As the customer, close a resolved case and remove it from your page.
+  public var withdraw: PBEmptyAction {
+    get {
+      if case .withdraw(let v)? = action {return v}
+      return PBEmptyAction()
+    }
+    set {action = .withdraw(newValue)}
+  }
+
+  /// Put a case into the bin.
+  ///
+  /// Only supervisors see it there, and can restore it for 30 days; then it is erased. Agents may
+  /// delete their own cases and those on which work has not begun, supervisors any case.
   public var delete: PBReasonAction {
     get {
       if case .delete(let v)? = action {return v}
@@ -421,7 +515,31 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .delete(newValue)}
   }
 
-  /// Change fields.
+  /// As a supervisor, restore a case from the bin.
+  ///
+  /// If its owner has left meanwhile, the case waits in its queue.
+  public var restore: PBEmptyAction {
+    get {
+      if case .restore(let v)? = action {return v}
+      return PBEmptyAction()
+    }
+    set {action = .restore(newValue)}
+  }
+
+  /// As a supervisor, permanently erase a case's contents and its customer.
+  ///
+  /// The audit trail and the statistics stay. After a minute no running node has the contents; a
+  /// node that is down erases them when it returns. A message that was split off exists in both
+  /// cases: erase both.
+  public var erase: PBReasonAction {
+    get {
+      if case .erase(let v)? = action {return v}
+      return PBReasonAction()
+    }
+    set {action = .erase(newValue)}
+  }
+
+  /// Change a case's fields; the others keep their values.
   public var update: PBUpdateAction {
     get {
       if case .update(let v)? = action {return v}
@@ -448,7 +566,7 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .removeTag(newValue)}
   }
 
-  /// Point at another case.
+  /// Link a case to another one.
   public var link: PBCaseLink {
     get {
       if case .link(let v)? = action {return v}
@@ -457,98 +575,11 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .link(newValue)}
   }
 
-  /// The requester's word after the end.
-  public var submitSurvey: PBSurvey {
-    get {
-      if case .submitSurvey(let v)? = action {return v}
-      return PBSurvey()
-    }
-    set {action = .submitSurvey(newValue)}
-  }
-
-  /// A supervisor takes it out of the bin, as it was.
-  public var restore: PBEmptyAction {
-    get {
-      if case .restore(let v)? = action {return v}
-      return PBEmptyAction()
-    }
-    set {action = .restore(newValue)}
-  }
-
-  /// A supervisor erases what it says, for good.
-  public var erase: PBReasonAction {
-    get {
-      if case .erase(let v)? = action {return v}
-      return PBReasonAction()
-    }
-    set {action = .erase(newValue)}
-  }
-
-  /// The requester ends it and takes it off their page.
-  public var withdraw: PBEmptyAction {
-    get {
-      if case .withdraw(let v)? = action {return v}
-      return PBEmptyAction()
-    }
-    set {action = .withdraw(newValue)}
-  }
-
-  /// An answer that an AI agent suggests: a person sends it, or not. It replaces the one before.
-  public var draft: PBTextAction {
-    get {
-      if case .draft(let v)? = action {return v}
-      return PBTextAction()
-    }
-    set {action = .draft(newValue)}
-  }
-
-  /// The customer's answer to a solution, or after the end, was a thank-you: a solved case is solved as before, and
-  /// closes when it would have, a day from now at the earliest; a case that began with the thank-you closes.
-  public var thanks: PBEmptyAction {
-    get {
-      if case .thanks(let v)? = action {return v}
-      return PBEmptyAction()
-    }
-    set {action = .thanks(newValue)}
-  }
-
-  /// As a supervisor, a public comment on a new or escalated case that goes on waiting: a comment would take it.
-  public var answerWithoutTaking: PBTextAction {
-    get {
-      if case .answerWithoutTaking(let v)? = action {return v}
-      return PBTextAction()
-    }
-    set {action = .answerWithoutTaking(newValue)}
-  }
-
-  /// Staff have read what the customer wrote when they accepted the solution.
-  public var markRead: PBEmptyAction {
-    get {
-      if case .markRead(let v)? = action {return v}
-      return PBEmptyAction()
-    }
-    set {action = .markRead(newValue)}
-  }
-
-  /// A supervisor says that the help has come for which the case called.
-  public var helped: PBEmptyAction {
-    get {
-      if case .helped(let v)? = action {return v}
-      return PBEmptyAction()
-    }
-    set {action = .helped(newValue)}
-  }
-
-  /// Takes a case back that the caller moved to another queue, as it was: for ten minutes, and until somebody has begun on it.
-  public var takeBack: PBEmptyAction {
-    get {
-      if case .takeBack(let v)? = action {return v}
-      return PBEmptyAction()
-    }
-    set {action = .takeBack(newValue)}
-  }
-
-  /// Says which part another sender plays in this case. Needs cluster version 2, as the next two do.
+  /// Set the role of another sender in a case.
+  ///
+  /// Mail from a `customer` (the customer at another address) or a `participant` moves the case,
+  /// and participants get answers in copy. Mail from a `machine` is kept as notes. `other` removes
+  /// the mark. A mark holds for the case and its follow-ups, and gives no access.
   public var markSender: PBSender {
     get {
       if case .markSender(let v)? = action {return v}
@@ -557,7 +588,9 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .markSender(newValue)}
   }
 
-  /// Makes a linked case of one message from outside, for its sender. The receipt is the new case's.
+  /// Make a new, linked case of one incoming message.
+  ///
+  /// The message's sender is the new case's customer. The receipt is the new case's.
   public var split: PBSplitAction {
     get {
       if case .split(let v)? = action {return v}
@@ -566,7 +599,7 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .split(newValue)}
   }
 
-  /// A reviewer's mark and remarks.
+  /// As a reviewer, leave a mark and remarks. The customer sees neither.
   public var review: PBReview {
     get {
       if case .review(let v)? = action {return v}
@@ -577,82 +610,115 @@ public nonisolated struct PBExecuteRequest: Sendable {
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
-  /// What to do. Required.
+  /// The action. Required. This is the table of actions: casectl's verbs, the desk's buttons, the Swift
+  /// client's functions and the nodes' checks are generated from it (see `Action` in options.proto).
   public nonisolated enum OneOf_Action: Equatable, Sendable {
-    /// A public comment. Staff who answer a new or escalated case have it then, also above their maximum.
+    /// Write a comment that the customer reads.
+    ///
+    /// Answering a waiting case takes it, even above the agent's maximum. The mail also goes to
+    /// everyone whom the customer had in copy.
     case comment(PBTextAction)
-    /// An internal note.
+    /// As a supervisor, answer a waiting case and leave it in its queue.
+    case answerWithoutTaking(PBTextAction)
+    /// Write a note that only staff can read.
     case note(PBTextAction)
-    /// Give it to an agent.
-    case assign(PBAgentAction)
-    /// Start on it.
-    case accept(PBEmptyAction)
-    /// Hand an offer back.
-    case decline(PBReasonAction)
-    /// Take it.
-    case assignToMe(PBTakeAction)
-    /// Hand it up.
-    case escalate(PBEscalateAction)
-    /// Put it on hold.
-    case park(PBParkAction)
-    /// Ask the requester.
+    /// As an AI agent, suggest an answer.
+    ///
+    /// Staff see it beside the answer field until the next draft or answer. The customer never sees
+    /// it.
+    case draft(PBTextAction)
+    /// Ask the customer a question; the case waits for the answer.
     case requestInfo(PBQuestionAction)
-    /// Wait for somebody outside.
-    case waitForExternal(PBExternalWait)
-    /// Back to work.
-    case resume(PBEmptyAction)
-    /// A solution.
-    case proposeSolution(PBSolutionAction)
-    /// The requester is content. The text, which may be empty, is kept as their comment.
-    case acceptSolution(PBTextAction)
-    /// The requester is not.
-    case rejectSolution(PBReasonAction)
-    /// Back from resolved.
-    case reopen(PBReasonAction)
-    /// End it; the text is the close notes, which staff must give.
-    case close(PBTextAction)
-    /// To another queue.
+    /// As the customer, rate a case that has ended. Works once.
+    case submitSurvey(PBSurvey)
+    /// Offer a waiting case to an agent.
+    case assign(PBAgentAction)
+    /// Start work on a case that was offered to you.
+    case accept(PBEmptyAction)
+    /// Give back a case that was offered to you.
+    case decline(PBReasonAction)
+    /// Take a case and start work on it.
+    ///
+    /// A case can be taken from its queue, from an AI agent, or from a colleague who is offline.
+    case assignToMe(PBTakeAction)
+    /// Escalate a case to a queue, a team or a supervisor.
+    case escalate(PBEscalateAction)
+    /// Move a case to another queue, where it is new.
+    ///
+    /// `take-back` undoes this for ten minutes, unless work on the case has begun.
     case transferToQueue(PBQueueAction)
-    /// To another agent.
+    /// Offer your case to another agent.
     case transferToAgent(PBAgentAction)
-    /// A supervisor gives it to anybody.
+    /// As a supervisor, give a case to any agent, even above their maximum.
     case reassign(PBAgentAction)
-    /// Put it into the bin, from which supervisors can take it for 30 days.
+    /// Undo your move of a case to another queue.
+    ///
+    /// The case gets its status and owner back. Works for ten minutes, unless work on the case has
+    /// begun.
+    case takeBack(PBEmptyAction)
+    /// As a supervisor, end a case's call for help.
+    case helped(PBEmptyAction)
+    /// Put a case on hold for an internal reason.
+    case park(PBParkAction)
+    /// Wait for a third party.
+    case waitForExternal(PBExternalWait)
+    /// Resume work on a parked or pending case.
+    case resume(PBEmptyAction)
+    /// Solve a case; the customer can object during the reopen window.
+    case proposeSolution(PBSolutionAction)
+    /// As the customer, accept the solution; the case closes.
+    ///
+    /// An optional text is kept as the customer's comment.
+    case acceptSolution(PBTextAction)
+    /// As the customer, reject the solution; the case opens again.
+    case rejectSolution(PBReasonAction)
+    /// Treat the customer's last message as a thank-you.
+    ///
+    /// A solved case is solved again and keeps the rest of its reopen window, at least a day. A
+    /// follow-up case that began with the thank-you closes.
+    case thanks(PBEmptyAction)
+    /// Mark the comment that came with the customer's "It works" as read.
+    case markRead(PBEmptyAction)
+    /// Reopen a resolved case.
+    case reopen(PBReasonAction)
+    /// Close a case. Staff must give close notes; customers need none.
+    case close(PBTextAction)
+    /// As the customer, close a resolved case and remove it from your page.
+    case withdraw(PBEmptyAction)
+    /// Put a case into the bin.
+    ///
+    /// Only supervisors see it there, and can restore it for 30 days; then it is erased. Agents may
+    /// delete their own cases and those on which work has not begun, supervisors any case.
     case delete(PBReasonAction)
-    /// Change fields.
+    /// As a supervisor, restore a case from the bin.
+    ///
+    /// If its owner has left meanwhile, the case waits in its queue.
+    case restore(PBEmptyAction)
+    /// As a supervisor, permanently erase a case's contents and its customer.
+    ///
+    /// The audit trail and the statistics stay. After a minute no running node has the contents; a
+    /// node that is down erases them when it returns. A message that was split off exists in both
+    /// cases: erase both.
+    case erase(PBReasonAction)
+    /// Change a case's fields; the others keep their values.
     case update(PBUpdateAction)
     /// Add a tag.
     case addTag(PBTextAction)
     /// Remove a tag.
     case removeTag(PBTextAction)
-    /// Point at another case.
+    /// Link a case to another one.
     case link(PBCaseLink)
-    /// The requester's word after the end.
-    case submitSurvey(PBSurvey)
-    /// A supervisor takes it out of the bin, as it was.
-    case restore(PBEmptyAction)
-    /// A supervisor erases what it says, for good.
-    case erase(PBReasonAction)
-    /// The requester ends it and takes it off their page.
-    case withdraw(PBEmptyAction)
-    /// An answer that an AI agent suggests: a person sends it, or not. It replaces the one before.
-    case draft(PBTextAction)
-    /// The customer's answer to a solution, or after the end, was a thank-you: a solved case is solved as before, and
-    /// closes when it would have, a day from now at the earliest; a case that began with the thank-you closes.
-    case thanks(PBEmptyAction)
-    /// As a supervisor, a public comment on a new or escalated case that goes on waiting: a comment would take it.
-    case answerWithoutTaking(PBTextAction)
-    /// Staff have read what the customer wrote when they accepted the solution.
-    case markRead(PBEmptyAction)
-    /// A supervisor says that the help has come for which the case called.
-    case helped(PBEmptyAction)
-    /// Takes a case back that the caller moved to another queue, as it was: for ten minutes, and until somebody has begun on it.
-    case takeBack(PBEmptyAction)
-    /// Says which part another sender plays in this case. Needs cluster version 2, as the next two do.
+    /// Set the role of another sender in a case.
+    ///
+    /// Mail from a `customer` (the customer at another address) or a `participant` moves the case,
+    /// and participants get answers in copy. Mail from a `machine` is kept as notes. `other` removes
+    /// the mark. A mark holds for the case and its follow-ups, and gives no access.
     case markSender(PBSender)
-    /// Makes a linked case of one message from outside, for its sender. The receipt is the new case's.
+    /// Make a new, linked case of one incoming message.
+    ///
+    /// The message's sender is the new case's customer. The receipt is the new case's.
     case split(PBSplitAction)
-    /// A reviewer's mark and remarks.
+    /// As a reviewer, leave a mark and remarks. The customer sees neither.
     case review(PBReview)
 
   }
@@ -679,7 +745,7 @@ public nonisolated struct PBSplitAction: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Its number in the history. Required.
+  /// The message's number in the case's history.
   public var entry: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -707,7 +773,7 @@ public nonisolated struct PBTextAction: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// At most 262,144 bytes (a tag: 320). Required but for a requester's close.
+  /// The text.
   public var text: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -721,7 +787,7 @@ public nonisolated struct PBQuestionAction: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// At most 262,144 bytes. Required.
+  /// The question.
   public var text: String = String()
 
   /// Where the queue says that silence solves a case: not this one.
@@ -738,7 +804,7 @@ public nonisolated struct PBReasonAction: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// At most 262,144 bytes.
+  /// The reason.
   public var reason: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -818,7 +884,7 @@ public nonisolated struct PBParkAction: Sendable {
   /// Why. Required.
   public var reason: String = String()
 
-  /// Resume at this instant; 0 for never.
+  /// The time at which the case resumes by itself.
   public var until: Int64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1610,6 +1676,149 @@ public nonisolated struct PBWatchPlace: Sendable {
 
   /// It called the caller for help.
   public var needsYourHelp: Bool = false
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// The parts of a desk's page.
+public nonisolated struct PBDeskRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// At most 2 lists.
+  public var lists: [PBListRequest] = []
+
+  /// At most 10 lists to count. With any, the response also counts the cases waiting in the caller's queues.
+  public var counts: [PBListRequest] = []
+
+  /// Include the directory's people.
+  public var principals: Bool = false
+
+  /// The opened case; empty for none. As with `Look`, colleagues learn that the caller is viewing it.
+  public var caseID: String = String()
+
+  /// The number of the opened case's latest entries to read.
+  public var entries: UInt64 = 0
+
+  /// The page size for the list of that customer's cases.
+  public var customersCases: UInt32 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// A desk's page. If the whole exceeds one message, fields 5 to 10 are absent: read them by their own calls.
+public nonisolated struct PBDeskResponse: @unchecked Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// In the order of the request's `counts`.
+  public var counts: [UInt64] {
+    get {_storage._counts}
+    set {_uniqueStorage()._counts = newValue}
+  }
+
+  /// The queues of the caller's teams (a supervisor's: of all teams), at most 40.
+  public var waiting: [PBQueueCount] {
+    get {_storage._waiting}
+    set {_uniqueStorage()._waiting = newValue}
+  }
+
+  /// The opened case.
+  public var opened: PBCase {
+    get {_storage._opened ?? PBCase()}
+    set {_uniqueStorage()._opened = newValue}
+  }
+  /// Returns true if `opened` has been explicitly set.
+  public var hasOpened: Bool {_storage._opened != nil}
+  /// Clears the value of `opened`. Subsequent reads from it will return its default value.
+  public mutating func clearOpened() {_uniqueStorage()._opened = nil}
+
+  /// Colleagues who are viewing the opened case; empty while the cluster has no coordinator.
+  public var viewers: [String] {
+    get {_storage._viewers}
+    set {_uniqueStorage()._viewers = newValue}
+  }
+
+  /// In the order of the request's `lists`.
+  public var lists: [PBListResponse] {
+    get {_storage._lists}
+    set {_uniqueStorage()._lists = newValue}
+  }
+
+  /// The first page of the requested entries.
+  public var history: PBHistoryResponse {
+    get {_storage._history ?? PBHistoryResponse()}
+    set {_uniqueStorage()._history = newValue}
+  }
+  /// Returns true if `history` has been explicitly set.
+  public var hasHistory: Bool {_storage._history != nil}
+  /// Clears the value of `history`. Subsequent reads from it will return its default value.
+  public mutating func clearHistory() {_uniqueStorage()._history = nil}
+
+  /// Cases of the opened case's customer, live ones first.
+  public var customersCases: PBListResponse {
+    get {_storage._customersCases ?? PBListResponse()}
+    set {_uniqueStorage()._customersCases = newValue}
+  }
+  /// Returns true if `customersCases` has been explicitly set.
+  public var hasCustomersCases: Bool {_storage._customersCases != nil}
+  /// Clears the value of `customersCases`. Subsequent reads from it will return its default value.
+  public mutating func clearCustomersCases() {_uniqueStorage()._customersCases = nil}
+
+  /// The first page of all queues.
+  public var queues: PBListQueuesResponse {
+    get {_storage._queues ?? PBListQueuesResponse()}
+    set {_uniqueStorage()._queues = newValue}
+  }
+  /// Returns true if `queues` has been explicitly set.
+  public var hasQueues: Bool {_storage._queues != nil}
+  /// Clears the value of `queues`. Subsequent reads from it will return its default value.
+  public mutating func clearQueues() {_uniqueStorage()._queues = nil}
+
+  /// The first page of people, if requested.
+  public var principals: PBListPrincipalsResponse {
+    get {_storage._principals ?? PBListPrincipalsResponse()}
+    set {_uniqueStorage()._principals = newValue}
+  }
+  /// Returns true if `principals` has been explicitly set.
+  public var hasPrincipals: Bool {_storage._principals != nil}
+  /// Clears the value of `principals`. Subsequent reads from it will return its default value.
+  public mutating func clearPrincipals() {_uniqueStorage()._principals = nil}
+
+  /// The first page of standard replies, if a case is opened.
+  public var replies: PBListRepliesResponse {
+    get {_storage._replies ?? PBListRepliesResponse()}
+    set {_uniqueStorage()._replies = newValue}
+  }
+  /// Returns true if `replies` has been explicitly set.
+  public var hasReplies: Bool {_storage._replies != nil}
+  /// Clears the value of `replies`. Subsequent reads from it will return its default value.
+  public mutating func clearReplies() {_uniqueStorage()._replies = nil}
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// The number of cases that wait in a queue.
+public nonisolated struct PBQueueCount: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// The queue's name.
+  public var queue: String = String()
+
+  /// New and escalated cases.
+  public var count: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -4094,6 +4303,229 @@ nonisolated extension PBWatchPlace: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if lhs.queue != rhs.queue {return false}
     if lhs.team != rhs.team {return false}
     if lhs.needsYourHelp != rhs.needsYourHelp {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PBDeskRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".DeskRequest"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}lists\0\u{1}counts\0\u{1}principals\0\u{3}case_id\0\u{1}entries\0\u{3}customers_cases\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeRepeatedMessageField(value: &self.lists) }()
+      case 2: try { try decoder.decodeRepeatedMessageField(value: &self.counts) }()
+      case 3: try { try decoder.decodeSingularBoolField(value: &self.principals) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.caseID) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.entries) }()
+      case 6: try { try decoder.decodeSingularUInt32Field(value: &self.customersCases) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.lists.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.lists, fieldNumber: 1)
+    }
+    if !self.counts.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.counts, fieldNumber: 2)
+    }
+    if self.principals != false {
+      try visitor.visitSingularBoolField(value: self.principals, fieldNumber: 3)
+    }
+    if !self.caseID.isEmpty {
+      try visitor.visitSingularStringField(value: self.caseID, fieldNumber: 4)
+    }
+    if self.entries != 0 {
+      try visitor.visitSingularUInt64Field(value: self.entries, fieldNumber: 5)
+    }
+    if self.customersCases != 0 {
+      try visitor.visitSingularUInt32Field(value: self.customersCases, fieldNumber: 6)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PBDeskRequest, rhs: PBDeskRequest) -> Bool {
+    if lhs.lists != rhs.lists {return false}
+    if lhs.counts != rhs.counts {return false}
+    if lhs.principals != rhs.principals {return false}
+    if lhs.caseID != rhs.caseID {return false}
+    if lhs.entries != rhs.entries {return false}
+    if lhs.customersCases != rhs.customersCases {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PBDeskResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".DeskResponse"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}counts\0\u{1}waiting\0\u{1}opened\0\u{1}viewers\0\u{1}lists\0\u{1}history\0\u{3}customers_cases\0\u{1}queues\0\u{1}principals\0\u{1}replies\0")
+
+  fileprivate class _StorageClass {
+    var _counts: [UInt64] = []
+    var _waiting: [PBQueueCount] = []
+    var _opened: PBCase? = nil
+    var _viewers: [String] = []
+    var _lists: [PBListResponse] = []
+    var _history: PBHistoryResponse? = nil
+    var _customersCases: PBListResponse? = nil
+    var _queues: PBListQueuesResponse? = nil
+    var _principals: PBListPrincipalsResponse? = nil
+    var _replies: PBListRepliesResponse? = nil
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _counts = source._counts
+      _waiting = source._waiting
+      _opened = source._opened
+      _viewers = source._viewers
+      _lists = source._lists
+      _history = source._history
+      _customersCases = source._customersCases
+      _queues = source._queues
+      _principals = source._principals
+      _replies = source._replies
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeRepeatedUInt64Field(value: &_storage._counts) }()
+        case 2: try { try decoder.decodeRepeatedMessageField(value: &_storage._waiting) }()
+        case 3: try { try decoder.decodeSingularMessageField(value: &_storage._opened) }()
+        case 4: try { try decoder.decodeRepeatedStringField(value: &_storage._viewers) }()
+        case 5: try { try decoder.decodeRepeatedMessageField(value: &_storage._lists) }()
+        case 6: try { try decoder.decodeSingularMessageField(value: &_storage._history) }()
+        case 7: try { try decoder.decodeSingularMessageField(value: &_storage._customersCases) }()
+        case 8: try { try decoder.decodeSingularMessageField(value: &_storage._queues) }()
+        case 9: try { try decoder.decodeSingularMessageField(value: &_storage._principals) }()
+        case 10: try { try decoder.decodeSingularMessageField(value: &_storage._replies) }()
+        default: break
+        }
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if !_storage._counts.isEmpty {
+        try visitor.visitPackedUInt64Field(value: _storage._counts, fieldNumber: 1)
+      }
+      if !_storage._waiting.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._waiting, fieldNumber: 2)
+      }
+      try { if let v = _storage._opened {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+      } }()
+      if !_storage._viewers.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._viewers, fieldNumber: 4)
+      }
+      if !_storage._lists.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._lists, fieldNumber: 5)
+      }
+      try { if let v = _storage._history {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 6)
+      } }()
+      try { if let v = _storage._customersCases {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
+      } }()
+      try { if let v = _storage._queues {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 8)
+      } }()
+      try { if let v = _storage._principals {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 9)
+      } }()
+      try { if let v = _storage._replies {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
+      } }()
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PBDeskResponse, rhs: PBDeskResponse) -> Bool {
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._counts != rhs_storage._counts {return false}
+        if _storage._waiting != rhs_storage._waiting {return false}
+        if _storage._opened != rhs_storage._opened {return false}
+        if _storage._viewers != rhs_storage._viewers {return false}
+        if _storage._lists != rhs_storage._lists {return false}
+        if _storage._history != rhs_storage._history {return false}
+        if _storage._customersCases != rhs_storage._customersCases {return false}
+        if _storage._queues != rhs_storage._queues {return false}
+        if _storage._principals != rhs_storage._principals {return false}
+        if _storage._replies != rhs_storage._replies {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PBQueueCount: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".QueueCount"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}queue\0\u{1}count\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.queue) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.count) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.queue.isEmpty {
+      try visitor.visitSingularStringField(value: self.queue, fieldNumber: 1)
+    }
+    if self.count != 0 {
+      try visitor.visitSingularUInt64Field(value: self.count, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PBQueueCount, rhs: PBQueueCount) -> Bool {
+    if lhs.queue != rhs.queue {return false}
+    if lhs.count != rhs.count {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

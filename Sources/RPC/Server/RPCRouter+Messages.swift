@@ -5,23 +5,43 @@ import SwiftProtobuf
 
 /// Answers a unary call with a protobuf message. Use it once, from any thread.
 package struct MessageReply<Response: Message>: Sendable {
-    /// The call: metadata, peer, deadline, cancellation.
-    package let call: UnaryCall
+    private enum Receiver {
+        case client
+        case handler(CheckedContinuation<Response, any Error>)
+    }
 
-    /// What the call is about besides its message.
+    package let call: UnaryCall
+    private let receiver: Receiver
+
     package var context: RPCContext { call.context }
 
-    /// Answers.
     package func complete(_ response: Response, metadata: RPCMetadata = [:]) {
+        if case .handler(let waiter) = receiver { return waiter.resume(returning: response) }
         do {
-            call.complete(try response.serializedBytes(), metadata: metadata)
+            call.complete(try MessageCoding.encode(response), metadata: metadata)
         } catch {
-            call.fail(RPCStatus(.internalError, "the response can't be encoded: \(error)"))
+            call.fail(error)
         }
     }
 
-    /// Answers with an error.
-    package func fail(_ status: RPCStatus) { call.fail(status) }
+    package func fail(_ status: RPCStatus) {
+        if case .handler(let waiter) = receiver { return waiter.resume(throwing: status) }
+        call.fail(status)
+    }
+
+    /// Runs another method's handler as a part of this call, with the same caller and deadline.
+    package func part<Request, Part>(
+        _ handler: (Request, MessageReply<Part>) -> Void,
+        _ request: Request
+    ) async throws -> Part {
+        try await withCheckedThrowingContinuation {
+            handler(request, MessageReply<Part>(call: call, receiver: .handler($0)))
+        }
+    }
+}
+
+extension MessageReply {
+    init(call: UnaryCall) { self.init(call: call, receiver: .client) }
 }
 
 /// Protobuf to bytes and back, with this module's error.
@@ -114,7 +134,7 @@ extension RPCRouter {
 extension RPCStatus {
     /// What a handler's error tells the caller: its status, or INTERNAL without detail, for other
     /// errors may hold what is not the caller's to see.
-    init(outcomeOf error: any Error) {
+    package init(outcomeOf error: any Error) {
         if let status = error as? RPCStatus {
             self = status
         } else if error is CancellationError {

@@ -17,47 +17,13 @@ struct CaseCommand: AsyncParsableCommand {
             """,
         groupedSubcommands: [
             CommandGroup(
-                name: "Read",
+                name: "Create and read",
                 subcommands: [
+                    CreateCommand.self,
                     ShowCommand.self, ListCommand.self, HistoryCommand.self, VerifyCommand.self,
                     RawCommand.self,
                 ]
-            ),
-            CommandGroup(
-                name: "Say",
-                subcommands: [
-                    CreateCommand.self, CommentCommand.self, NoteCommand.self,
-                    DraftCommand.self, RequestInfoCommand.self, SurveyCommand.self,
-                ]
-            ),
-            CommandGroup(
-                name: "Hand over",
-                subcommands: [
-                    AssignCommand.self, AcceptCommand.self, DeclineCommand.self, TakeCommand.self,
-                    EscalateCommand.self, TransferQueueCommand.self, TransferAgentCommand.self,
-                    ReassignCommand.self, TakeBackCommand.self, HelpedCommand.self,
-                ]
-            ),
-            CommandGroup(
-                name: "Move",
-                subcommands: [
-                    ParkCommand.self, WaitExternalCommand.self, ResumeCommand.self,
-                    ProposeSolutionCommand.self, AcceptSolutionCommand.self,
-                    RejectSolutionCommand.self, ThanksCommand.self, MarkReadCommand.self,
-                    ReopenCommand.self, CloseCommand.self, WithdrawCommand.self,
-                ]
-            ),
-            CommandGroup(
-                name: "Delete",
-                subcommands: [DeleteCommand.self, RestoreCaseCommand.self, EraseCommand.self]
-            ),
-            CommandGroup(
-                name: "Describe",
-                subcommands: [
-                    UpdateCommand.self, TagCommand.self, UntagCommand.self, LinkCommand.self,
-                    MarkSenderCommand.self, SplitCommand.self, ReviewCommand.self,
-                ]
-            ),
-        ]
+            )
+        ] + verbs
     )
 }

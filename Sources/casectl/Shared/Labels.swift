@@ -33,13 +33,16 @@ extension CasePriority: Labelled {}
 extension CaseChannel: Labelled {}
 extension PrincipalRole: Labelled {}
 extension CaseLinkKind: Labelled {}
+extension CaseSenderKind: Labelled {}
 
 extension Labelled {
     static var labels: [String] { allCases.map(\.label).filter { !$0.isEmpty } }
 
+    static var choices: String { labels.joined(separator: ", ") }
+
     static func parse(_ text: String) throws -> Self {
         guard let value = Self(label: text) else {
-            throw ValidationError("'\(text)' is none of \(labels.joined(separator: ", "))")
+            throw ValidationError("'\(text)' is none of \(choices)")
         }
         return value
     }

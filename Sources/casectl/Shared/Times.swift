@@ -36,6 +36,12 @@ enum Times {
         )
     }
 
+    /// An option's time or span from now, in milliseconds since 1970; 0 if the option is absent.
+    static func future(_ text: String?) throws(Failure) -> Int64 {
+        guard let text else { return 0 }
+        return try instant(text, now: now)
+    }
+
     /// A length of time in whole units, as people say it: `12 s`, `3 min`, `5 h`, `2 d`.
     static func length(_ milliseconds: UInt64) -> String {
         let minutes = milliseconds / 60_000

@@ -60,7 +60,8 @@ enum Conversation {
             ),
             channel: world.options.givesCasesOut && world.chance(40) ? .call : .email,
             firstMessage: CaseMessage(text: words),
-            queue: queue
+            queue: queue,
+            priority: world.chance(20) ? .urgent : .normal
         )
         return make(requester, nil, .create(new), world)
     }

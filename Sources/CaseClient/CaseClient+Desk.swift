@@ -1,0 +1,44 @@
+import CaseProtocol
+
+/// The parts of a desk's page to read.
+public typealias DeskQuery = PBDeskRequest
+/// Lists, counts, directory and opened case of a desk's page.
+public typealias DeskContents = PBDeskResponse
+
+extension CaseClient {
+    /// Reads one page of a desk. For staff.
+    ///
+    /// This is one call. Further calls complete the parts that exceed a message or a page of 500 items.
+    public func desk(
+        _ query: DeskQuery,
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) -> DeskContents {
+        var page = try await read(CasesMethods.desk, query, options)
+        let isCut = !page.hasQueues
+        for filter in query.lists where isCut {
+            page.lists.append(try await list(filter, options: options))
+        }
+        if isCut || page.queues.more { page.queues.queues = try await queues(options: options) }
+        if isCut && query.principals || page.principals.more {
+            page.principals.principals = try await principals(options: options)
+        }
+        guard page.hasOpened else { return page }
+        let record = page.opened
+        if isCut || page.replies.more { page.replies.replies = try await replies(options: options) }
+        if isCut || page.history.more {
+            let after =
+                page.history.entries.last?.number ?? record.entryCount
+                - min(record.entryCount, query.entries)
+            for try await entry in entries(of: record.id, after: after, options: options) {
+                page.history.entries.append(entry)
+            }
+        }
+        if isCut {
+            let filter = CaseFilter.with {
+                ($0.requester, $0.pageSize) = (record.requester.principal, query.customersCases)
+            }
+            page.customersCases = try await list(filter, options: options)
+        }
+        return page
+    }
+}

@@ -1,0 +1,305 @@
+// Written by Protocol/generate from casecluster/v1/cases.proto. Do not edit.
+
+import CaseProtocol
+
+extension CaseOperation {
+    /// Write a comment that the customer reads.
+    ///
+    /// Answering a waiting case takes it, even above the agent's maximum. The mail also goes to
+    /// everyone whom the customer had in copy.
+    public static func comment(_ text: String) -> CaseOperation {
+        CaseOperation(.comment(.with {
+            $0.text = text
+        }))
+    }
+
+    /// As a supervisor, answer a waiting case and leave it in its queue.
+    public static func answerWithoutTaking(_ text: String) -> CaseOperation {
+        CaseOperation(.answerWithoutTaking(.with {
+            $0.text = text
+        }))
+    }
+
+    /// Write a note that only staff can read.
+    public static func note(_ text: String) -> CaseOperation {
+        CaseOperation(.note(.with {
+            $0.text = text
+        }))
+    }
+
+    /// As an AI agent, suggest an answer.
+    ///
+    /// Staff see it beside the answer field until the next draft or answer. The customer never sees
+    /// it.
+    public static func draft(_ text: String) -> CaseOperation {
+        CaseOperation(.draft(.with {
+            $0.text = text
+        }))
+    }
+
+    /// Ask the customer a question; the case waits for the answer.
+    public static func requestInfo(_ text: String, keepOpen: Bool = false) -> CaseOperation {
+        CaseOperation(.requestInfo(.with {
+            $0.text = text
+            $0.keepOpen = keepOpen
+        }))
+    }
+
+    /// As the customer, rate a case that has ended. Works once.
+    public static func submitSurvey(rating: UInt32, text: String = "") -> CaseOperation {
+        CaseOperation(.submitSurvey(.with {
+            $0.rating = rating
+            $0.text = text
+        }))
+    }
+
+    /// Offer a waiting case to an agent.
+    public static func assign(to agent: String, reason: String = "") -> CaseOperation {
+        CaseOperation(.assign(.with {
+            $0.agent = agent
+            $0.reason = reason
+        }))
+    }
+
+    /// Start work on a case that was offered to you.
+    public static let accept = CaseOperation(.accept(.init()))
+
+    /// Give back a case that was offered to you.
+    public static func decline(reason: String = "") -> CaseOperation {
+        CaseOperation(.decline(.with {
+            $0.reason = reason
+        }))
+    }
+
+    /// Take a case and start work on it.
+    ///
+    /// A case can be taken from its queue, from an AI agent, or from a colleague who is offline.
+    public static func takeOver(from: String) -> CaseOperation {
+        CaseOperation(.assignToMe(.with {
+            $0.from = from
+        }))
+    }
+
+    /// Move a case to another queue, where it is new.
+    ///
+    /// `take-back` undoes this for ten minutes, unless work on the case has begun.
+    public static func transfer(toQueue queue: String, reason: String = "") -> CaseOperation {
+        CaseOperation(.transferToQueue(.with {
+            $0.queue = queue
+            $0.reason = reason
+        }))
+    }
+
+    /// Offer your case to another agent.
+    public static func transfer(toAgent agent: String, reason: String = "") -> CaseOperation {
+        CaseOperation(.transferToAgent(.with {
+            $0.agent = agent
+            $0.reason = reason
+        }))
+    }
+
+    /// As a supervisor, give a case to any agent, even above their maximum.
+    public static func reassign(to agent: String, reason: String = "") -> CaseOperation {
+        CaseOperation(.reassign(.with {
+            $0.agent = agent
+            $0.reason = reason
+        }))
+    }
+
+    /// Undo your move of a case to another queue.
+    ///
+    /// The case gets its status and owner back. Works for ten minutes, unless work on the case has
+    /// begun.
+    public static let takeBack = CaseOperation(.takeBack(.init()))
+
+    /// As a supervisor, end a case's call for help.
+    public static let helped = CaseOperation(.helped(.init()))
+
+    /// Put a case on hold for an internal reason.
+    public static func park(reason: String, until: Int64 = 0) -> CaseOperation {
+        CaseOperation(.park(.with {
+            $0.reason = reason
+            $0.until = until
+        }))
+    }
+
+    /// Wait for a third party.
+    public static func waitForExternal(party: String, reason: String) -> CaseOperation {
+        CaseOperation(.waitForExternal(.with {
+            $0.party = party
+            $0.reason = reason
+        }))
+    }
+
+    /// Resume work on a parked or pending case.
+    public static let resume = CaseOperation(.resume(.init()))
+
+    /// Solve a case; the customer can object during the reopen window.
+    public static func proposeSolution(note: String, message: String = "") -> CaseOperation {
+        CaseOperation(.proposeSolution(.with {
+            $0.note = note
+            $0.message = message
+        }))
+    }
+
+    /// As the customer, accept the solution; the case closes.
+    ///
+    /// An optional text is kept as the customer's comment.
+    public static func acceptSolution(saying text: String = "") -> CaseOperation {
+        CaseOperation(.acceptSolution(.with {
+            $0.text = text
+        }))
+    }
+
+    /// As the customer, reject the solution; the case opens again.
+    public static func rejectSolution(reason: String = "") -> CaseOperation {
+        CaseOperation(.rejectSolution(.with {
+            $0.reason = reason
+        }))
+    }
+
+    /// Treat the customer's last message as a thank-you.
+    ///
+    /// A solved case is solved again and keeps the rest of its reopen window, at least a day. A
+    /// follow-up case that began with the thank-you closes.
+    public static let thanks = CaseOperation(.thanks(.init()))
+
+    /// Mark the comment that came with the customer's "It works" as read.
+    public static let markRead = CaseOperation(.markRead(.init()))
+
+    /// Reopen a resolved case.
+    public static func reopen(reason: String) -> CaseOperation {
+        CaseOperation(.reopen(.with {
+            $0.reason = reason
+        }))
+    }
+
+    /// Close a case. Staff must give close notes; customers need none.
+    public static func close(notes text: String = "") -> CaseOperation {
+        CaseOperation(.close(.with {
+            $0.text = text
+        }))
+    }
+
+    /// As the customer, close a resolved case and remove it from your page.
+    public static let withdraw = CaseOperation(.withdraw(.init()))
+
+    /// Put a case into the bin.
+    ///
+    /// Only supervisors see it there, and can restore it for 30 days; then it is erased. Agents may
+    /// delete their own cases and those on which work has not begun, supervisors any case.
+    public static func delete(reason: String) -> CaseOperation {
+        CaseOperation(.delete(.with {
+            $0.reason = reason
+        }))
+    }
+
+    /// As a supervisor, restore a case from the bin.
+    ///
+    /// If its owner has left meanwhile, the case waits in its queue.
+    public static let restore = CaseOperation(.restore(.init()))
+
+    /// As a supervisor, permanently erase a case's contents and its customer.
+    ///
+    /// The audit trail and the statistics stay. After a minute no running node has the contents; a
+    /// node that is down erases them when it returns. A message that was split off exists in both
+    /// cases: erase both.
+    public static func erase(reason: String) -> CaseOperation {
+        CaseOperation(.erase(.with {
+            $0.reason = reason
+        }))
+    }
+
+    /// Add a tag.
+    public static func addTag(_ text: String) -> CaseOperation {
+        CaseOperation(.addTag(.with {
+            $0.text = text
+        }))
+    }
+
+    /// Remove a tag.
+    public static func removeTag(_ text: String) -> CaseOperation {
+        CaseOperation(.removeTag(.with {
+            $0.text = text
+        }))
+    }
+
+    /// Link a case to another one.
+    public static func link(_ kind: PBLinkKind, to caseID: String) -> CaseOperation {
+        CaseOperation(.link(.with {
+            $0.kind = kind
+            $0.caseID = caseID
+        }))
+    }
+
+    /// Set the role of another sender in a case.
+    ///
+    /// Mail from a `customer` (the customer at another address) or a `participant` moves the case,
+    /// and participants get answers in copy. Mail from a `machine` is kept as notes. `other` removes
+    /// the mark. A mark holds for the case and its follow-ups, and gives no access.
+    public static func markSender(_ address: String, as kind: PBSenderKind) -> CaseOperation {
+        CaseOperation(.markSender(.with {
+            $0.address = address
+            $0.kind = kind
+        }))
+    }
+
+    /// Make a new, linked case of one incoming message.
+    ///
+    /// The message's sender is the new case's customer. The receipt is the new case's.
+    public static func split(entry: UInt64) -> CaseOperation {
+        CaseOperation(.split(.with {
+            $0.entry = entry
+        }))
+    }
+
+    /// As a reviewer, leave a mark and remarks. The customer sees neither.
+    public static func review(mark: UInt32, remarks: String = "") -> CaseOperation {
+        CaseOperation(.review(.with {
+            $0.mark = mark
+            $0.remarks = remarks
+        }))
+    }
+
+    /// The action of this name, with its fields read from a form; nil for an unknown name.
+    package init?(named name: String, _ value: (_ field: String) -> String) {
+        switch name {
+        case "comment": self = .comment(value("text"))
+        case "answer-without-taking": self = .answerWithoutTaking(value("text"))
+        case "note": self = .note(value("text"))
+        case "draft": self = .draft(value("text"))
+        case "request-info": self = .requestInfo(value("text"), keepOpen: !value("keep_open").isEmpty)
+        case "submit-survey": self = .submitSurvey(rating: UInt32(value("rating")) ?? 0, text: value("text"))
+        case "assign": self = .assign(to: value("agent"), reason: value("reason"))
+        case "accept": self = .accept
+        case "decline": self = .decline(reason: value("reason"))
+        case "assign-to-me": self = .takeOver(from: value("from"))
+        case "transfer-to-queue": self = .transfer(toQueue: value("queue"), reason: value("reason"))
+        case "transfer-to-agent": self = .transfer(toAgent: value("agent"), reason: value("reason"))
+        case "reassign": self = .reassign(to: value("agent"), reason: value("reason"))
+        case "take-back": self = .takeBack
+        case "helped": self = .helped
+        case "park": self = .park(reason: value("reason"), until: Int64(value("until")) ?? 0)
+        case "wait-for-external": self = .waitForExternal(party: value("party"), reason: value("reason"))
+        case "resume": self = .resume
+        case "propose-solution": self = .proposeSolution(note: value("note"), message: value("message"))
+        case "accept-solution": self = .acceptSolution(saying: value("text"))
+        case "reject-solution": self = .rejectSolution(reason: value("reason"))
+        case "thanks": self = .thanks
+        case "mark-read": self = .markRead
+        case "reopen": self = .reopen(reason: value("reason"))
+        case "close": self = .close(notes: value("text"))
+        case "withdraw": self = .withdraw
+        case "delete": self = .delete(reason: value("reason"))
+        case "restore": self = .restore
+        case "erase": self = .erase(reason: value("reason"))
+        case "add-tag": self = .addTag(value("text"))
+        case "remove-tag": self = .removeTag(value("text"))
+        case "link": self = .link(PBLinkKind(label: value("kind")) ?? .unspecified, to: value("case_id"))
+        case "mark-sender": self = .markSender(value("address"), as: PBSenderKind(label: value("kind")) ?? .unspecified)
+        case "split": self = .split(entry: UInt64(value("entry")) ?? 0)
+        case "review": self = .review(mark: UInt32(value("mark")) ?? 0, remarks: value("remarks"))
+        default: return nil
+        }
+    }
+}

@@ -1,0 +1,160 @@
+import ArgumentParser
+import CaseClient
+
+// Verbs whose options differ from their action's fields. Their help, and all other verbs, are generated from cases.proto.
+
+struct CommentVerb: CaseVerb {
+    @Option(help: "The text, or - for standard input.")
+    var text: String
+
+    @Flag(help: "As a supervisor, leave a waiting case in its queue.")
+    var withoutTaking = false
+
+    @OptionGroup var copies: CopyOptions
+    @OptionGroup var target: VerbOptions
+
+    func action() throws -> CaseOperation {
+        let text = try Texts.read(text)
+        let said = withoutTaking ? CaseOperation.answerWithoutTaking(text) : .comment(text)
+        return said.inCopy(copies)
+    }
+}
+
+struct AssignToMeVerb: AsyncParsableCommand {
+    @OptionGroup var target: VerbOptions
+
+    func run() async throws {
+        try await target.perform { session in
+            let found = try await session.client.get(target.caseID)
+            guard !found.owner.isEmpty, found.owner != (try await session.client.me().name) else {
+                return .assignToMe
+            }
+            return .takeOver(from: found.owner)
+        }
+    }
+}
+
+struct EscalateVerb: CaseVerb {
+    @Option(help: "The reason. Use - for standard input.")
+    var reason: String
+
+    @Option(help: "Escalate to this queue's team.")
+    var toQueue: String?
+
+    @Option(help: "Escalate to this team.")
+    var toTeam: String?
+
+    @Flag(help: "Escalate to a supervisor.")
+    var toSupervisor = false
+
+    @Option(help: "A hand-over summary, kept as an internal note; or - for standard input.")
+    var summary: String = ""
+
+    @OptionGroup var target: VerbOptions
+
+    func validate() throws {
+        let targets = [toQueue != nil, toTeam != nil, toSupervisor].filter { $0 }.count
+        guard targets == 1 else {
+            throw ValidationError("say to whom: one of --to-queue, --to-team, --to-supervisor")
+        }
+        try Texts.checkStandardInput(reason, summary)
+    }
+
+    func action() throws -> CaseOperation {
+        let whom: CaseOperation.EscalationTarget =
+            if let toQueue { .queue(toQueue) } else if let toTeam { .team(toTeam) } else {
+                .supervisor
+            }
+        return .escalate(
+            to: whom,
+            reason: try Texts.read(reason),
+            summary: try Texts.read(summary)
+        )
+    }
+}
+
+struct DeleteVerb: CaseVerb {
+    @Option(help: "The reason. Use - for standard input.")
+    var reason: String
+
+    /// Scripts gave it when this erased at once. The bin asks nothing.
+    @Flag(help: .hidden)
+    var yes = false
+
+    @OptionGroup var target: VerbOptions
+
+    func action() throws -> CaseOperation { .delete(reason: try Texts.read(reason)) }
+}
+
+struct EraseVerb: CaseVerb {
+    @Option(help: "The reason, which is kept: leave names out. Use - for standard input.")
+    var reason: String
+
+    @Flag(help: "Do not ask for confirmation.")
+    var yes = false
+
+    @OptionGroup var target: VerbOptions
+
+    func action() throws -> CaseOperation {
+        if !yes, reason != "-" {
+            try Terminal.confirm("Erase all that case \(target.caseID) says, for good?")
+        }
+        return .erase(reason: try Texts.read(reason))
+    }
+}
+
+struct UpdateVerb: CaseVerb {
+    @Option(help: "The title.")
+    var title: String?
+
+    @Option(help: "The requester's name.")
+    var requesterName: String?
+
+    @Option(
+        help:
+            "The requester's mail address. If staff change it, the new address gets access to the case."
+    )
+    var requesterAddress: String?
+
+    @Option(help: "The requester's telephone number.")
+    var requesterPhone: String?
+
+    @Option(help: "low, normal, high or urgent; staff only.", transform: CasePriority.parse)
+    var priority: CasePriority = .unspecified
+
+    @Option(
+        help: "A custom field, as name=value; an empty value removes it. Repeatable; staff only."
+    )
+    var field: [String] = []
+
+    @OptionGroup var target: VerbOptions
+
+    func validate() throws {
+        let texts = [title, requesterName, requesterAddress, requesterPhone]
+        guard texts.contains(where: { $0 != nil }) || priority != .unspecified || !field.isEmpty
+        else { throw ValidationError("say what to change: --title, --priority, --field …") }
+    }
+
+    func action() throws -> CaseOperation {
+        var update = CaseUpdate()
+        if let title { update.title = title }
+        if let requesterName { update.requesterName = requesterName }
+        if let requesterAddress { update.requesterAddress = requesterAddress }
+        if let requesterPhone { update.requesterPhone = requesterPhone }
+        update.priority = priority
+        update.fields = try field.map { try NamedValues.read($0, option: "--field") }
+        return .update(update)
+    }
+}
+
+struct LinkVerb: CaseVerb {
+    @Option(help: "The other case's id.")
+    var to: String
+
+    @Option(help: "related-to or follow-up-of.", transform: CaseLinkKind.parse)
+    var kind: CaseLinkKind = .relatedTo
+
+    @OptionGroup var target: VerbOptions
+
+    func action() throws -> CaseOperation { .link(kind, to: to) }
+}
