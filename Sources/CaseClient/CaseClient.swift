@@ -46,7 +46,7 @@ public final class CaseClient: Sendable {
         tls: TLSContext?
     ) throws(CaseClientError) {
         guard configuration.deadline > .zero, configuration.attemptDeadline > .zero else {
-            throw .misconfigured("a deadline must be longer than nothing", field: "deadline")
+            throw .misconfigured("a deadline must be greater than zero", field: "deadline")
         }
         _ = try Self.metadata(configuration.token)
         self.configuration = configuration
@@ -109,7 +109,7 @@ public final class CaseClient: Sendable {
         guard let token else { return [:] }
         guard !token.isEmpty, token.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F }) else {
             throw .misconfigured(
-                "the token is empty or has characters that no token has",
+                "the token is empty or contains invalid characters",
                 field: "token"
             )
         }

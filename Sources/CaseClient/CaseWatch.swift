@@ -206,7 +206,10 @@ extension CaseClient {
         var request = request
         if !request.caseID.isEmpty { request.caseID = try Self.checked(request.caseID) }
         guard request.resumeToken.isEmpty || !request.fromStart else {
-            throw .misconfigured("from the start, or from a token: not both", field: "from_start")
+            throw .misconfigured(
+                "a watch begins from the start or from a token, not both",
+                field: "from_start"
+            )
         }
         return CaseWatch(
             client: self,

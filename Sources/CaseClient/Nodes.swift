@@ -54,8 +54,10 @@ final class Nodes: Sendable {
         for endpoint in configuration.endpoints {
             guard Self.mayReach(endpoint, configuration.security) else {
                 throw .misconfigured(
-                    "plain text goes to loopback addresses only, and \(endpoint) is none: "
-                        + "use TLS, or allow plain text to any address",
+                    """
+                    plain text is allowed for loopback addresses only, and \(endpoint) is not one: \
+                    use TLS, or allow plain text to any address
+                    """,
                     field: "security"
                 )
             }
@@ -137,7 +139,10 @@ final class Nodes: Sendable {
     static func tls(_ security: CaseClientSecurity) throws(CaseClientError) -> TLSContext? {
         guard case .tls(let roots, let certificate, let key) = security else { return nil }
         guard (certificate == nil) == (key == nil) else {
-            throw .misconfigured("a client certificate and its key go together", field: "security")
+            throw .misconfigured(
+                "a client certificate and its key must be given together",
+                field: "security"
+            )
         }
         do {
             return try TLSContext(

@@ -57,7 +57,7 @@ extension PBCreateRequest {
             ("channel", channel != .unspecified), ("channel_info", !channelInfo.isEmpty),
         ]
         if let first = given.first(where: \.isGiven) {
-            throw RequestFault(first.field, "is for staff to set")
+            throw RequestFault(first.field, "can be set only by staff")
         }
     }
 

@@ -108,18 +108,20 @@ extension WireError {
         case .wrongRole(let action, let role):
             (
                 Code.permissionDenied, .wrongRole, action.label,
-                "\(action.label) is not for the role \(role.label) here"
+                "\(action.label) is not allowed for the role \(role.label) here"
             )
         case .notByLink(let action):
             (
                 Code.permissionDenied, .notByLink, action.label,
-                "\(action.label) is not possible by the link in a mail, which reads its case, answers and "
-                    + "rates: sign in, or ask the centre"
+                """
+                \(action.label) is not possible by the link in a mail, which only lets you read, \
+                answer and rate its case: sign in, or ask the centre
+                """
             )
         case .notOwner(let action):
             (
                 Code.permissionDenied, .notOwner, action.label,
-                "\(action.label) is for the case's owner"
+                "\(action.label) is only for the case's owner"
             )
         case .notRequester:
             (Code.permissionDenied, .notRequester, "", "this is another requester's case")
@@ -141,7 +143,10 @@ extension WireError {
         case .needsSupervisor:
             (
                 Code.permissionDenied, .needsSupervisor, "",
-                "the case was handed up to a supervisor: only supervisors answer, take, close or move it"
+                """
+                the case was escalated to a supervisor: only supervisors answer, take, close or \
+                move it
+                """
             )
         case .overLimit(let agent, let maximum):
             (
@@ -153,7 +158,7 @@ extension WireError {
         case .alreadyDone(let action):
             (
                 Code.failedPrecondition, .alreadyDone, action.label,
-                "\(action.label) was done before and can be done once"
+                "\(action.label) was already done and can be done only once"
             )
         case .keyReused:
             (

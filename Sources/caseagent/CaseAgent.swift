@@ -10,41 +10,46 @@ struct CaseAgent: AsyncParsableCommand {
         commandName: "caseagent",
         abstract: "Suggests answers from a folder of texts, and hands the rest to people.",
         discussion: """
-            It works with the token of an AI agent, who serves queues:
+            caseagent needs the token of an AI agent that serves queues:
               casectl agent add robot --role ai-agent --queue support
               casectl token issue robot --to robot.token
               caseagent --texts answers --token-file robot.token
 
-            Each file of the folder is one text. Its first line has the words that it is about, the rest is the answer:
+            Each file of the folder is one text. Its first line lists keywords, and the rest is \
+            the answer:
               router broadband internet
               Please switch the router off, wait for ten seconds, and switch it on again.
 
-            It writes drafts: they stand beside the answer field of whoever works on the case, and go to the customer only \
-            if a person sends them. Where it has nothing to suggest, people get the case, with the reason.
+            caseagent writes drafts. They appear next to the case's answer field, and reach the \
+            customer only if a person sends them. If it has no suggestion, it hands the case to \
+            people, with the reason.
 
-            Without a language model the text is suggested that has most of the customer's words, two at least; words of \
-            fewer than four letters don't count. With one, the model answers from the texts. Any server that takes POST \
-            /chat/completions will do; its key comes from CASEAGENT_KEY:
+            Without a language model, it suggests the text whose keywords match the most of the \
+            customer's words, at least two; words of fewer than four letters don't count. If a \
+            model is given, it answers from the texts. Any server that accepts POST \
+            /chat/completions works; its key comes from CASEAGENT_KEY:
               caseagent --texts answers --token-file robot.token \\
                 --model-url http://localhost:8080/v1 --model small
 
-            A queue can let it send by itself. What a model makes up, or a customer talks it into, then goes out unread:
+            A queue can allow it to send answers directly. Anything that the model invents, or \
+            that a customer talks it into, is then sent without review:
               casectl queue set support --ai-sends-unseen
-            There it takes new cases and answers once; the mail says that a program wrote it. Whoever writes again, or is \
-            silent for too long, goes to a person, with a summary: people alone end cases. When it is stopped, all that it \
-            has goes to people.
+            In such a queue it takes new cases and answers once; the mail says that a program \
+            wrote it. If the customer writes again or is silent for too long, the case goes to a \
+            person, with a summary. Only people end cases. When caseagent is stopped, it hands all \
+            its cases to people.
             """,
         version: "caseagent 0.1.0"
     )
 
-    @Option(help: "Nodes to ask, separated by commas.")
+    @Option(help: "Nodes to connect to, separated by commas.")
     var server: String = "127.0.0.1:7400"
 
     @Option(help: "A file with the AI agent's token.", completion: .file())
     var tokenFile: String
 
     @Option(
-        help: "The certificates to trust, PEM. [default: casenode-data/tls/ca.pem, if it is there]",
+        help: "The certificates to trust, PEM. [default: casenode-data/tls/ca.pem, if it exists]",
         completion: .file()
     )
     var ca: String?
@@ -55,15 +60,18 @@ struct CaseAgent: AsyncParsableCommand {
     @Option(help: "The folder with the texts.", completion: .directory)
     var texts: String
 
-    @Option(help: "Where a language model answers, without /chat/completions.")
+    @Option(help: "The language model's base URL, without /chat/completions.")
     var modelURL: String?
 
-    @Option(help: "Which model.")
+    @Option(help: "The model's name.")
     var model: String = ""
 
     @Option(
         help:
-            "A customer who is silent for so long after it has answered goes to a person, as 12h or 3d."
+            """
+            Hand a case to a person if the customer is silent for this long after an answer, such \
+            as 12h or 3d.
+            """
     )
     var silence: String = "3d"
 

@@ -33,7 +33,7 @@ struct Worker {
     func run() async throws {
         let me = try await client.me()
         guard me.role == .aiAgent else {
-            throw Fault("\(me.name) is no AI agent: people answer for themselves")
+            throw Fault("\(me.name) is not an AI agent: use an AI agent's token")
         }
         var changes = try client.watch(patience: Self.patience, includesHeartbeats: true)
             .makeAsyncIterator()

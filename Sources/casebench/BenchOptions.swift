@@ -7,7 +7,7 @@ import Foundation
 struct BenchOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Nodes to ask, separated by commas; connections are spread over them.",
+            "Nodes to connect to, separated by commas; connections are spread over them.",
             valueName: "host:port"
         )
     )
@@ -22,7 +22,7 @@ struct BenchOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             """
-            The certificates to trust, PEM. [default: casenode-data/tls/ca.pem, if it is there; \
+            The certificates to trust, PEM. [default: casenode-data/tls/ca.pem, if it exists; \
             without any, plain text to loopback]
             """,
             valueName: "path"
@@ -31,19 +31,19 @@ struct BenchOptions: ParsableArguments {
     )
     var ca: String?
 
-    @Flag(help: "No TLS, to any address.")
+    @Flag(help: "Disable TLS for any address.")
     var plaintext = false
 
-    @Option(help: "Callers that each wait for their answer before the next call.")
+    @Option(help: "The number of concurrent callers, each with one call in flight.")
     var inFlight: Int = 64
 
     @Option(help: "Connections that the callers share; 0 for one to each node.")
     var connections: Int = 0
 
-    @Option(help: "How long a round is, as 10s.")
+    @Option(help: "The duration of a round, such as 10s.")
     var duration: String = "10s"
 
-    @Option(help: "How long to load before the first round, as 2s; not measured, but verified.")
+    @Option(help: "Warm-up time before the first round, such as 2s; verified, but not measured.")
     var warmUp: String = "2s"
 
     @Option(help: "How many rounds.")
@@ -58,7 +58,7 @@ struct BenchOptions: ParsableArguments {
     @Option(help: "Chooses the cases; the same seed chooses the same ones.")
     var seed: UInt64 = 1
 
-    @Option(help: ArgumentHelp("Write the report there as JSON.", valueName: "path"))
+    @Option(help: ArgumentHelp("Write the report to this file as JSON.", valueName: "path"))
     var json: String?
 
     /// More callers than this are more than one process can serve honestly.
@@ -81,7 +81,7 @@ struct BenchOptions: ParsableArguments {
             throw ValidationError("--connections: 0 to 256")
         }
         guard try span(duration, "--duration") > .zero else {
-            throw ValidationError("--duration: longer than nothing")
+            throw ValidationError("--duration: must be greater than zero")
         }
         _ = try span(warmUp, "--warm-up")
     }

@@ -7,16 +7,16 @@ import Foundation
 struct Casebench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "casebench",
-        abstract: "Loads a case cluster and checks that it kept what it acknowledged.",
+        abstract: "Puts load on a cluster and checks that no acknowledged write was lost.",
         discussion: """
-            Callers run in a closed loop: each waits for its answer before its next call. Latencies
-            are those of successful calls, as a caller sees them, retries included; they are counted
-            in buckets 0.8 % wide. Afterwards everything is read back: each acknowledged comment
-            must be there exactly once, unaltered, in the version of its receipt and in its caller's
-            order; one whose outcome nobody told, at most once. On a mismatch the status is 1.
+            Callers run in a closed loop: each waits for a response before its next call. Latency \
+            is measured at the caller for successful calls, including retries, in buckets 0.8 % \
+            wide. Afterwards everything is read back. Each acknowledged comment must exist exactly \
+            once, unaltered, at the version in its receipt and in its caller's order. A comment \
+            with an unknown outcome may exist at most once. On a mismatch the exit status is 1.
 
-            A run makes a team, a queue, agents and tokens of its own, and lifts the settings staff-rate
-            and requester-rate. It never removes cases: use a cluster made for it.
+            A run creates its own team, queue, agents and tokens, and lifts the limits staff-rate \
+            and requester-rate. It never removes cases: use a dedicated cluster.
 
             EXAMPLES
               casebench comment --in-flight 256 --duration 30s --rounds 3 --json comment.json
@@ -36,7 +36,7 @@ struct Casebench: AsyncParsableCommand {
 struct CommentLoad: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "comment",
-        abstract: "Comments onto cases that exist."
+        abstract: "Comments on existing cases."
     )
 
     @OptionGroup var options: BenchOptions
@@ -63,7 +63,7 @@ struct CommentLoad: AsyncParsableCommand {
 struct LifecycleLoad: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "lifecycle",
-        abstract: "Whole lives of cases: create, take, comment, propose, accept."
+        abstract: "Full case lifecycles: create, take, comment, propose, accept."
     )
 
     @OptionGroup var options: BenchOptions
@@ -104,7 +104,7 @@ struct DeskLoad: AsyncParsableCommand {
 
     @OptionGroup var options: BenchOptions
 
-    @Option(help: "Desks that watch all changes meanwhile.")
+    @Option(help: "The number of desks that watch all changes during the run.")
     var watchers: Int = 200
 
     func validate() throws {
@@ -130,20 +130,20 @@ struct DeskLoad: AsyncParsableCommand {
 struct BrowserLoad: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "browsers",
-        abstract: "Changes of cases, until every open browser that they concern has been told.",
+        abstract: "The time until a case change reaches every open browser that it concerns.",
         discussion: """
-            Each caller changes a case once a second, so that --in-flight is the number of changes in a
-            second. The latency is that of the last browser. Each one needs a descriptor here and at
-            the node: see ulimit -n.
+            Each caller changes a case once per second, so --in-flight is the number of changes \
+            per second. Latency is measured at the last browser to be notified. Each browser needs \
+            a file descriptor here and on the node: see ulimit -n.
             """
     )
 
     @OptionGroup var options: BenchOptions
 
-    @Option(help: ArgumentHelp("The desk, in plain HTTP.", valueName: "host:port"))
+    @Option(help: ArgumentHelp("The desk's address (plain HTTP).", valueName: "host:port"))
     var desk: String = "127.0.0.1:7480"
 
-    @Option(help: "Browsers that stand open, each of another agent.")
+    @Option(help: "The number of open browsers, one per agent.")
     var browsers: Int = 2_000
 
     @Option(help: "Teams that the agents are spread over: a change concerns one of them.")
@@ -154,7 +154,7 @@ struct BrowserLoad: AsyncParsableCommand {
             throw ValidationError("--browsers: 1 to 10000")
         }
         guard (1...browsers).contains(teams) else {
-            throw ValidationError("--teams: 1 to as many as there are browsers")
+            throw ValidationError("--teams: must be from 1 to the number of browsers")
         }
     }
 

@@ -151,7 +151,7 @@ private final class Browser: ChannelInboundHandler {
                 $0.lowercased().hasPrefix("set-cookie: ")
             }
             guard let value = cookie?.dropFirst("set-cookie: ".count).split(separator: ";").first
-            else { return fail(context, "the desk let nobody in: \(answer.prefix(60))") }
+            else { return fail(context, "the desk refused the sign-in: \(answer.prefix(60))") }
             (phase, answer) = (.opening, "")
             send("GET /events HTTP/1.1\r\nHost: desk\r\nCookie: \(value)\r\n\r\n", context)
         case .opening:

@@ -5,7 +5,7 @@ import ArgumentParser
 struct Casectl: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "casectl",
-        abstract: "Cases, intake, directory and settings of a case cluster.",
+        abstract: "Manage the cases, intake, directory and settings of a cluster.",
         discussion: """
             EXAMPLES
               casectl cluster status
@@ -18,8 +18,9 @@ struct Casectl: AsyncParsableCommand {
 
             OUTPUT
               With --output json a command writes one object, on one line. Lists (case list, case
-              history, the directory's lists) and watch write one object a line, so that they can be
-              read while they run. Times are UTC, as 2025-01-31T12:00:00.000Z; what is not set is
+              history, the directory's lists) and watch write one object per line, so that they \
+            can be
+              read while they run. Times are UTC, as 2025-01-31T12:00:00.000Z; unset values are
               null.
 
             \(ExitStatus.help)

@@ -5,10 +5,10 @@ import CaseClient
 struct MailCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "mail",
-        abstract: "Mails to customers that have not left yet.",
+        abstract: "List and retry unsent mails to customers.",
         discussion: """
-            A mail that fails is tried again by itself for two days: within seconds where the mail relay could not \
-            be reached. Needs a supervisor's or an admin's token.
+            A failed mail is retried automatically for two days, and within seconds if the mail \
+            relay was unreachable. Needs a supervisor's or an admin's token.
 
             EXAMPLES
               casectl mail list
@@ -22,10 +22,10 @@ struct MailCommand: AsyncParsableCommand {
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
-            abstract: "List the mails that wait, the oldest first, and say why."
+            abstract: "List unsent mails, oldest first, with the reason."
         )
 
-        @Option(help: "At most so many, 1 to 500.")
+        @Option(help: "At most this many, 1 to 500.")
         var limit: UInt32 = 100
 
         @OptionGroup var global: GlobalOptions
@@ -52,10 +52,10 @@ struct MailCommand: AsyncParsableCommand {
     struct Retry: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "retry",
-            abstract: "Try mails at once whose last try failed: all, or those of one case."
+            abstract: "Retry failed mails now, for all cases or for one."
         )
 
-        @Argument(help: "The case's id; without it all cases' mails.")
+        @Argument(help: "The case's id. Default: all cases.")
         var id: String?
 
         @OptionGroup var global: GlobalOptions

@@ -6,9 +6,9 @@ struct WatchCommand: AsyncParsableCommand {
         commandName: "watch",
         abstract: "Follow changes of cases as they happen.",
         discussion: """
-            Begins with what happens from now on, unless told otherwise. Lost connections are taken
-            up again without gaps; each JSON line carries the token to go on from in another run.
-            Ends with --count, or with an interrupt.
+            By default, shows changes from now on. After a lost connection the watch resumes \
+            without gaps. Each JSON line has a token from which a later run can resume. Runs until \
+            --count is reached or it is interrupted.
 
             EXAMPLES
               casectl watch --queue support --status new
@@ -20,7 +20,7 @@ struct WatchCommand: AsyncParsableCommand {
     @Flag(help: "Begin with the oldest change that is kept.")
     var fromStart = false
 
-    @Option(help: "Go on after the event that carried this token.")
+    @Option(help: "Resume after the event that carried this token.")
     var resumeToken: String = ""
 
     @Option(name: .customLong("case"), help: "Only this case.")

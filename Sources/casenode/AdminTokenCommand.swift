@@ -6,14 +6,16 @@ import Foundation
 struct AdminTokenCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "admin-token",
-        abstract: "Makes a new admin token, where the last one is lost. The node must be stopped.",
+        abstract: "Creates a new admin token if the last one is lost. The node must be stopped.",
         discussion: """
-            Takes the node's own options, environment and file, to know its data directory. Stop one node, run \
-            this on its machine, and start the node again: the cluster takes the token then, which is in \
-            admin.token in that directory from there on. All others stay as they are: "casectl token list" shows \
-            them, "casectl token revoke" ends what is lost.
+            Reads the node's options, environment and configuration file to find its data \
+            directory. Stop one node, run this on its machine, and start the node again. The \
+            cluster then accepts the new token, which is written to admin.token in that directory. \
+            Other tokens stay valid: list them with "casectl token list" and revoke the lost one \
+            with "casectl token revoke".
 
-            Exit codes: 0 it is made; 78 the node runs, or the directory is no node's; 74 the disk failed.
+            Exit codes: 0 the token was created; 78 the node is running, or the directory is not a \
+            node's data directory; 74 the disk failed.
             """
     )
 

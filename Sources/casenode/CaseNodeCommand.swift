@@ -13,7 +13,7 @@ struct CaseNodeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "casenode",
         abstract:
-            "Runs a node of a case cluster; with no flags a whole one-node cluster on loopback.",
+            "Runs a cluster node. Without flags, runs a complete single-node cluster on loopback.",
         discussion: """
             Each option can also be given as an environment variable (CASENODE_LISTEN_PORT) or in a \
             YAML or JSON file (listen-port: 7400); flags win over the environment, the environment \

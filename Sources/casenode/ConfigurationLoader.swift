@@ -39,7 +39,7 @@ enum ConfigurationLoader {
         where name.hasPrefix("CASENODE_") && !known.contains(name) {
             throw ConfigurationError(
                 option: "config",
-                reason: "the environment has \(name), which is no option's"
+                reason: "the environment has \(name), which matches no option"
             )
         }
     }

@@ -6,17 +6,19 @@ import Foundation
 struct HealthCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "health",
-        abstract: "Asks the node on this machine whether it can take calls; says why not.",
+        abstract:
+            "Checks whether the node on this machine is ready for calls, and if not, prints why.",
         discussion: """
-            Takes the node's own options, environment and file, to know its operations port; most need none. \
-            A node whose operations port is 0 or in use by another can't be asked so.
+            Reads the node's options, environment and configuration file to find its operations \
+            port; usually none are needed. The check does not work if that port is 0 or used by \
+            another process.
 
-            Exit codes: 0 yes; 1 no, or nobody answers; 78 the configuration can't be used, or the operations \
-            port is off.
+            Exit codes: 0 healthy; 1 not healthy, or no response; 78 the configuration can't be \
+            used, or the operations port is off.
             """
     )
 
-    @Flag(help: "Ask only whether the process is alive: the one to restart it by.")
+    @Flag(help: "Check only that the process is alive. Use this to decide on restarts.")
     var live = false
 
     @OptionGroup var options: NodeFlags
@@ -32,7 +34,7 @@ struct HealthCommand: AsyncParsableCommand {
             guard let port = configuration.operationsPort, port > 0 else {
                 throw ConfigurationError(
                     option: "operations-listen-port",
-                    reason: "no port is known to ask at"
+                    reason: "the health check needs a fixed port"
                 )
             }
             let answer = try await OperationsProbe.get(

@@ -99,7 +99,7 @@ import Testing
         #expect(try await health.faults().isEmpty)
         #expect(health.objections.count == 1)
         health.stops()
-        #expect(health.objections == ["the node stops"])
+        #expect(health.objections == ["the node is stopping"])
         #expect(try await health.faults().isEmpty)
     }
 

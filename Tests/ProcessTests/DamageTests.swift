@@ -261,7 +261,7 @@ struct DamageTests {
         try await expect("log.meta", Self.damagedCode, ["log.meta"]) {
             try files.removeItem(atPath: $0 + "/log/log.meta")
         }
-        try await expect("the identity", Self.unusableCode, ["holds files of something else"]) {
+        try await expect("the identity", Self.unusableCode, ["holds unrelated files"]) {
             try files.removeItem(atPath: $0 + "/identity")
         }
         try await expect("an older log", Self.damagedCode, ["the log has lost"]) {

@@ -112,7 +112,7 @@ struct JoinCommandTests {
         let node = try await NodeProcess.start(first)
         let join = ["node", "join", "--no-wait", "--id"]
         let nowhere = try await refusal("node", "join", "--id", "2", "--peer-address", "0.0.0.0")
-        #expect(nowhere.contains("nowhere to reach a node at"))
+        #expect(nowhere.contains("not a reachable address"))
         let far = try await refusal("node", "join", "--id", "2", "--peer-address", "case2")
         #expect(far.contains("--listen-host 0.0.0.0 --advertise NAME:7400"))
 
@@ -162,7 +162,7 @@ struct JoinCommandTests {
         #expect(try await members().keys.sorted() == [1, 2, 3])
         #expect(try await casectl("node", "remove", "--id", "3").status == 0)
         #expect(try await refusal("node", "remove", "--id", "1").contains("casectl node replace"))
-        #expect(try await refusal("node", "remove", "--id", "9").contains("no member"))
+        #expect(try await refusal("node", "remove", "--id", "9").contains("not a member"))
         let alone = try await casectl("node", "join", "--id", "2", "--peer-address", address)
         #expect(alone.output.contains("its vote comes with a third node"), "\(alone.output)")
         #expect(try await members()[2] == address)

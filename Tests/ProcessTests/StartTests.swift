@@ -158,7 +158,7 @@ struct StartTests {
         let foreign = directory.path + "/photos"
         try FileManager.default.createDirectory(atPath: foreign, withIntermediateDirectories: true)
         try Data("sun".utf8).write(to: URL(filePath: foreign + "/holiday.jpg"))
-        try await refuse(foreign, "holds files of something else")
+        try await refuse(foreign, "holds unrelated files")
 
         let options = NodeProcess.Options(
             dataDirectory: directory.path + "/data",
@@ -180,7 +180,7 @@ struct StartTests {
         try rewrite("format 4", "shape 2")
         try await refuse(options.dataDirectory, "has no format")
         try rewrite("casecluster data directory", "somebody's directory")
-        try await refuse(options.dataDirectory, "holds files of something else")
+        try await refuse(options.dataDirectory, "holds unrelated files")
         // Another cluster's identity: the log says that it is not its own.
         let line = try #require(text.split(separator: "\n").first { $0.hasPrefix("cluster ") })
         try rewrite(String(line), "cluster 00112233445566778899aabbccddeeff")

@@ -78,7 +78,7 @@ extension ServiceContext {
     private func admit(_ actor: Actor, _ call: RPCContext) throws(WireError) {
         // A channel hands contacts in and learns what became of them: nothing else is open to it.
         guard actor.role != .intake || call.path == IntakeMethods.submit.path else {
-            throw .forbidden(actor.role, needs: "a token that is no channel's")
+            throw .forbidden(actor.role, needs: "a token that does not belong to an intake channel")
         }
         let settings = system.machine.state.settings
         let wait = rates.take(

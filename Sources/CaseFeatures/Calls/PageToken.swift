@@ -109,7 +109,7 @@ struct FeedPosition: Equatable, BinaryCodable {
 
     /// Reads a client's token.
     init(token: String, shardCount: Int, seal: TokenSeal) throws(WireError) {
-        let fault = RequestFault("resume_token", "was not given out by this cluster")
+        let fault = RequestFault("resume_token", "was not issued by this cluster")
         guard let bytes = PageToken.decode(token).flatMap(seal.open) else {
             throw WireError(fault)
         }

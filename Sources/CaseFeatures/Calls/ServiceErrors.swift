@@ -93,21 +93,25 @@ extension WireError {
                 code: Code.invalidArgument,
                 kind: .tooLarge,
                 field: "request",
-                message: "the command has \(bytes) bytes, this cluster's log takes \(limit)"
+                message:
+                    "the command has \(bytes) bytes, this cluster's log accepts at most \(limit)"
             )
         case .diskFull:
             self.init(
                 code: Code.resourceExhausted,
                 kind: .diskFull,
                 message:
-                    "the node's disk is full or hangs: it reads on, and writes again when it can",
+                    """
+                    the node's disk is full or hangs: reads still work, and writes resume when the \
+                    disk recovers
+                    """,
                 retryAfterMilliseconds: 1_000
             )
         case .unfitChange(let reason):
             self.init(
                 code: Code.failedPrecondition,
                 kind: .unfitChange,
-                message: "the membership can't be changed so now: \(reason)"
+                message: "this membership change is not possible now: \(reason)"
             )
         case .outcomeUnknown:
             self.init(
@@ -122,7 +126,8 @@ extension WireError {
             self.init(
                 code: Code.unavailable,
                 kind: .stopping,
-                message: "the node stops: repeat at another one with the same idempotency key",
+                message:
+                    "the node is stopping: retry on another node with the same idempotency key",
                 outcomeUnknown: true
             )
         }
@@ -146,11 +151,11 @@ extension WireError {
     ) -> (code: Int, kind: ErrorKind, field: String, message: String) {
         switch refusal {
         case .notInitialized:
-            (Code.unavailable, .starting, "", "the cluster is not founded yet: try again")
+            (Code.unavailable, .starting, "", "the cluster is not bootstrapped yet: try again")
         case .alreadyInitialized:
-            (Code.failedPrecondition, .alreadyDone, "", "the cluster is founded already")
+            (Code.failedPrecondition, .alreadyDone, "", "the cluster is already bootstrapped")
         case .forbidden(let role):
-            (Code.permissionDenied, .wrongRole, "", "not for the role \(role.label)")
+            (Code.permissionDenied, .wrongRole, "", "not allowed for the role \(role.label)")
         case .notFound(let field, let id):
             (Code.notFound, .notFound, field, "\(field): there is no \(id)")
         case .exists(let field, let id):
@@ -171,8 +176,10 @@ extension WireError {
         case .lastAdmin:
             (
                 Code.failedPrecondition, .lastAdmin, "name",
-                "no admin would have a token that works after that: issue another first, to an admin, "
-                    + "without a lifetime or for more than a day"
+                """
+                no admin would have a working token left: first issue another admin token, without \
+                a lifetime or valid for more than a day
+                """
             )
         case .versionUnknown(let node, let known):
             (
@@ -184,7 +191,7 @@ extension WireError {
                 Code.alreadyExists, .keyReused, "idempotency_key",
                 "the idempotency key was used with other content: use a new key"
             )
-        case .staleEpoch: (Code.aborted, .staleEpoch, "", "a newer coordinator has spoken")
+        case .staleEpoch: (Code.aborted, .staleEpoch, "", "a newer coordinator has taken over")
         case .notDue(let boundary):
             (Code.failedPrecondition, .notDue, "boundary", "not before \(boundary)")
         case .wrongNight(let expected):

@@ -38,7 +38,10 @@ struct ListService: Sendable {
             let queries = try request.lists.map { list throws(WireError) in
                 let query = try cases.context.query(list, actor)
                 guard !query.statuses.contains(.archived), !query.statuses.contains(.deleted) else {
-                    throw WireError.invalid("statuses", "only what a desk has in hand is counted")
+                    throw WireError.invalid(
+                        "statuses",
+                        "archived and deleted cases can't be counted"
+                    )
                 }
                 return query
             }
@@ -190,7 +193,7 @@ struct ListService: Sendable {
 
     /// Reads a client's token.
     static func place(_ token: String, _ sort: CaseSort) throws(WireError) -> CaseSortKey {
-        let fault = RequestFault("page_token", "was not given out by this cluster")
+        let fault = RequestFault("page_token", "was not issued by this cluster")
         guard let bytes = PageToken.decode(token), let order = bytes.first else {
             throw WireError(fault)
         }
@@ -289,18 +292,18 @@ extension ServiceContext {
             guard actor.role != .requester else {
                 throw WireError.invalid(
                     "order",
-                    "is for staff: what was promised is theirs to keep"
+                    "is for staff: service-level deadlines are internal"
                 )
             }
             query.sort = .due
         case .queue:
             guard actor.role != .requester else {
-                throw WireError.invalid("order", "is for staff: a queue's order tells of its work")
+                throw WireError.invalid("order", "is for staff: a queue's order is internal")
             }
             query.sort = .queue
             query.statuses = query.statuses.filter { $0 == .new || $0 == .escalated }
             guard !query.statuses.isEmpty else {
-                throw WireError.invalid("statuses", "only new and escalated cases queue")
+                throw WireError.invalid("statuses", "only new and escalated cases wait in a queue")
             }
         case .UNRECOGNIZED(let number):
             throw WireError.invalid("order", "\(number) is not an order")
@@ -345,7 +348,7 @@ extension ServiceContext {
             let id =
                 request.needsHelpFrom == "me" ? actor.id : PrincipalID(request.needsHelpFrom)
             guard state.principal(id)?.role == .supervisor else {
-                throw RequestFault("needs_help_from", "takes a supervisor: cases call nobody else")
+                throw RequestFault("needs_help_from", "must name a supervisor")
             }
             query.needsHelpIn = QueueList(state.queuesCalling(id))
         }

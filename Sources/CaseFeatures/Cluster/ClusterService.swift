@@ -167,7 +167,7 @@ package struct ClusterService: Sendable {
                     }
                     reply.complete(response)
                 } catch {
-                    reply.fail(RPCStatus(.cancelled, "the node stops"))
+                    reply.fail(RPCStatus(.cancelled, "the node is stopping"))
                 }
             }
         }

@@ -102,8 +102,10 @@ struct NodesService: Sendable {
         guard !target.isEverywhere else {
             throw WireError.invalid(
                 "peer_address",
-                "\(target.host) is nowhere to reach a node at: write what the other machines call its "
-                    + "machine, as case\(node).example.com:\(target.port)"
+                """
+                \(target.host) is not a reachable address: use the host name of the node's \
+                machine, such as case\(node).example.com:\(target.port)
+                """
             )
         }
         let far = context.system.machine.state.activeMembers.first {
@@ -112,8 +114,11 @@ struct NodesService: Sendable {
         if target.isEachMachinesOwn, let far {
             throw WireError.invalid(
                 "peer_address",
-                "\(target.host) is each machine's own, and node \(far.id) is at \(far.peerAddress): write "
-                    + "what the other machines call node \(node)'s, as case\(node).example.com:\(target.port)"
+                """
+                \(target.host) is a loopback address, but node \(far.id) is at \(far.peerAddress): \
+                use the host name of node \(node)'s machine, such as \
+                case\(node).example.com:\(target.port)
+                """
             )
         }
         return target
@@ -151,7 +156,7 @@ struct NodesService: Sendable {
     private func member(_ id: UInt64) throws(WireError) -> Member {
         let node = NodeID(id)
         guard let record = context.system.machine.state.member(node) else {
-            throw .noNode(node, "is no member of this cluster")
+            throw .noNode(node, "is not a member of this cluster")
         }
         guard record.isActive else { throw .noNode(node, "was removed from this cluster") }
         return record.member
@@ -173,7 +178,10 @@ struct NodesService: Sendable {
                         && (takesPart || $0.id != member.id)
             }
             if let other {
-                throw WireError.invalid("peer_address", "\(address) is node \(other.id)'s already")
+                throw WireError.invalid(
+                    "peer_address",
+                    "\(address) is already used by node \(other.id)"
+                )
             }
             // A member that never came has not said where clients reach it.
             if !takesPart { member.clientAddress = address }
@@ -312,9 +320,11 @@ extension WireError {
             code: Code.failedPrecondition,
             kind: .noPeers,
             message:
-                "other machines can't reach node \(member.id), which is on record at \(member.peerAddress). "
-                + "Restart it with --listen-host 0.0.0.0 --advertise NAME:7400, NAME being what the other "
-                + "machines call its machine, and join again"
+                """
+                other machines can't reach node \(member.id), which is on record at \
+                \(member.peerAddress). Restart it with --listen-host 0.0.0.0 --advertise \
+                NAME:7400, where NAME is its machine's host name, and join again
+                """
         )
     }
 
@@ -336,8 +346,10 @@ extension WireError {
             kind: .exists,
             field: "node_id",
             message:
-                "node \(member.id) is on record at \(member.peerAddress): casectl node set corrects that, and "
-                + "casectl node remove takes the join back"
+                """
+                node \(member.id) is on record at \(member.peerAddress): casectl node set corrects \
+                that, and casectl node remove undoes the join
+                """
         )
     }
 
@@ -348,8 +360,10 @@ extension WireError {
             kind: .inUse,
             field: "node_id",
             message:
-                "node \(node) votes in shard \(shard): put another node in its place, with casectl node "
-                + "replace --lost \(node)"
+                """
+                node \(node) votes in shard \(shard): replace it with casectl node replace --lost \
+                \(node)
+                """
         )
     }
 

@@ -145,7 +145,7 @@ struct DirectoryService: Sendable {
         var contacts: [String] = []
         for (position, address) in found.addresses.enumerated() {
             guard let uri = ContactURI.mail(address) else {
-                throw WireError.invalid("principal.addresses[\(position)]", "is no mail address")
+                throw WireError.invalid("principal.addresses[\(position)]", "is not a mail address")
             }
             contacts.append(uri)
         }
@@ -153,7 +153,7 @@ struct DirectoryService: Sendable {
             guard let uri = ContactURI.phone(phone, countryCode: countryCode) else {
                 throw WireError.invalid(
                     "principal.phones[\(position)]",
-                    "is no telephone number (a national one needs the setting country-code)"
+                    "is not a telephone number (a national one needs the setting country-code)"
                 )
             }
             contacts.append(uri)
@@ -182,7 +182,7 @@ struct DirectoryService: Sendable {
             guard let uri = ContactURI.normalized(address, countryCode: countryCode) else {
                 throw WireError.invalid(
                     "queue.addresses[\(position)]",
-                    "is no mail address, telephone number or widget:NAME"
+                    "is not a mail address, telephone number or widget:NAME"
                 )
             }
             recipients.append(uri)
@@ -233,7 +233,7 @@ struct DirectoryService: Sendable {
                 !levels.contains(where: {
                     ($0.promise, $0.priority) == (level.promise, level.priority)
                 })
-            else { throw WireError.invalid(field, "is promised twice") }
+            else { throw WireError.invalid(field, "is given twice") }
             levels.append(level)
         }
         // Written down: what the cluster's zone is later changes no promise.

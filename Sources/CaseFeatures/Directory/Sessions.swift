@@ -85,7 +85,10 @@ extension DirectoryService {
             let hash = reply.context.metadata["authorization"].flatMap(BearerToken.hash)
             guard let token = hash.flatMap(state.token(ofHash:)) else { throw .unauthenticated }
             guard token.kind == .session else {
-                throw .invalid("authorization", "is no session's token: RevokeToken ends others")
+                throw .invalid(
+                    "authorization",
+                    "is not a session token: use RevokeToken for other tokens"
+                )
             }
             context.proposeSystem(.endSession(actor.id, token.id), by: actor, scope: nil) {
                 reply.answer($0, PBDirectoryReceipt.init)

@@ -14,7 +14,7 @@ struct FiguresService: Sendable {
     static let rowsMax = 10_000
 
     static let tooMany = WireError(
-        RequestFault("days", "gives over \(rowsMax) rows: ask for fewer, or fewer parts")
+        RequestFault("days", "gives over \(rowsMax) rows: ask for fewer days or fewer groupings")
     )
 
     let context: ServiceContext

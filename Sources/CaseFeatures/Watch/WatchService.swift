@@ -81,7 +81,7 @@ final class WatchService: ShardListener {
             isDesk: request.desk && (actor.role == .agent || actor.role == .supervisor)
         )
         guard request.resumeToken.isEmpty || !request.fromStart else {
-            throw WireError.invalid("from_start", "goes with an empty resume_token only")
+            throw WireError.invalid("from_start", "requires an empty resume_token")
         }
         let incarnation = context.system.machine.state.cluster?.incarnation ?? 0
         guard request.resumeToken.isEmpty else {
@@ -202,7 +202,10 @@ extension WireError {
         code: Code.resourceExhausted,
         kind: .watchReplaced,
         message:
-            "a newer watch has taken this one's place: a caller has \(WatchPlaces.callerMax) at a time"
+            """
+            a newer watch has replaced this one: a caller can have \(WatchPlaces.callerMax) at a \
+            time
+            """
     )
 
     /// The changes behind a position are no longer kept.
@@ -210,7 +213,7 @@ extension WireError {
         code: Code.outOfRange,
         kind: .feedTooOld,
         field: "resume_token",
-        message: "changes behind this token are no longer kept: list the cases, then watch anew"
+        message: "changes after this token are no longer kept: list the cases, then watch again"
     )
 }
 

@@ -11,13 +11,18 @@ extension NodeOption {
             "id",
             \.nodeID,
             0...Int(UInt32.max),
-            "this node's id; 0: what the data directory says, or 1 for a new cluster of one"
+            """
+            this node's id; 0: the id stored in the data directory, or 1 for a new single-node \
+            cluster
+            """
         ),
         NodeOption(
             name: "initial-members",
             unit: "ID=HOST:PORT,...",
-            help: "the one, three or five nodes that found the cluster together, "
-                + "each with the address at which the others reach it; empty: this node alone",
+            help: """
+                the one, three or five nodes that bootstrap the cluster, each with its peer \
+                address; empty: only this node
+                """,
             render: { InitialMembers.render($0.initialMembers) },
             apply: { configuration, value in
                 do throws(InitialMembers.Fault) {
@@ -32,9 +37,11 @@ extension NodeOption {
             name: "join",
             unit: "ID=HOST:PORT,...",
             help:
-                "members of a running cluster to join and this node itself, each with the address at "
-                + "which the others reach it, as `casectl node join` prints it; also for members whose "
-                + "addresses have changed",
+                """
+                the members of a running cluster to join and this node, each with its peer \
+                address, as printed by `casectl node join`; also used when members' addresses have \
+                changed
+                """,
             render: { InitialMembers.render($0.join) },
             apply: { configuration, value in
                 do throws(InitialMembers.Fault) {
@@ -48,7 +55,7 @@ extension NodeOption {
         NodeOption(
             name: "cluster-id",
             unit: "32 digits",
-            help: "the cluster to join, as `casectl cluster status` shows it; goes with --join",
+            help: "the cluster to join, as shown by `casectl cluster status`; requires --join",
             render: { $0.clusterID },
             apply: { configuration, value in
                 guard value.isEmpty || Hex.decode(value)?.count == ClusterFounding.idBytes else {
@@ -61,7 +68,7 @@ extension NodeOption {
         NodeOption(
             name: "cluster-token",
             unit: "name",
-            help: "tells clusters apart; stands in the nodes' certificates as node-ID.NAME",
+            help: "the cluster's name; appears in node certificates as node-ID.NAME",
             render: { $0.clusterToken },
             apply: { configuration, value in
                 guard PeerName.isToken(value) else {
@@ -75,22 +82,27 @@ extension NodeOption {
             "peer-listen-host",
             "address",
             \.peerListenHost,
-            "the address that other nodes reach it at; empty: listen-host"
+            "the address to listen on for other nodes; empty: listen-host"
         ),
         number(
             "peer-listen-port",
             "port",
             \.peerListenPort,
             0...65_535,
-            "the port that other nodes reach it at; 0: the one that initial-members or join names, "
-                + "for a node alone \(SidePort.peerOffset) above --listen-port or a free one, kept from then on"
+            """
+            the port to listen on for other nodes; 0: this node's port in initial-members or join; \
+            a single node uses --listen-port plus \(SidePort.peerOffset), or a free port, and \
+            keeps it
+            """
         ),
         NodeOption(
             name: "advertise",
             unit: "host:port",
             help:
-                "where clients are told to reach it, and others a node that was alone; empty: listen-host, "
-                + "or the host that initial-members or join names for it, and listen-port",
+                """
+                the address advertised to clients, and to nodes that join a single node; empty: \
+                listen-host (or this node's host in initial-members or join) and listen-port
+                """,
             render: { $0.advertise },
             apply: { configuration, value in
                 guard value.isEmpty || RPCTarget(value) != nil else { return "is not HOST:PORT" }
@@ -102,8 +114,10 @@ extension NodeOption {
             "peer-certificate",
             "PEM file",
             \.peerCertificatePath,
-            "the certificate that names this node to the others (casectl tls node); empty beside peer-roots: "
-                + "the one for clients"
+            """
+            the certificate that identifies this node to its peers (casectl tls node); empty: \
+            --certificate, if peer-roots is set
+            """
         ),
         text("peer-key", "PEM file", \.peerKeyPath, "the peer certificate's key"),
         text(
@@ -116,14 +130,16 @@ extension NodeOption {
             "peer-secret-file",
             "path",
             \.peerSecretPath,
-            "for tests: nodes on loopback addresses speak plain text to each other, and prove themselves by "
-                + "this file of 32 bytes or more, which only its owner may read"
+            """
+            for tests: nodes on loopback addresses connect without TLS and authenticate with this \
+            file, which must have at least 32 bytes and be readable only by its owner
+            """
         ),
         text(
             "admin-token-file",
             "path",
             \.adminTokenPath,
-            "the first admin's token, the same on every founding node; empty: one is made"
+            "the first admin's token, the same on every initial member; empty: generate one"
         ),
     ]
 }

@@ -23,7 +23,9 @@ enum InitialMembers {
     static func parse(_ text: String) throws(Fault) -> [InitialMember] {
         let members = try list(text)
         guard counts.contains(members.count) else {
-            throw Fault(reason: "names \(members.count) nodes; one, three or five found a cluster")
+            throw Fault(
+                reason: "names \(members.count) nodes; a new cluster needs one, three or five"
+            )
         }
         return members
     }
@@ -54,8 +56,10 @@ enum InitialMembers {
         if let near, let far {
             throw Fault(
                 reason:
-                    "node \(far.id) would look for node \(near.id) on its own machine, at \(near.peerAddress): "
-                    + "write what the other machines call it"
+                    """
+                    node \(far.id) would look for node \(near.id) on its own machine, at \
+                    \(near.peerAddress): use a host name that the other machines can reach
+                    """
             )
         }
         return members.sorted { $0.id < $1.id }

@@ -7,7 +7,7 @@ extension NodeConfiguration {
     func validate() throws(ConfigurationError) {
         if dataDirectory.isEmpty { throw fault("data-directory", "must not be empty") }
         if plaintext, !Self.isLoopback(listenHost) {
-            throw fault("plaintext", "is for loopback addresses alone; \(listenHost) needs TLS")
+            throw fault("plaintext", "is only for loopback addresses; \(listenHost) needs TLS")
         }
         if plaintext, !certificatePath.isEmpty || !clientRootsPath.isEmpty {
             throw fault("plaintext", "contradicts --certificate")
@@ -15,17 +15,17 @@ extension NodeConfiguration {
         if certificatePath.isEmpty != keyPath.isEmpty {
             throw fault(
                 certificatePath.isEmpty ? "certificate" : "key",
-                "a certificate and its key go together"
+                "a certificate and its key must be given together"
             )
         }
         if consolePort != nil, plaintext, !Self.isLoopback(consoleListenHost) {
             throw fault(
                 "console-listen-host",
-                "\(consoleListenHost) needs TLS, and --plaintext has none"
+                "\(consoleListenHost) needs TLS, but --plaintext disables it"
             )
         }
         if RPCTarget(advertise)?.isEverywhere == true {
-            throw fault("advertise", "\(advertise) is nowhere to send clients to: write a name")
+            throw fault("advertise", "clients can't connect to \(advertise): use a host name")
         }
         try validatePeers()
     }
@@ -36,12 +36,15 @@ extension NodeConfiguration {
             ("peer-roots", peerRootsPath),
         ]
         if hasPeerTLS, let missing = files.first(where: { $0.1.isEmpty }) {
-            throw fault(missing.0, "peer certificate, key and roots go together")
+            throw fault(missing.0, "peer certificate, key and roots must be given together")
         }
         let (option, members) =
             join.isEmpty ? ("initial-members", initialMembers) : ("join", join)
         guard join.isEmpty == clusterID.isEmpty else {
-            throw fault(join.isEmpty ? "join" : "cluster-id", "--join and --cluster-id go together")
+            throw fault(
+                join.isEmpty ? "join" : "cluster-id",
+                "--join and --cluster-id must be given together"
+            )
         }
         let isSecret = !peerSecretPath.isEmpty
         if isSecret, hasPeerTLS {
@@ -53,7 +56,7 @@ extension NodeConfiguration {
         guard join.isEmpty || initialMembers.isEmpty else {
             throw fault(
                 "join",
-                "contradicts --initial-members: a node founds a cluster or joins one"
+                "contradicts --initial-members: a node either bootstraps a cluster or joins one"
             )
         }
         guard nodeID > 0 else { throw fault("node-id", "goes with --\(option)") }
@@ -67,7 +70,10 @@ extension NodeConfiguration {
         guard isSecret else {
             throw fault(
                 "peer-certificate",
-                "nodes prove to each other who they are: casectl tls init, casectl tls node"
+                """
+                is required for nodes to authenticate each other: see casectl tls init, casectl \
+                tls node
+                """
             )
         }
         let hosts = members.compactMap { RPCTarget($0.peerAddress)?.host }
@@ -76,7 +82,7 @@ extension NodeConfiguration {
 
     private func validateSecret(_ hosts: [String]) throws(ConfigurationError) {
         if let other = hosts.first(where: { !Self.isLoopback($0) }) {
-            throw fault("peer-secret-file", "is for loopback addresses alone; \(other) needs TLS")
+            throw fault("peer-secret-file", "is only for loopback addresses; \(other) needs TLS")
         }
     }
 
@@ -87,7 +93,10 @@ extension NodeConfiguration {
         else { return }
         throw fault(
             "listen-host",
-            "clients on other machines can't reach \(listenHost), and the nodes are on several: 0.0.0.0"
+            """
+            clients on other machines can't reach \(listenHost), and the cluster spans several \
+            machines: use 0.0.0.0
+            """
         )
     }
 

@@ -136,26 +136,33 @@ extension NodeOption {
     /// All options, in the order of the help page.
     package static let all: [NodeOption] =
         [
-            text("data-directory", "path", \.dataDirectory, "where the node keeps everything"),
+            text(
+                "data-directory",
+                "path",
+                \.dataDirectory,
+                "the directory for all of the node's data"
+            ),
             text(
                 "listen-host",
                 "address",
                 \.listenHost,
-                "the address that clients reach it at; 0.0.0.0 for all"
+                "the address to listen on for clients; 0.0.0.0 for all interfaces"
             ),
             number(
                 "listen-port",
                 "port",
                 \.listenPort,
                 0...65_535,
-                "0 takes a free one and prints it"
+                "the port for clients; 0 picks a free port and prints it"
             ),
             text(
                 "operations-listen-host",
                 "address",
                 \.operationsListenHost,
-                "the address that /livez, /readyz and /metrics are served on, in plain HTTP/1.1 "
-                    + "and to anybody who reaches it"
+                """
+                the address that serves /livez, /readyz and /metrics, in plain HTTP/1.1 without \
+                authentication
+                """
             ),
             sidePort(
                 "operations-listen-port",
@@ -167,7 +174,9 @@ extension NodeOption {
                 "console-listen-host",
                 "address",
                 \.consoleListenHost,
-                "the address that the desk for browsers is served on; with TLS unless it is a loopback one"
+                """
+                the address that serves the browser desk; uses TLS unless it is a loopback address
+                """
             ),
             sidePort(
                 "console-listen-port",
@@ -194,13 +203,16 @@ extension NodeOption {
                 "count",
                 \.shardCount,
                 1...ShardID.countMax,
-                "shards of a new cluster; fixed from then on"
+                "the number of shards in a new cluster; can't be changed later"
             ),
             text(
                 "mail-secret-file",
                 "path",
                 \.mailSecretPath,
-                "the password, or the access token, of the user in the setting mail-relay; read anew for each mail"
+                """
+                a file with the password or access token of the user in the mail-relay setting; \
+                read again for each mail
+                """
             ),
         ] + cluster + [
             number(
@@ -208,7 +220,10 @@ extension NodeOption {
                 "version",
                 \.clusterVersionMax,
                 1...Int(ClusterVersion.newest.rawValue),
-                "behave as an older program that knows no higher cluster version: to rehearse an upgrade"
+                """
+                behave like an older program that supports no higher cluster version, to rehearse \
+                an upgrade
+                """
             ),
             number(
                 "log-segment-bytes",
@@ -222,22 +237,24 @@ extension NodeOption {
                 "entries",
                 \.checkpointEntries,
                 16...10_000_000,
-                "entries applied to a shard that start a checkpoint of its SQLite file"
+                "checkpoint a shard's SQLite file after this many applied entries"
             ),
             number(
                 "checkpoint-milliseconds",
                 "milliseconds",
                 \.checkpointMilliseconds,
                 100...86_400_000,
-                "time after which whatever was applied to a shard is checkpointed"
+                "checkpoint a shard's applied entries after this time"
             ),
             number(
                 "retained-log-bytes",
                 "bytes",
                 \.retainedLogBytes,
                 64 << 10...16 << 30,
-                "log kept in memory for followers that lag, all shards together; "
-                    + "four times that at worst, for those that are there"
+                """
+                log kept in memory for lagging followers, across all shards; up to four times as \
+                much for followers that are reachable
+                """
             ),
             number(
                 "in-flight-per-shard",
@@ -274,7 +291,7 @@ extension NodeOption {
                 "phase-report",
                 "path",
                 \.phaseReportPath,
-                "count how often each phase of the log and the checkpoints ran into this file, for crash tests"
+                "for crash tests: a file that records how often each log and checkpoint phase ran"
             ),
         ]
 
@@ -318,8 +335,10 @@ extension NodeOption {
             name: name,
             unit: "port|off",
             help:
-                "\(help); derived: \(offset) above --listen-port; 0 takes a free one and prints it; "
-                + "off: none",
+                """
+                \(help); derived: --listen-port plus \(offset); 0 picks a free port and prints it; \
+                off: disabled
+                """,
             render: { $0[keyPath: path].description }
         ) {
             guard let port = SidePort($1) else {

@@ -8,8 +8,10 @@ package struct NodeRemoved: Error, Equatable, Sendable, CustomStringConvertible 
 
     /// For people: what happened and what to do.
     package var description: String {
-        "node \(node) was removed from its cluster and stops: what it held is with others. Its data "
-            + "directory is of no use any more; start a new node under a new id with --join"
+        """
+        node \(node) was removed from its cluster and stops: other nodes hold its replicas. Its \
+        data directory is of no use any more; start a new node under a new id with --join
+        """
     }
 }
 

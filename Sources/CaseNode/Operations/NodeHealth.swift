@@ -83,8 +83,9 @@ final class NodeHealth: Sendable {
     /// What speaks against sending calls here; nothing if all is well.
     var objections: [String] {
         switch phase.withLock({ $0 }) {
-        case .starting: ["the node is starting: it recovers what it has, or waits for its cluster"]
-        case .stopping: ["the node stops"]
+        case .starting:
+            ["the node is starting: it is recovering its data or waiting for its cluster"]
+        case .stopping: ["the node is stopping"]
         case .running(let running): running.objections
         }
     }
@@ -97,12 +98,12 @@ extension NodeHealth.Running {
             objections.append(
                 "the directory is behind, or its leader was not heard, for "
                     + Self.silence(context.system.replica.ageMilliseconds)
-                    + ": this node vouches for nobody's rights"
+                    + ": this node can't check permissions"
             )
         }
         if !context.clock.mayLead {
             objections.append(
-                "its clock was not compared with the others' yet: it can lead nothing"
+                "its clock was not compared with the others' yet, so it can't lead a group"
             )
         }
         let silent = context.shards.compactMap { route -> (ShardID, Int64?)? in

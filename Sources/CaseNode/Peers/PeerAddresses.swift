@@ -43,7 +43,7 @@ struct PeerAddresses {
                 throw ConfigurationError(
                     option: "join",
                     reason:
-                        "this node has not been taken in yet: give --join and --cluster-id again"
+                        "this node has not joined yet: give --join and --cluster-id again"
                 )
             }
             others = [:]

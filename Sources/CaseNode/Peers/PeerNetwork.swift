@@ -41,7 +41,7 @@ final class PeerNetwork: Sendable {
             guard addresses.isAlone else {
                 throw ConfigurationError(
                     option: "peer-certificate",
-                    reason: "this node has peers, which it may only speak to with a certificate"
+                    reason: "this node has peers and needs a certificate to connect to them"
                 )
             }
             return nil

@@ -28,20 +28,29 @@ package enum DataDirectoryError: Error, Equatable, Sendable, CustomStringConvert
     package var description: String {
         switch self {
         case .foreign(let path):
-            "\(path) holds files of something else: give an empty directory with --data-directory"
+            "\(path) holds unrelated files: give an empty directory with --data-directory"
         case .otherFormat(let path, let found, let known):
             "\(path) has data format \(found), this program knows \(known): run "
-                + (found > known ? "a newer casenode" : "the casenode that made it, or begin anew")
+                + (found > known
+                    ? "a newer casenode"
+                    : "the casenode that made it, or start with an empty directory")
         case .inUse(let path): "\(path) is in use by another casenode"
         case .otherNode(let path, let found, let expected):
-            "\(path) is node \(found)'s, and this is node \(expected): give its own directory"
+            """
+            \(path) belongs to node \(found), but this is node \(expected): use this node's own \
+            directory
+            """
         case .otherCluster(let path):
-            "\(path) belongs to another cluster than --initial-members and --cluster-token, or "
-                + "--cluster-id, name. Where the nodes have new addresses, start them with --cluster-id and "
-                + "--join instead of --initial-members"
+            """
+            \(path) belongs to another cluster than the one given by --initial-members and \
+            --cluster-token, or by --cluster-id. If the nodes have new addresses, start them with \
+            --cluster-id and --join instead of --initial-members
+            """
         case .lost(let path, let node):
-            "\(path) is empty, but node \(node) has taken part in this cluster: what it voted and "
-                + "acknowledged is gone. It must not come back under this id"
+            """
+            \(path) is empty, but node \(node) has taken part in this cluster: its votes and \
+            acknowledged writes are lost. It must not come back under this id
+            """
         case .damaged(let path, let reason): "\(path): \(reason)"
         case .io(let path, let reason), .failedSync(let path, let reason): "\(path): \(reason)"
         }
@@ -225,7 +234,7 @@ final class DataDirectory: Sendable {
         for line in lines.dropFirst() {
             let words = line.split(separator: " ")
             guard words.count == 2 else {
-                throw .damaged(path: path, reason: "a line has not two words")
+                throw .damaged(path: path, reason: "a line does not have exactly two words")
             }
             values[words[0]] = words[1]
         }

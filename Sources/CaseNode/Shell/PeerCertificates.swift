@@ -55,7 +55,7 @@ enum PeerCertificates {
         var status = stat()
         guard stat(path, &status) == 0 else { throw fault(String(cString: strerror(errno))) }
         guard status.st_mode & 0o077 == 0 else {
-            throw fault("others than its owner may read it: chmod 600")
+            throw fault("must be readable only by its owner: chmod 600")
         }
         let bytes: Data
         do {

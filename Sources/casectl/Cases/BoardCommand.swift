@@ -5,10 +5,10 @@ import ClusterPrimitives
 struct BoardCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "board",
-        abstract: "Who has how many cases, and what waits.",
+        abstract: "Show each agent's load and the waiting cases.",
         discussion: """
-            Cases are given by themselves to agents who are there and take cases: see casectl agent presence --help. \
-            What can't be given to anybody says why.
+            Cases are assigned automatically to agents who are present and available: see casectl \
+            agent presence --help. If a case can't be assigned, the board shows why.
 
             EXAMPLES
               casectl board
@@ -20,7 +20,7 @@ struct BoardCommand: AsyncParsableCommand {
     /// Between two looks: nobody waits longer for a free agent.
     private static let interval = Duration.seconds(1)
 
-    @Flag(help: "Draw it anew each second, until q or Ctrl-C.")
+    @Flag(help: "Refresh every second, until q or Ctrl-C.")
     var follow = false
 
     @OptionGroup var global: GlobalOptions

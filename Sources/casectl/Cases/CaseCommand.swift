@@ -4,10 +4,9 @@ import ArgumentParser
 struct CaseCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "case",
-        abstract: "Make, read and work on cases.",
+        abstract: "Create, read and work on cases.",
         discussion: """
-            Texts are given as an option, or on standard input where the option's value is a single
-            dash.
+            Pass a text as an option's value, or pass a single dash to read it from standard input.
 
             EXAMPLES
               casectl case create --message - --requester-address eva@example.com < letter.txt

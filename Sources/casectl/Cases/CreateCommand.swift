@@ -5,7 +5,7 @@ import CaseClient
 struct CreateCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "create",
-        abstract: "Make a case.",
+        abstract: "Create a case.",
         discussion: """
             EXAMPLES
               casectl case create --message "The door is stuck" --requester-name "Eva Lind"
@@ -14,10 +14,10 @@ struct CreateCommand: AsyncParsableCommand {
             """
     )
 
-    @Option(help: "What was said first, or - for standard input.")
+    @Option(help: "The first message, or - for standard input.")
     var message: String
 
-    @Option(help: "What it is about; without one a default title is given.")
+    @Option(help: "The case's title. If omitted, a default title is used.")
     var title: String = ""
 
     @Option(help: "The requester as a directory entry, mailto:…, tel:… or visitor:…")
@@ -35,10 +35,10 @@ struct CreateCommand: AsyncParsableCommand {
     @Option(help: "How it came in: email, chat, call or api.", transform: CaseChannel.parse)
     var channel: CaseChannel = .unspecified
 
-    @Option(help: "A fact of the channel, as number=+468123456. Repeatable.")
+    @Option(help: "A channel detail, such as number=+468123456. Repeatable.")
     var channelInfo: [String] = []
 
-    @Option(help: "Where it shall wait; the default queue without one.")
+    @Option(help: "The case's queue. If omitted, the default queue is used.")
     var queue: String = ""
 
     @Option(help: "low, normal, high or urgent.", transform: CasePriority.parse)
@@ -53,7 +53,7 @@ struct CreateCommand: AsyncParsableCommand {
     @Option(help: "A link, as follow-up-of:ID or related-to:ID. Repeatable.")
     var link: [String] = []
 
-    @Flag(help: "Own it and start at once: an agent on a call, an AI agent.")
+    @Flag(help: "Take the case immediately: for an agent on a call, or an AI agent.")
     var asOwner = false
 
     @OptionGroup var keyOption: KeyOption

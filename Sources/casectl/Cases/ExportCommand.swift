@@ -4,11 +4,12 @@ import CaseClient
 struct ExportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "export",
-        abstract: "Write cases with all that happened to them to standard output.",
+        abstract: "Write cases and their full history to standard output.",
         discussion: """
-            One JSON object a line, whatever --output says: a case as "case show" gives it, then its entries as \
-            "case history --full" does, each with the case's id as case_id. Oldest case first; archived ones are \
-            there too. Each case is written as it is when its turn comes.
+            Writes one JSON object per line, regardless of --output: a case as in "case show", \
+            then its entries as in "case history --full", each with the case's id as case_id. The \
+            oldest case comes first, and archived cases are included. Each case is written in the \
+            state it has when the export reaches it.
 
             EXAMPLES
               casectl export > everything.jsonl
@@ -20,12 +21,12 @@ struct ExportCommand: AsyncParsableCommand {
 
     @Option(
         help: """
-            Only cases that changed since then, as 2026-03-01T00:00:00Z, or within so long, as 2d.
+            Only cases changed since a time (2026-03-01T00:00:00Z) or within a duration (2d).
             """
     )
     var since: String?
 
-    @Flag(help: "Show how far it is, also where nobody watches a terminal.")
+    @Flag(help: "Show progress even without a terminal.")
     var progress = false
 
     @OptionGroup var global: GlobalOptions

@@ -7,13 +7,13 @@ struct ShowCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show one case.",
-        discussion: "JSON with --full: the case, then an entry a line."
+        discussion: "JSON with --full: the case, then one entry per line."
     )
 
     @Argument(help: "The case's id; lower case, hyphens and spaces are fine.")
     var caseID: String
 
-    @Flag(help: "With the whole conversation; mail with what it quotes.")
+    @Flag(help: "Include the whole conversation, with the quoted text in mails.")
     var full = false
 
     @OptionGroup var staleness: StaleOptions
@@ -50,16 +50,16 @@ struct FilterOptions: ParsableArguments {
     @Option(help: "Only in this queue.")
     var queue: String = ""
 
-    @Option(help: "Only of this team.")
+    @Option(help: "Only this team's cases.")
     var team: String = ""
 
-    @Option(help: "Only of this owner; me for yourself.")
+    @Option(help: "Only this owner's cases; me for yourself.")
     var owner: String = ""
 
-    @Option(help: "Only of this requester.")
+    @Option(help: "Only this requester's cases.")
     var requester: String = ""
 
-    @Option(help: "Only what calls this supervisor for help; me for yourself.")
+    @Option(help: "Only cases that need this supervisor's help; me for yourself.")
     var needsHelpFrom: String = ""
 
     var query: CaseFilter {
@@ -81,10 +81,11 @@ struct ListCommand: AsyncParsableCommand {
         commandName: "list",
         abstract: "List cases that you may see.",
         discussion: """
-            Without --status all but deleted ones, which supervisors find with --status deleted. Lists of work have no archived
-            ones either: of a queue, a team or an owner, and in the order queue or due. --find and --requester put what has ended
-            below what has not, with the date. By a customer's address or number agents also find what other teams have of
-            theirs, by title and date alone. JSON: one case a line.
+            Without --status, lists all cases except deleted ones, which supervisors find with \
+            --status deleted. Work lists (by queue, team or owner, or with --order queue or due) \
+            also omit archived cases. --find and --requester list ended cases last, with their end \
+            date. An agent who searches by a customer's address or number also sees the title and \
+            date of that customer's cases in other teams. JSON: one case per line.
 
             EXAMPLES
               casectl case list --find "berg invoice"
@@ -109,16 +110,16 @@ struct ListCommand: AsyncParsableCommand {
 
     @Flag(
         help: """
-            Only cases whose customer may want nothing more: who answered a solution, or an AI agent, or didn't answer a \
-            question.
+            Only cases that may be finished: the customer replied to a solution or to an AI agent, \
+            or did not answer a question.
             """
     )
     var mayBeOver = false
 
     @Option(
         help: """
-            newest, oldest, queue: whoever is served next, or due: whose promise is broken first. Default: newest; with --find \
-            and --requester what has not ended first.
+            newest, oldest, queue (next to be served first) or due (earliest service-level \
+            deadline first). Default: newest; --find and --requester list ended cases last.
             """
     )
     var order: Order?
@@ -126,7 +127,7 @@ struct ListCommand: AsyncParsableCommand {
     @Option(help: "At most this many.")
     var limit: Int = 50
 
-    @Flag(help: "All of them, however many.")
+    @Flag(help: "List all matching cases, without a limit.")
     var all = false
 
     @OptionGroup var staleness: StaleOptions
@@ -231,7 +232,7 @@ struct HistoryCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "history",
         abstract: "Show what happened to a case, oldest first.",
-        discussion: "JSON: one entry a line."
+        discussion: "JSON: one entry per line."
     )
 
     @Argument(help: "The case's id.")
@@ -240,7 +241,7 @@ struct HistoryCommand: AsyncParsableCommand {
     @Option(help: "Only entries above this number.")
     var after: UInt64 = 0
 
-    @Flag(help: "Mail with what it quotes, which is folded otherwise.")
+    @Flag(help: "Show the quoted text in mails, which is hidden by default.")
     var full = false
 
     @OptionGroup var staleness: StaleOptions
@@ -326,7 +327,7 @@ struct VerifyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "verify",
         abstract: "Have the cluster recompute a case's audit chain.",
-        discussion: "Ends with status 2 if a link does not hold."
+        discussion: "Exits with status 2 if the chain is broken."
     )
 
     @Argument(help: "The case's id.")

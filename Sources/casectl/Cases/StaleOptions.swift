@@ -6,20 +6,23 @@ import ClusterPrimitives
 struct StaleOptions: ParsableArguments {
     @Flag(
         help:
-            "Take what the asked node has, without asking the case's leader; says how old it may be."
+            """
+            Read from the contacted node without asking the leader. Reports how stale the result \
+            may be.
+            """
     )
     var stale = false
 
     @Option(
         help: ArgumentHelp(
-            "With --stale: no older than this, or else ask the leader after all.",
+            "With --stale: ask the leader if the node's data is older than this.",
             valueName: "time"
         )
     )
     var maxAge: String?
 
     func validate() throws {
-        guard maxAge == nil || stale else { throw ValidationError("--max-age goes with --stale") }
+        guard maxAge == nil || stale else { throw ValidationError("--max-age requires --stale") }
         _ = try limit()
     }
 

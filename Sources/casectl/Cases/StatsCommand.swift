@@ -4,10 +4,12 @@ import CaseClient
 struct StatsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "stats",
-        abstract: "What was done, day by day: cases, times, ratings.",
+        abstract: "Show daily statistics: cases, response times and ratings.",
         discussion: """
-            Days are those of the cluster's zone. Times are counted from a case's beginning, on the day of the \
-            answer or the solution. The backlog is what was not solved when the day ended, or is not now. Needs a supervisor's, a reviewer's or an admin's token.
+            Days follow the cluster's time zone. Times are measured from a case's creation and \
+            reported on the day of the answer or solution. The backlog is the number of unsolved \
+            cases at the end of the day (for today: now). Needs a supervisor's, a reviewer's or an \
+            admin's token.
 
             EXAMPLES
               casectl stats
@@ -16,11 +18,11 @@ struct StatsCommand: AsyncParsableCommand {
             """
     )
 
-    @Option(help: "The last so many days, today included.")
+    @Option(help: "The number of days to show, including today.")
     var days: UInt32 = 7
 
     @Option(
-        help: "Part each day by queue, team, agent or channel. Repeatable.",
+        help: "Break each day down by queue, team, agent or channel. Repeatable.",
         transform: FigurePart.parse
     )
     var by: [FigurePart] = []

@@ -5,13 +5,13 @@ import CaseClient
 struct ClockCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "clock",
-        abstract: "Say whether the clock of a node that is alone is right.",
+        abstract: "Accept or refuse a clock jump in a single-node cluster.",
         discussion: """
-            Where several nodes are, most clocks decide. A node alone has only its own: when
-            that steps ahead by more than a day while the node runs, or by more than 30 days
-            while it did not, time does not follow. It goes on from where it was, and people
-            can work, until an admin says that the clock is right, or the clock is set
-            right. `casectl cluster status` shows such a step.
+            With several nodes, the majority of clocks decides the time. A single node has only \
+            its own clock. If that clock jumps ahead by more than a day while the node runs, or by \
+            more than 30 days while it is stopped, cluster time ignores the jump. It continues \
+            from its previous value until an admin accepts the jump or the clock is corrected. \
+            People can keep working meanwhile. `casectl cluster status` shows such a jump.
             """,
         subcommands: [Accept.self, Refuse.self]
     )
@@ -20,10 +20,11 @@ struct ClockCommand: AsyncParsableCommand {
     struct Accept: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "accept",
-            abstract: "The machine's clock is right: time goes on from there.",
+            abstract: "Accept the jump: cluster time follows the machine's clock.",
             discussion: """
-                At once, and for good: what is due by then is done (cases close, reminders
-                leave), and tokens that have ended by then open nothing any more.
+                Takes effect immediately and can't be undone. Everything due by the new time is \
+                carried out (cases close, reminders are sent), and tokens that expire by then stop \
+                working.
 
                 EXAMPLE
                   casectl cluster status
@@ -40,10 +41,10 @@ struct ClockCommand: AsyncParsableCommand {
     struct Refuse: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "refuse",
-            abstract: "The machine's clock is wrong: time does not follow it.",
+            abstract: "Refuse the jump: cluster time ignores the machine's clock.",
             discussion: """
-                Nobody is asked again until that clock has been right once. Set it right soon:
-                other programs on the machine go by it.
+                The node does not ask again until the clock has been corrected. Correct it soon: \
+                other programs on the machine rely on it.
                 """
         )
 
@@ -56,7 +57,10 @@ struct ClockCommand: AsyncParsableCommand {
         try await Session.run(global) { session in
             let status = try await session.client.clusterStatus()
             guard status.hasClockStep else {
-                throw Failure(.refused, "node \(status.nodeID)'s clock waits for nobody's word")
+                throw Failure(
+                    .refused,
+                    "node \(status.nodeID) has no clock jump to accept or refuse"
+                )
             }
             let time = try await session.client.judgeClock(isRight: isRight, status.clockStep)
             try session.show(

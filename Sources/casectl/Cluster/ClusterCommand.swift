@@ -22,7 +22,7 @@ struct ClusterCommand: AsyncParsableCommand {
                 """
         )
 
-        @Option(help: "Wait so long for a cluster that is starting, as 30s.")
+        @Option(help: "How long to wait for a starting cluster, such as 30s.")
         var wait: String?
 
         @OptionGroup var global: GlobalOptions

@@ -6,7 +6,7 @@ import Foundation
 struct NodeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "node",
-        abstract: "Take nodes into the cluster, correct them, and replace lost ones.",
+        abstract: "Add nodes, change their addresses and replace lost ones.",
         subcommands: [Join.self, Correct.self, Remove.self, Replace.self]
     )
 
@@ -14,21 +14,21 @@ struct NodeCommand: AsyncParsableCommand {
     struct Join: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "join",
-            abstract: "Take a new node in, and follow it until it holds what it should.",
+            abstract: "Add a node and wait until it has all its replicas.",
             discussion: """
-                Says first how to start the node; it may be started before or after. Then the
-                cluster gives it copies of everything that it should hold, by itself: first it
-                only follows (learner), then it votes (voter). With two nodes one votes, because
-                the loss of either of two would stop both: the second gets its vote together
-                with the third.
+                First prints how to start the node, which you can do before or after this command. \
+                The cluster then copies the replicas to the node automatically. The node starts as \
+                a learner and later becomes a voter. A cluster of two nodes has only one voter, \
+                because with two voters the loss of either would stop it. The second node becomes \
+                a voter when the third joins.
 
-                With --to it writes a folder that has all that the node is started with: bring
-                it to the node's machine. Its certificate is signed by the first node's own authority,
-                in casenode-data/tls, or else by the one beside --ca (ca.key).
+                --to writes a folder with everything needed to start the node: copy it to the \
+                node's machine. The certificate is signed by the first node's own authority in \
+                casenode-data/tls, or else by the ca.key next to --ca.
 
-                Interrupting this command stops nothing; the same command again goes on
-                watching. A wrong address is corrected by `casectl node set`; `casectl node
-                remove` takes the join back.
+                Interrupting this command does not cancel the join; run it again to keep watching. \
+                `casectl node set` corrects a wrong address, and `casectl node remove` undoes the \
+                join.
 
                 EXAMPLES
                   casectl node join --id 2 --peer-address case2.example.com --to node-2
@@ -36,12 +36,12 @@ struct NodeCommand: AsyncParsableCommand {
                 """
         )
 
-        @Option(help: "The new node's id, which no node of the cluster ever had.")
+        @Option(help: "The new node's id. It must never have been used in this cluster.")
         var id: UInt64
 
         @Option(
             help: ArgumentHelp(
-                "Where the other nodes will reach it; without a port 7410.",
+                "The address at which other nodes reach it. Default port: 7410.",
                 valueName: "host:port"
             )
         )
@@ -49,14 +49,14 @@ struct NodeCommand: AsyncParsableCommand {
 
         @Option(
             help: ArgumentHelp(
-                "Write what the node is started with into this folder.",
+                "Write the node's configuration and certificates to this folder.",
                 valueName: "folder"
             ),
             completion: .directory
         )
         var to: String?
 
-        @Flag(help: "Do not wait until it holds what it should.")
+        @Flag(help: "Do not wait until the node has all its replicas.")
         var noWait = false
 
         @OptionGroup var global: GlobalOptions
@@ -89,8 +89,11 @@ struct NodeCommand: AsyncParsableCommand {
             guard files.isReadableFile(atPath: directory + "/ca.key") else {
                 throw Failure(
                     .badInput,
-                    "--to: there is no ca.key in \(directory) to sign the node's certificate: do this where "
-                        + "the first node was started, or without --to, with a certificate by casectl tls node"
+                    """
+                    --to: there is no ca.key in \(directory) to sign the node's certificate: run \
+                    this where the first node was started, or omit --to and create a certificate \
+                    with casectl tls node
+                    """
                 )
             }
             return directory
@@ -101,13 +104,13 @@ struct NodeCommand: AsyncParsableCommand {
     struct Replace: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "replace",
-            abstract: "Put a new node in the place of one whose disk is lost, or that is to go.",
+            abstract: "Replace a node that has lost its disk or is being retired.",
             discussion: """
-                The new node takes over every replica that the old one had or was to have, as in
-                `node join`; when the old one has nothing any more it is removed. Its id is
-                never used again: should it come back, it is refused and stops. Restarting a
-                lost node with an empty disk under its old id is refused too, since it has
-                forgotten what it promised.
+                The new node takes over every replica assigned to the old one, as in `node join`. \
+                The old node is removed once it has no replicas left. Its id is never reused: if \
+                the node comes back, it is refused and stops. A node restarted under its old id \
+                with an empty disk is refused too, because it has lost its votes and the writes it \
+                acknowledged.
 
                 EXAMPLES
                   casectl tls node --directory tls --id 4
@@ -115,10 +118,13 @@ struct NodeCommand: AsyncParsableCommand {
                 """
         )
 
-        @Option(help: "The node that is lost, or is to go.")
+        @Option(help: "The id of the node to replace.")
         var lost: UInt64
 
-        @Option(name: .customLong("with"), help: "The new node's id, above all that were used.")
+        @Option(
+            name: .customLong("with"),
+            help: "The new node's id, higher than any id used before."
+        )
         var id: UInt64
 
         @Option(

@@ -6,11 +6,11 @@ extension NodeCommand {
     struct Correct: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "set",
-            abstract: "Correct where the other nodes reach a node.",
+            abstract: "Change the address at which other nodes reach a node.",
             discussion: """
-                Before it has come or afterwards. The others look for it there at once. The node
-                itself listens where its own options say: restart it if it is to use another
-                port.
+                Works before or after the node has joined. The other nodes use the new address \
+                immediately. The node's own options still decide where it listens: restart it to \
+                change its port.
 
                 EXAMPLE
                   casectl node set --id 2 --peer-address case2.example.com
@@ -22,7 +22,7 @@ extension NodeCommand {
 
         @Option(
             help: ArgumentHelp(
-                "Where the other nodes reach it; without a port 7410.",
+                "The address at which other nodes reach it. Default port: 7410.",
                 valueName: "host:port"
             )
         )
@@ -48,10 +48,10 @@ extension NodeCommand {
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "remove",
-            abstract: "Take a join back.",
+            abstract: "Undo a join.",
             discussion: """
-                For a node that never came, or that only follows. One that votes is needed: put
-                another node in its place with `casectl node replace`. The id is not used again.
+                Removes a node that never connected or is only a learner. A voter can't be \
+                removed: use `casectl node replace` instead. The id is never reused.
 
                 EXAMPLE
                   casectl node remove --id 2

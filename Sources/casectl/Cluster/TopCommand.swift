@@ -10,9 +10,10 @@ struct TopCommand: AsyncParsableCommand {
         commandName: "top",
         abstract: "Watch nodes and groups live: leaders, lag, rates, times, disk.",
         discussion: """
-            Asks every node for its own figures, through the clients' port; needs an admin's token. In a terminal \
-            the page is drawn anew until q or Ctrl-C; elsewhere, with --once and with --output json samples are \
-            printed one after the other. Rates are those between two samples.
+            Fetches each node's metrics through the client port. Needs an admin's token. In a \
+            terminal, the page refreshes until q or Ctrl-C. Without a terminal, with --once or \
+            with --output json, samples are printed one after another. Rates are computed between \
+            two samples.
 
             EXAMPLES
               casectl cluster top
@@ -24,10 +25,10 @@ struct TopCommand: AsyncParsableCommand {
     /// The shortest time between two samples: asking oftener shows the asking.
     private static let intervalMin = Duration.milliseconds(100)
 
-    @Option(help: "Between two samples, as 2s or 500ms.")
+    @Option(help: "The time between samples, such as 2s or 500ms.")
     var interval = "2s"
 
-    @Option(help: "End after this many samples; without a terminal one, unless told otherwise.")
+    @Option(help: "Exit after this many samples. Default without a terminal: 1.")
     var count: Int?
 
     @Flag(help: "Print one sample.")

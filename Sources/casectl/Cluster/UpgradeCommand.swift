@@ -6,7 +6,10 @@ struct UpgradeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "upgrade",
         abstract:
-            "Show the version that each node knows, and raise the cluster's when all know a newer one.",
+            """
+            Show the version each node supports, and raise the cluster version if all support a \
+            newer one.
+            """,
         discussion: """
             Restart the nodes with the new program, one after the other. Until you raise the \
             version they behave as the old program did, and you can go back in the same way. \

@@ -5,10 +5,11 @@ import CaseClient
 struct AuditCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "audit",
-        abstract: "Who changed settings, queues, people and tokens.",
+        abstract: "Show who changed settings, queues, people and tokens.",
         discussion: """
-            The changes form a chain, like the entries of a case (see casectl case verify). What was removed can be \
-            brought back: casectl queue restore, team restore, agent restore. Needs an admin's token.
+            The changes form a hash chain, like the entries of a case (see casectl case verify). \
+            To undo a removal, use casectl queue restore, team restore or agent restore. Needs an \
+            admin's token.
 
             EXAMPLES
               casectl audit list
@@ -26,7 +27,7 @@ struct AuditCommand: AsyncParsableCommand {
             abstract: "List changes, the latest first."
         )
 
-        @Option(help: "At most so many, 1 to 500.")
+        @Option(help: "At most this many, 1 to 500.")
         var limit: UInt32 = 100
 
         @Option(help: "Only those before the change with this number.")
@@ -59,8 +60,8 @@ struct AuditCommand: AsyncParsableCommand {
             commandName: "verify",
             abstract: "Recompute the chain of changes.",
             discussion: """
-                Prints the last change's hash: kept elsewhere, it shows later that nothing before it was changed. \
-                Ends with status 2 if a link does not hold.
+                Prints the hash of the last change. Store it elsewhere to prove later that no \
+                earlier change was altered. Exits with status 2 if the chain is broken.
                 """
         )
 
@@ -140,7 +141,7 @@ struct BringBackCommand<Entry: RestorableEntry>: AsyncParsableCommand {
     static var configuration: CommandConfiguration {
         CommandConfiguration(
             commandName: "restore",
-            abstract: "Bring back what was removed, with all that it had but its tokens."
+            abstract: "Restore a removed entry, with everything except its tokens."
         )
     }
 

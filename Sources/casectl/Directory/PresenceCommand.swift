@@ -5,14 +5,15 @@ import CaseClient
 struct PresenceCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "presence",
-        abstract: "Say whether you take cases; a supervisor may say it of others.",
+        abstract: "Set your availability. Supervisors can set it for others.",
         discussion: """
-            available   new cases are given to you while you are there
-            away        no new ones; those that you have stay yours
-            offline     you go: colleagues may take your cases over, until you do something again
+            available   you get new cases while you are present
+            away        you get no new cases, but keep your current ones
+            offline     colleagues may take over your cases until you are active again
 
-            You are there for 10 minutes after the last thing that you did: at a desk a key or a click, here a \
-            command that changed something. None of these turns the switch on.
+            You count as present for 10 minutes after your last activity: a key press or click at \
+            the desk, or a casectl command that changed something. Activity alone does not make \
+            you available.
 
             EXAMPLES
               casectl agent presence available
@@ -23,7 +24,7 @@ struct PresenceCommand: AsyncParsableCommand {
     @Argument(help: "available, away or offline.", transform: PrincipalPresence.parse)
     var presence: PrincipalPresence
 
-    @Option(help: "Whose, by the name in the directory; your own without it.")
+    @Option(help: "The agent's name in the directory. Default: yourself.")
     var name: String?
 
     @OptionGroup var keyOption: KeyOption

@@ -5,9 +5,10 @@ import CaseClient
 struct ReplyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reply",
-        abstract: "Texts that staff send often, to choose from on the desk.",
+        abstract: "Manage saved replies, which staff can choose from at the desk.",
         discussion: """
-            {customer} and {agent} in a text stand for their names. Needs a supervisor's or an admin's token.
+            {customer} and {agent} in a text are replaced by their names. Needs a supervisor's or \
+            an admin's token.
 
             EXAMPLE
               casectl reply set "Restart the router" --text "Hello {customer}! Please restart ..."
@@ -19,10 +20,10 @@ struct ReplyCommand: AsyncParsableCommand {
     struct Set: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "set",
-            abstract: "Add a reply, or change what it says."
+            abstract: "Add a reply, or change its text."
         )
 
-        @Option(help: "What it says, or - for standard input.")
+        @Option(help: "The reply's text, or - for standard input.")
         var text: String
 
         @OptionGroup var target: NameOptions

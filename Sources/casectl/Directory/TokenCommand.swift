@@ -12,9 +12,10 @@ struct TokenCommand: AsyncParsableCommand {
               casectl token issue eva --lifetime 30d --output json
               casectl token issue eva --once      # for the desk: signs her in, in one browser
 
-            A browser that signs in gets a session, which "token list" shows as well. It ends after 30 days, at "Sign
-            out", or with "token revoke" of it or of the token that it was begun with. The last token with which an
-            admin can get in can't be revoked. Whoever has lost it makes another with "casenode admin-token".
+            A browser that signs in gets a session, which "token list" shows as well. It ends \
+            after 30 days, at "Sign out", or when you revoke the session or the token that started \
+            it. The last working admin token can't be revoked. If it is lost, create another with \
+            "casenode admin-token".
             """,
         subcommands: [Issue.self, List.self, Revoke.self]
     )
@@ -23,16 +24,22 @@ struct TokenCommand: AsyncParsableCommand {
     struct Issue: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "issue",
-            abstract: "Make a token. Its secret is shown this once; the cluster keeps only a hash."
+            abstract:
+                "Create a token. Its secret is shown only once; the cluster keeps only a hash."
         )
 
-        @Argument(help: "Whose: a name in the directory.")
+        @Argument(help: "The token's owner: a name in the directory.")
         var principal: String
 
-        @Option(help: "Good for this long, as 30d or 12h; for ever without, or for 7d with --once.")
+        @Option(
+            help: """
+                How long the token is valid, such as 30d or 12h. Default: forever, or 7d with \
+                --once.
+                """
+        )
         var lifetime: String?
 
-        @Flag(help: "It signs them in at the desk, once, and opens nothing else.")
+        @Flag(help: "Create a token that is valid only for one sign-in at the desk.")
         var once = false
 
         @Option(
@@ -110,7 +117,7 @@ struct TokenCommand: AsyncParsableCommand {
     struct Revoke: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "revoke",
-            abstract: "End a token, by its id, and the sessions that were begun with it."
+            abstract: "Revoke a token by its id, and end the sessions started with it."
         )
 
         @OptionGroup var target: NameOptions

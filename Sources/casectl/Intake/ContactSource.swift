@@ -87,7 +87,7 @@ struct ContactSource {
                 content: .failure(
                     Failure(
                         .badInput,
-                        "\(bytes) bytes, at most \(RawContact.bytesMax) are taken"
+                        "\(bytes) bytes, at most \(RawContact.bytesMax) are allowed"
                     )
                 )
             )
@@ -95,7 +95,7 @@ struct ContactSource {
             return PendingContact(
                 name: name,
                 content: .failure(
-                    Failure(.badInput, "what stands before the first 'From ' line is no message")
+                    Failure(.badInput, "the text before the first 'From ' line is not a message")
                 )
             )
         }

@@ -5,14 +5,15 @@ import CaseClient
 struct IntakeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "intake",
-        abstract: "Hand contacts in: each becomes a case, or a message on one.",
+        abstract: "Submit contacts: each becomes a case, or a message on a case.",
         discussion: """
-            A contact is recognised by its own key (Message-ID, chat id, call id): handing it in
-            again does nothing more, so a run that was interrupted is simply repeated. One that
-            can't be taken never holds up the others; it is named at the end, and the status is 2.
+            Each contact is identified by its key (Message-ID, chat id or call id). Submitting it \
+            again has no effect, so an interrupted run can simply be repeated. A rejected contact \
+            does not block the others: it is listed at the end, and the exit status is 2.
 
-            A mail server can pipe each mail into "casectl intake mail -". The status is 75, which
-            tells it to try again later, as long as nobody can take the mail: none is lost.
+            A mail server can pipe each mail into "casectl intake mail -". While the cluster can't \
+            accept mail, the exit status is 75, which tells the server to retry later. No mail is \
+            lost.
 
             EXAMPLES
               casectl intake mail letter.eml maildir/new
@@ -29,14 +30,15 @@ struct IntakeCommand: AsyncParsableCommand {
     struct Refused: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "refused",
-            abstract: "List the mails that became no case, the latest first, and say why.",
+            abstract: "List mails that did not become a case, latest first, with the reason.",
             discussion: """
-                A delivery report about no mail of yours means that somebody writes in your name elsewhere.
-                They are kept for 30 days. Needs a supervisor's or an admin's token.
+                A delivery report for a mail that you never sent means that your address is being \
+                forged. Refused mails are kept for 30 days. Needs a supervisor's or an admin's \
+                token.
                 """
         )
 
-        @Option(help: "At most so many, 1 to 500.")
+        @Option(help: "At most this many, 1 to 500.")
         var limit: UInt32 = 100
 
         @OptionGroup var global: GlobalOptions
@@ -53,7 +55,7 @@ struct IntakeCommand: AsyncParsableCommand {
     struct Mail: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "mail",
-            abstract: "Hand in messages as RFC 5322 files or mbox files."
+            abstract: "Submit messages as RFC 5322 files or mbox files."
         )
 
         @Flag(help: "The files are mbox files with many messages each.")
@@ -70,7 +72,7 @@ struct IntakeCommand: AsyncParsableCommand {
     struct Chat: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "chat",
-            abstract: "Hand in web chats, one JSON file each."
+            abstract: "Submit web chats, one JSON file each."
         )
 
         @OptionGroup var options: IntakeOptions
@@ -82,7 +84,7 @@ struct IntakeCommand: AsyncParsableCommand {
     struct Call: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "call",
-            abstract: "Hand in call records, one JSON file each."
+            abstract: "Submit call records, one JSON file each."
         )
 
         @OptionGroup var options: IntakeOptions
@@ -99,17 +101,17 @@ struct IntakeOptions: ParsableArguments {
     )
     var paths: [String]
 
-    @Option(help: "Where they shall wait, instead of where their addresses point.")
+    @Option(help: "Use this queue instead of routing by address.")
     var queue: String = ""
 
-    @Flag(help: "Show how far it is, also where nobody watches a terminal.")
+    @Flag(help: "Show progress even without a terminal.")
     var progress = false
 
     @OptionGroup var global: GlobalOptions
 
     func validate() throws {
         guard paths.filter({ $0 == "-" }).count <= 1 else {
-            throw ValidationError("there is one standard input (-)")
+            throw ValidationError("standard input (-) can be given only once")
         }
     }
 
@@ -157,7 +159,9 @@ struct IntakeOptions: ParsableArguments {
                         guard !error.isForAll, silences < (isPiped ? 1 : Self.silencesMax) else {
                             meter.end(tally.line)
                             Terminal.note("casectl: stopped at \(pending.name); \(tally.line)")
-                            Terminal.note("casectl: run it again: what was taken is recognised")
+                            Terminal.note(
+                                "casectl: run it again: contacts already accepted are skipped"
+                            )
                             throw error
                         }
                         try tally.fail(pending.name, "\(error)", session)

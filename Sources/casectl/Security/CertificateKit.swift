@@ -15,8 +15,10 @@ struct CertificateKit {
         for file in Self.fileNames where FileManager.default.fileExists(atPath: path(file)) {
             throw Failure(
                 .badInput,
-                "\(path(file)) is there already: nothing was written. Choose another directory, or "
-                    + "remove the old files if no node uses them"
+                """
+                \(path(file)) already exists: nothing was written. Choose another directory, or \
+                remove the old files if no node uses them
+                """
             )
         }
         do {
@@ -48,7 +50,7 @@ struct CertificateKit {
     func writeNode(id: UInt64, cluster: String, hosts: [String], days: Int) throws -> [String] {
         let files = ["node-\(id).pem", "node-\(id).key"]
         for file in files where FileManager.default.fileExists(atPath: path(file)) {
-            throw Failure(.badInput, "\(path(file)) is there already: nothing was written")
+            throw Failure(.badInput, "\(path(file)) already exists: nothing was written")
         }
         let (_, node) = try issue(id: id, cluster: cluster, hosts: hosts, days: days)
         do {
@@ -102,7 +104,7 @@ struct CertificateKit {
     static func explain(_ error: TransportError) -> String {
         switch error {
         case .file(let path, let number): "\(path): \(String(cString: strerror(number)))"
-        case .badRequest(let field): "this can't stand in a certificate: \(field)"
+        case .badRequest(let field): "not allowed in a certificate: \(field)"
         case .badCertificate(let reason): "no usable certificate: \(reason)"
         default: "\(error)"
         }

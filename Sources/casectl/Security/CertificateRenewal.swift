@@ -17,7 +17,7 @@ struct CertificateRenewal {
             let names = try FileManager.default.contentsOfDirectory(atPath: directory).sorted()
             let found = names.filter { $0.hasSuffix(".pem") && $0 != Self.authorityFile }
             guard !found.isEmpty else {
-                throw Failure(.notFound, "\(directory): no certificate in it but the authority's")
+                throw Failure(.notFound, "\(directory): contains only the authority's certificate")
             }
             return found
         } catch let error as CocoaError {
@@ -32,8 +32,10 @@ struct CertificateRenewal {
         guard let until = own.first?.notAfter, until > Times.now.rawValue else {
             throw Failure(
                 .badInput,
-                "\(path(Self.authorityFile)) has expired itself: nothing was written. First "
-                    + "casectl tls renew --directory \(directory) --authority"
+                """
+                \(path(Self.authorityFile)) has expired itself: nothing was written. First run \
+                casectl tls renew --directory \(directory) --authority
+                """
             )
         }
         let renewed = try files.map { file in

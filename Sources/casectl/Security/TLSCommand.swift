@@ -6,7 +6,7 @@ import HTTP2Transport
 struct TLSCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "tls",
-        abstract: "Make and look at certificates. Needs no cluster.",
+        abstract: "Create and inspect certificates. Needs no cluster.",
         subcommands: [Init.self, Node.self, Renew.self, Show.self]
     )
 
@@ -14,11 +14,13 @@ struct TLSCommand: AsyncParsableCommand {
     struct Init: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "init",
-            abstract: "Make a certificate authority, a node's and a client's certificate.",
+            abstract:
+                "Create a certificate authority, a node certificate and a client certificate.",
             discussion: """
-                Writes ca.pem, ca.key, node.pem, node.key, client.pem and client.key; keys are
-                readable by their owner alone. Nothing is overwritten. Nodes trust whoever this
-                authority signed for, so keep ca.key off them; it is needed again to add nodes only.
+                Writes ca.pem, ca.key, node.pem, node.key, client.pem and client.key. Only their \
+                owner can read the keys. Nothing is overwritten. Nodes trust every certificate \
+                that this authority signs, so keep ca.key off the nodes. You need it again only to \
+                add nodes or renew certificates.
 
                 EXAMPLES
                   casectl tls init --directory casenode-data/tls
@@ -26,13 +28,13 @@ struct TLSCommand: AsyncParsableCommand {
                 """
         )
 
-        @Option(help: "Where to; made if it is not there.")
+        @Option(help: "The output directory; created if missing.")
         var directory: String
 
         @Option(help: "Names and addresses under which nodes are reached, separated by commas.")
         var hosts: String = "localhost,127.0.0.1,::1"
 
-        @Option(help: "Valid for so many days, 1 to 3,650.")
+        @Option(help: "Validity in days, 1 to 3,650.")
         var days: Int = 825
 
         @Option(help: "A name for the authority.")
@@ -63,12 +65,13 @@ struct TLSCommand: AsyncParsableCommand {
     struct Node: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "node",
-            abstract: "Make the certificate of one node of a cluster of several.",
+            abstract: "Create the certificate for one node of a multi-node cluster.",
             discussion: """
-                Signs with the ca.pem and ca.key that `tls init` wrote into the directory, and writes
-                node-ID.pem and node-ID.key beside them. The certificate names the node and its
-                cluster, which is how nodes know each other; it serves its clients as well. Give it
-                to casenode as --certificate, its key as --key, and ca.pem as --peer-roots.
+                Signs with the ca.pem and ca.key that `tls init` wrote to the directory, and \
+                writes node-ID.pem and node-ID.key next to them. The certificate names the node \
+                and its cluster, so nodes can identify each other. It is also the server \
+                certificate for clients. Pass it to casenode as --certificate, its key as --key, \
+                and ca.pem as --peer-roots.
 
                 EXAMPLES
                   casectl tls init --directory tls
@@ -76,19 +79,19 @@ struct TLSCommand: AsyncParsableCommand {
                 """
         )
 
-        @Option(help: "Where the authority is; the certificate goes there too.")
+        @Option(help: "The authority's directory. The certificate is written there too.")
         var directory: String
 
-        @Option(help: "The node's id, 1 and up, as casenode's --node-id has it.")
+        @Option(help: "The node's id, 1 or higher: the same as casenode's --node-id.")
         var id: UInt64
 
         @Option(help: "Names and addresses under which clients reach it, separated by commas.")
         var hosts: String = "localhost,127.0.0.1,::1"
 
-        @Option(help: "The cluster's name, as casenode's --cluster-token has it.")
+        @Option(help: "The cluster's name: the same as casenode's --cluster-token.")
         var cluster: String = "casecluster"
 
-        @Option(help: "Valid for so many days, 1 to 3,650.")
+        @Option(help: "Validity in days, 1 to 3,650.")
         var days: Int = 825
 
         func validate() throws {
@@ -111,15 +114,15 @@ struct TLSCommand: AsyncParsableCommand {
     struct Renew: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "renew",
-            abstract: "Make certificates valid for longer: the same keys and names.",
+            abstract: "Renew certificates, keeping their keys and names.",
             discussion: """
-                Signs with the ca.pem and ca.key in the directory, and puts the new certificate in the
-                place of the old one; keys stay as they are. Without --id or --authority: every
-                certificate in the directory but the authority's own. A node that runs takes a renewed
-                file by itself, within 10 s, without a restart.
+                Signs with the ca.pem and ca.key in the directory and replaces the old \
+                certificate. Keys do not change. Without --id or --authority, renews every \
+                certificate in the directory except the authority's. A running node loads a \
+                renewed file within 10 s, without a restart.
 
-                An authority that has expired comes first; then its ca.pem goes to every node and every
-                client, and the certificates that it has signed stay good.
+                If the authority has expired, renew it first and copy its ca.pem to every node and \
+                client. The certificates that it has signed stay valid.
 
                 EXAMPLES
                   casectl tls renew --directory tls
@@ -137,7 +140,7 @@ struct TLSCommand: AsyncParsableCommand {
         @Flag(help: "Only the authority's own certificate, ca.pem.")
         var authority = false
 
-        @Option(help: "Valid for so many days from now on, 1 to 3,650.")
+        @Option(help: "Validity in days from now, 1 to 3,650.")
         var days: Int = 825
 
         func validate() throws {
@@ -165,7 +168,7 @@ struct TLSCommand: AsyncParsableCommand {
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "show",
-            abstract: "Show whom a certificate names, and until when."
+            abstract: "Show a certificate's names and expiry date."
         )
 
         @Argument(help: "A PEM file.", completion: .file())

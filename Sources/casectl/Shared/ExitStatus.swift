@@ -25,13 +25,13 @@ enum ExitStatus: Int32 {
           2   some of several items failed; they are named on standard error
           64  wrong usage
           65  bad input: a text, a file, an id, a field
-          66  no such case, name or file, or not for you
+          66  no such case, name or file, or you may not see it
           69  no answer in time; the message says if the command may have been carried out
-          75  somebody was faster: the case has another version by now; from "intake ... -": nobody
-              could take it, hand it in again
-          76  a rule of the domain said no
+          75  conflict: the case has changed meanwhile; for "intake ... -":
+              a temporary failure, submit the contact again
+          76  refused by a business rule
           77  no token, a wrong one, or not permitted
-          141 the reader of the output went away, as head does
+          141 the output pipe was closed, for example by head
         """
 }
 
@@ -60,16 +60,18 @@ extension CaseClientError {
             "look at it again (casectl case show), decide, and repeat with "
                 + "--expect-version \(currentVersion ?? 0)"
         case .unavailable where lacksRoots && !outcomeUnknown && kind.isEmpty:
-            "no certificates to trust were found, so plain text was tried, which \(servers) may not take: name "
-                + "them with --ca or CASECTL_CA; the first start of a node writes them to "
-                + "casenode-data/tls/ca.pem"
+            """
+            no certificates to trust were found, so plain text was tried, which \(servers) may not \
+            accept: pass the certificates with --ca or CASECTL_CA; the first start of a node \
+            writes them to casenode-data/tls/ca.pem
+            """
         case .unavailable, .deadlineExceeded:
             outcomeUnknown && idempotencyKey != nil
                 ? "repeat the same command with --key \(idempotencyKey ?? "")"
                 : "is a node running at \(servers)? See --server, --ca, --plaintext and --timeout"
-        case .alreadyExists where kind == "exists": "what is there is changed with set"
+        case .alreadyExists where kind == "exists": "use set to change an existing entry"
         case .alreadyExists: "use another --key for another request"
-        case .outOfRange: "read the state anew and watch without --resume-token"
+        case .outOfRange: "read the state again and watch without --resume-token"
         default: nil
         }
     }

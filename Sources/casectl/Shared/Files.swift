@@ -39,7 +39,10 @@ enum Files {
             throw Failure(.notFound, "\(path): no such file")
         }
         guard !isDirectory.boolValue, let handle = FileHandle(forReadingAtPath: path) else {
-            throw Failure(.badInput, "\(path): can't be read: is it a file, and may you?")
+            throw Failure(
+                .badInput,
+                "\(path): can't be read: is it a file, and do you have permission?"
+            )
         }
         return handle
     }
@@ -65,7 +68,7 @@ enum Files {
     /// Fails if there is a file already: secrets are never overwritten.
     static func requireAbsent(_ path: String) throws(Failure) {
         guard access(path, F_OK) != 0 else {
-            throw Failure(.badInput, "\(path): is there already; name a new file")
+            throw Failure(.badInput, "\(path): already exists; name a new file")
         }
     }
 

@@ -7,7 +7,9 @@ import Foundation
 struct GlobalOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Nodes to ask, separated by commas. [env: CASECTL_SERVER; default: 127.0.0.1:7400]",
+            """
+            Nodes to connect to, separated by commas. [env: CASECTL_SERVER; default: 127.0.0.1:7400]
+            """,
             valueName: "host:port"
         )
     )
@@ -23,7 +25,7 @@ struct GlobalOptions: ParsableArguments {
         help: ArgumentHelp(
             """
             A file with the access token. [env: CASECTL_TOKEN_FILE; default: \
-            casenode-data/admin.token, if it is there]
+            casenode-data/admin.token, if it exists]
             """,
             valueName: "path"
         ),
@@ -35,7 +37,7 @@ struct GlobalOptions: ParsableArguments {
         help: ArgumentHelp(
             """
             The certificates to trust, PEM. [env: CASECTL_CA; default: casenode-data/tls/ca.pem, \
-            if it is there; without any, plain text to loopback]
+            if it exists; without any, plain text to loopback]
             """,
             valueName: "path"
         ),
@@ -45,7 +47,7 @@ struct GlobalOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "A certificate to show to the server, PEM. [env: CASECTL_CERT]",
+            "The client certificate, PEM. [env: CASECTL_CERT]",
             valueName: "path"
         ),
         completion: .file()
@@ -61,7 +63,7 @@ struct GlobalOptions: ParsableArguments {
     )
     var certKey: String?
 
-    @Flag(help: "No TLS, to any address: only where somebody else protects the network.")
+    @Flag(help: "Disable TLS for any address. Use only on a protected network.")
     var plaintext = false
 
     @Option(help: "How long a call may take, retries included, as 10s or 500ms.")

@@ -32,7 +32,10 @@ enum Times {
         }
         throw Failure(
             .badInput,
-            "'\(text)' is no time: write 2025-01-31T12:00:00Z, with the zone, or a span as 2h"
+            """
+            '\(text)' is not a time: write 2025-01-31T12:00:00Z, with the zone, or a duration such \
+            as 2h
+            """
         )
     }
 
