@@ -3,23 +3,23 @@
 #     podman-compose -f Deploy/compose.yaml up --detach          (or docker compose)
 #     podman-compose -f Deploy/compose.yaml --profile tools run --rm casectl cluster status
 #
-# The first start makes an authority, a certificate for each node and the first admin's token (`init`). Nodes reach each
-# other, and casectl reaches them, over the network of this file; on this machine they are at 127.0.0.1:7401 to 7403.
-# On several machines take each node's block there, with addresses that the others reach: one machine that ends would
-# end three nodes.
+# The first start makes an authority, a certificate for each node and the first admin's token
+# (`init`). Nodes reach each other, and casectl reaches them, over the network of this file; on this
+# machine they are at 127.0.0.1:7401 to 7403. If this machine fails, all three nodes fail. To avoid
+# that, move each node's block to its own machine, with addresses that the others can reach.
 #
 # Environment, or a file .env beside this one:
 #   CASECLUSTER_IMAGE            the image (localhost/casecluster:latest; built from this clone where it is missing)
 #   CASECLUSTER_PORT_1 ... _4    where this machine's clients reach the nodes (7401 ... 7404)
 #   CASECLUSTER_DESK_1 ... _3    where this machine's browsers reach their desks (7481 ... 7483)
-#   CASECLUSTER_NETWORK          the first three numbers of the network's addresses, for one that is in use (10.89.74)
+#   CASECLUSTER_NETWORK          the first three numbers of the subnet, if the default is in use (10.89.74)
 #   CASECLUSTER_HOSTS            further names for the nodes' certificates, separated by commas
 #   CASECLUSTER_ID, CASECLUSTER_JOIN   for node4 alone: see Deploy/runbooks/lost-node.md
 name: casecluster
 
 x-hardened: &hardened
   image: ${CASECLUSTER_IMAGE:-localhost/casecluster:latest}
-  # Nothing of the image is written to; what a program needs to write goes into its volumes.
+  # The image is read-only. Programs write only to their volumes.
   read_only: true
   tmpfs:
     - /tmp:size=64m,mode=1777
@@ -28,8 +28,8 @@ x-hardened: &hardened
   security_opt:
     - no-new-privileges:true
 
-# Addresses that stay. An engine's own names go with a container that is down, and what some of them do with a question
-# for a name that is gone (podman's before version 4.7) holds up the questions for all others.
+# Fixed addresses. An engine drops the DNS name of a stopped container, and in some engines (podman
+# before 4.7) a lookup of a missing name delays all other lookups.
 x-hosts: &hosts
   - node1:${CASECLUSTER_NETWORK:-10.89.74}.11
   - node2:${CASECLUSTER_NETWORK:-10.89.74}.12
@@ -42,12 +42,12 @@ x-node: &node
     context: ..
     dockerfile: Deploy/Containerfile
   extra_hosts: *hosts
-  # Waits for `init` by itself; its comment says why.
+  # The script waits for `init`; see its comment for the reason.
   entrypoint: ["start-node"]
-  # A node that ends comes back, with all that it had acknowledged. One that says that it is damaged (65), removed (77)
-  # or wrongly configured (78) ends again and again until somebody reads its log: Deploy/runbooks.
+  # A node that exits is restarted with all acknowledged data. A node that is damaged (65), removed
+  # (77) or misconfigured (78) keeps exiting: read its log and see Deploy/runbooks.
   restart: unless-stopped
-  # A stop hands over what the node leads and lets open calls end, for 10 s at most.
+  # A stopping node transfers leadership and lets open calls finish, for at most 10 s.
   stop_grace_period: 30s
   healthcheck:
     test: ["CMD", "casenode", "health"]
@@ -55,11 +55,11 @@ x-node: &node
     timeout: 5s
     retries: 3
     start_period: 60s
-  # Threads are some dozens, whatever the load.
+  # A node has a few dozen threads, regardless of load.
   pids_limit: 512
   deploy:
     resources:
-      # Hints for a small cluster: caches and the retained log take what there is, up to this.
+      # Suggested limits for a small cluster. Caches and the retained log grow up to them.
       limits:
         cpus: "2"
         memory: 2g
@@ -135,7 +135,8 @@ services:
       - "127.0.0.1:${CASECLUSTER_PORT_3:-7403}:7400"
       - "127.0.0.1:${CASECLUSTER_DESK_3:-7483}:7480"
 
-  # Takes the place of a node that was lost; the next one after it is a copy of this block with 5 in every place.
+  # Replaces a lost node. For the next replacement, copy this block and change the id to 5
+  # throughout.
   node4:
     <<: *node
     profiles:
@@ -156,7 +157,7 @@ services:
     ports:
       - "127.0.0.1:${CASECLUSTER_PORT_4:-7404}:7400"
 
-  # Certificates and the first token, once; nodes wait for them. A later start finds everything there.
+  # Creates the certificates and the first token on the first start. The nodes wait for them.
   init:
     <<: *hardened
     entrypoint: ["make-certificates"]

@@ -1,5 +1,5 @@
-# What Deploy/test-containers needs of a container engine, whichever it is. Sourced.
-# Sets engine (podman or docker) and compose_command; makes the image.
+# Container engine helpers, sourced by Deploy/test-containers. Sets engine (podman or docker) and
+# compose_command, and builds the image.
 
 swift_image=docker.io/library/swift:6.3-bookworm
 runtime_image=docker.io/library/debian:bookworm-slim
@@ -27,7 +27,7 @@ install_compose() {
     "$own_tools/venv/bin/pip" install --quiet --disable-pip-version-check podman-compose
 }
 
-# Without systemd podman can keep neither cgroups nor events its usual way.
+# Without systemd, podman's default cgroup manager and event log don't work.
 configure_podman() {
     if [ -d /run/systemd/system ] || [ -n "${CONTAINERS_CONF:-}" ]; then return; fi
     mkdir -p "$own_tools"
@@ -69,7 +69,8 @@ find_engine() {
 
 has_image() { $engine image inspect "$1" >/dev/null 2>&1; }
 
-# Debian's slim image where it is here or can be fetched; otherwise Debian's own packages, installed into a folder.
+# Uses Debian's slim image if it is present or can be pulled. Otherwise builds a base image from
+# Debian's packages.
 find_runtime() {
     if has_image "$runtime_image"; then return; fi
     if has_image "$made_image"; then
@@ -81,7 +82,7 @@ find_runtime() {
         skip "no base image: $runtime_image can't be fetched, and there is no debootstrap"
     fi
     echo "  no registry: the base image is made by debootstrap"
-    # In a shell of its own, whose end removes the folder however it comes: it has some 300 MB.
+    # The subshell removes the folder (about 300 MB) however it exits.
     (
         root=$(mktemp -d "${TMPDIR:-/tmp}/casecluster-base.XXXXXX")
         trap 'rm -rf "$root" "$root.log"' EXIT
@@ -93,7 +94,7 @@ find_runtime() {
     runtime_image=$made_image
 }
 
-build_image() { # its name, where programs are that were built outside
+build_image() { # image name, directory of prebuilt programs
     find_runtime
     local programs=built
     if has_image "$swift_image"; then
@@ -103,7 +104,7 @@ build_image() { # its name, where programs are that were built outside
         echo "  skipped: building the programs inside (there is no $swift_image here); those of $2 are taken"
         if [ ! -x "$2/casenode" ]; then Deploy/prepare && Deploy/build; fi
     fi
-    # An empty folder where nothing is given: the file that names it must find it.
+    # The Containerfile refers to this folder, so it must exist even if it is empty.
     rm -rf .build/container
     mkdir -p .build/container
     if [ $programs = given ]; then
@@ -114,7 +115,7 @@ build_image() { # its name, where programs are that were built outside
     fi
     if [ ! -x "$2/casebench" ]; then Deploy/prepare && Deploy/build --product casebench; fi
     local options=()
-    # The older format of the two knows health checks; docker writes it anyway.
+    # Only the older docker image format supports health checks. Docker uses it by default.
     if [ "$engine" = podman ]; then options=(--format docker); fi
     $engine build "${options[@]}" --file Deploy/Containerfile --tag "$1" \
         --build-arg PROGRAMS=$programs --build-arg SWIFT_IMAGE="$swift_image" \
@@ -122,8 +123,8 @@ build_image() { # its name, where programs are that were built outside
         { tail -n 20 "$work/build.out"; exit 1; }
 }
 
-# Podman keeps every step as an image without a name, for the next build: those of this one are of no use to anybody.
-remove_steps() { # what the build has printed
+# Podman caches every build step as an unnamed image. The steps of this build are never reused.
+remove_steps() { # the build's output
     if [ "$engine" != podman ] || [ ! -e "$1" ]; then return; fi
     local step
     for step in $(sed -n 's/^--> \([0-9a-f]*\)$/\1/p' "$1" | tac); do
@@ -131,8 +132,8 @@ remove_steps() { # what the build has printed
     done
 }
 
-# A kernel with the first version of control groups may fail to freeze a busy container (runc: "unable to freeze"): asked
-# again, then stopped by a signal, which is the same to a container of one process.
+# With cgroups v1, freezing a busy container may fail (runc: "unable to freeze"). Retry, then stop
+# it with a signal, which is equivalent for a single-process container.
 pause() { # its name
     local _
     for _ in 1 2 3 4 5; do
@@ -146,7 +147,7 @@ unpause() {
     $engine unpause "$1" >/dev/null 2>&1 || $engine kill --signal CONT "$1" >/dev/null
 }
 
-# Podman leaves the timing to systemd, which may be missing: then the check is run here.
+# Podman schedules health checks through systemd, which may be missing. If so, run the check here.
 is_healthy() {
     if [ "$engine" = podman ]; then
         podman healthcheck run "$1"

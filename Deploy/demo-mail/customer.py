@@ -24,7 +24,7 @@ class Customer:
         self.port = port
 
     def send(self, subject, text, answers=None):
-        """Sends a mail, and gives its Message-ID. `answers` is the mail that it belongs to."""
+        """Sends a mail and returns its Message-ID. `answers` is the mail that it replies to."""
         mail = EmailMessage()
         mail["From"] = f"{self.name.capitalize()} Kund <{self.address}>"
         mail["To"] = SUPPORT
@@ -46,14 +46,14 @@ class Customer:
             except (OSError, smtplib.SMTPException):
                 if time.monotonic() > deadline:
                     raise
-                time.sleep(0.5)  # As a mail program keeps it in its outbox while the server is away.
+                time.sleep(0.5)  # Retry while the server is down, as a mail program does.
 
     def answer(self, mail, text):
         subject = mail["Subject"]
         return self.send(subject if subject.startswith("Re:") else f"Re: {subject}", text, mail)
 
     def mails(self):
-        """All that is in the mailbox, in the order in which it came."""
+        """Returns all mails in the mailbox, in order of arrival."""
         box = imaplib.IMAP4("127.0.0.1", self.port + 1)
         try:
             box.login(self.name, "x")
@@ -68,7 +68,7 @@ class Customer:
             box.logout()
 
     def expect(self, is_it, seconds=30):
-        """Waits for a mail. (Python's IMAP has no IDLE: it looks, as mail programs without it do.)"""
+        """Polls for a mail, because Python's IMAP has no IDLE."""
         deadline = time.monotonic() + seconds
         while True:
             for mail in self.mails():
