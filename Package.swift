@@ -1,7 +1,7 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-// Arrows point down only: a target lists what stands below it, and Deploy/test breaks on any other import.
+// A target depends only on lower layers. Deploy/test fails on any import that is not listed here.
 
 let nio: Target.Dependency = .product(name: "NIOCore", package: "swift-nio")
 let nioPosix: Target.Dependency = .product(name: "NIOPosix", package: "swift-nio")
@@ -36,7 +36,7 @@ let systemLibraries: [Target] = [
         providers: [.apt(["libnghttp2-dev"])]
     ),
     .systemLibrary(name: "COpenSSL", pkgConfig: "openssl", providers: [.apt(["libssl-dev"])]),
-    // What SQLite is told through variadic functions; the rest of it is GRDB's module.
+    // Wraps SQLite's variadic configuration functions. GRDB's module provides the rest of SQLite.
     .systemLibrary(
         name: "CSQLiteSettings",
         pkgConfig: "sqlite3",
@@ -50,7 +50,7 @@ let systemLibraries: [Target] = [
     .systemLibrary(name: "CGMime", pkgConfig: "gmime-3.0", providers: [.apt(["libgmime-3.0-dev"])]),
 ]
 
-/// No clock, no random source, no files, no network.
+/// Pure targets use no clock, random source, files or network.
 let pureTargets: [Target] = [
     .target(name: "ClusterPrimitives", dependencies: ["COpenSSL"]),
     .target(name: "CaseModel", dependencies: ["ClusterPrimitives"]),
@@ -89,7 +89,8 @@ let shellTargets: [Target] = [
         ]
     ),
     .target(name: "ReplicaDriver", dependencies: ["ClusterPrimitives", "RaftCore"]),
-    // Replicas on lanes and event loops that it is given: the server's are threads, the simulator's take simulated time.
+    // Runs replicas on injected lanes and event loops. The server injects real threads; the
+    // simulator injects ones that run in simulated time.
     .target(
         name: "ShardRuntime",
         dependencies: [
@@ -102,7 +103,7 @@ let shellTargets: [Target] = [
         name: "CaseDelivery",
         dependencies: ["CCurl", "CGMime", "COpenSSL", "ClusterPrimitives", "CaseModel"]
     ),
-    // The product, one folder a feature. Consensus and log are not for features.
+    // The product's features, one folder each. Features must not use consensus or the log directly.
     .target(
         name: "CaseFeatures",
         dependencies: [
@@ -171,7 +172,7 @@ let programs: [Target] = [
 ]
 
 let tests: [Target] = [
-    // A program as somebody else would write it: it sees what CaseClient shows, and nothing else.
+    // A sample third-party program. It can use only the public API of CaseClient.
     .executableTarget(
         name: "outside",
         dependencies: ["CaseClient"],
@@ -318,12 +319,14 @@ let tests: [Target] = [
     ),
 ]
 
-// Deploy/simulate --faults sets this: the faults that the simulator must find.
+// `Deploy/simulate --faults` sets this variable to compile in deliberate bugs that the simulator
+// must find.
 let settings: [SwiftSetting] =
     Context.environment["CASECLUSTER_FAULTS"] == "1" ? [.define("CASECLUSTER_FAULTS")] : []
 for target in pureTargets + shellTargets + programs + tests { target.swiftSettings = settings }
 
-// Deploy/check sets this: the test targets to build, so that a changed line is tested in seconds.
+// Deploy/check sets this variable to build only some test targets, so that a small change is tested
+// in seconds.
 let chosen = Context.environment["CASECLUSTER_TESTS"]?.split(separator: ",").map(String.init)
 let chosenTests = tests.filter { $0.type != .test || chosen?.contains($0.name) ?? true }
 

@@ -1,7 +1,8 @@
 #pragma once
 #include <curl/curl.h>
 
-// Options and answers go through variadic functions, which Swift can't call: one door for each type.
+// libcurl sets options and returns information through variadic functions, which Swift cannot call. These wrappers
+// cover one argument type each.
 
 typedef size_t (*ccurl_transfer)(char *bytes, size_t size, size_t count, void *context);
 
@@ -23,7 +24,7 @@ static inline CURLcode ccurl_set_transfer(CURL *handle, CURLoption option, ccurl
 
 typedef int (*ccurl_listener)(CURL *handle, curl_infotype kind, char *bytes, size_t count, void *context);
 
-// What goes to and fro.
+// Registers a callback that observes the traffic in both directions.
 static inline CURLcode ccurl_listen(CURL *handle, ccurl_listener listener, void *context) {
     curl_easy_setopt(handle, CURLOPT_DEBUGFUNCTION, listener);
     curl_easy_setopt(handle, CURLOPT_DEBUGDATA, context);

@@ -2,8 +2,8 @@
 #include <gmime/gmime.h>
 #include <stdbool.h>
 
-// GObject's casts are C macros, which Swift cannot call. Each cast here checks the run-time type and
-// answers NULL for another one, so that a wrong cast is an ordinary nil in Swift.
+// GObject's casts are C macros, which Swift cannot call. These wrappers check the run-time type and return NULL on a
+// mismatch, so a wrong cast is nil in Swift.
 
 static inline GMimeMultipart *cgmime_as_multipart(GMimeObject *object) {
     return GMIME_IS_MULTIPART(object) ? (GMimeMultipart *)object : NULL;
@@ -38,12 +38,12 @@ static inline const guint8 *cgmime_memory_bytes(GMimeStream *stream, gsize *coun
     return array == NULL ? NULL : array->data;
 }
 
-// Swift sees the objects as pointers of different types: one door for all of them.
+// Releases any GObject. Swift imports the objects as distinct pointer types, so this takes an untyped pointer.
 static inline void cgmime_unref(gpointer object) {
     if (object != NULL) g_object_unref(object);
 }
 
-// iconv_open answers (iconv_t)-1, not NULL, where it fails.
+// On failure, iconv_open returns (iconv_t)-1 rather than NULL.
 static inline bool cgmime_iconv_is_open(GIConv converter) {
     return converter != (GIConv)-1;
 }
@@ -52,7 +52,7 @@ static inline GMimeObject *cgmime_text_part_as_object(GMimeTextPart *part) {
     return (GMimeObject *)part;
 }
 
-// UTF-8 in lines that every mail server takes.
+// Sets the text as quoted-printable UTF-8, which every mail server accepts.
 static inline void cgmime_set_text(GMimeTextPart *part, const char *text) {
     g_mime_text_part_set_charset(part, "utf-8");
     g_mime_text_part_set_text(part, text);

@@ -13,7 +13,7 @@
 #include <openssl/x509.h>
 #include <openssl/x509v3.h>
 
-// Swift can't call function-like macros; each of these is one macro with its types written out.
+// Swift cannot call function-like macros, so each function here wraps one with explicit types.
 
 static inline int shim_SSL_CTX_tls13_only(SSL_CTX *context) {
     return SSL_CTX_set_min_proto_version(context, TLS1_3_VERSION) == 1
@@ -36,7 +36,7 @@ static inline long shim_BIO_memory(BIO *bio, char **start) { return BIO_get_mem_
 
 static inline int shim_BIO_clear(BIO *bio) { return (int)BIO_reset(bio); }
 
-/// An empty memory BIO says "retry", not "end of file".
+/// Makes an empty memory BIO report "retry" instead of "end of file".
 static inline void shim_BIO_retry_when_empty(BIO *bio) { BIO_set_mem_eof_return(bio, -1); }
 
 static inline EVP_PKEY *shim_EVP_P256_key(void) { return EVP_EC_gen("P-256"); }
@@ -70,7 +70,7 @@ static inline int shim_names_get(const STACK_OF(GENERAL_NAME) *names, int index,
 
 static inline void shim_names_free(STACK_OF(GENERAL_NAME) *names) { GENERAL_NAMES_free(names); }
 
-/// Adds one subject alternative name to a stack that the caller owns; 1 if it worked.
+/// Adds a subject alternative name to a stack that the caller owns. Returns 1 on success.
 static inline int shim_names_add(STACK_OF(GENERAL_NAME) *names, int kind,
                                  const unsigned char *bytes, int length) {
     GENERAL_NAME *name = GENERAL_NAME_new();

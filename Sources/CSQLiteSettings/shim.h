@@ -5,13 +5,14 @@
 
 // Settings that SQLite takes through variadic functions or untyped pointers, which Swift can't pass.
 
-// No count of all memory in use, for which every allocation of every thread locks a mutex. Before anything else.
+// Disables SQLite's memory statistics, which lock a global mutex on every allocation. Call this before any other SQLite
+// function.
 static inline int casecluster_sqlite_without_memory_count(void) {
     return sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
 }
 
-// Opens a file, and waits while the process or the machine has no descriptor left: that passes. SQLite would report it as a
-// file that can't be opened, as if the disk had failed.
+// Opens a file, and retries while the process or machine is out of file descriptors. That condition is temporary, but
+// SQLite would report it like a disk failure.
 static inline int casecluster_open_when_possible(const char *path, int flags, int mode) {
     const struct timespec pause = {0, 10 * 1000 * 1000};
     int descriptor;
@@ -20,7 +21,8 @@ static inline int casecluster_open_when_possible(const char *path, int flags, in
     return descriptor;
 }
 
-// Has SQLite open its files so. It begins to run with this, so that it comes after the other settings.
+// Makes SQLite open files with `casecluster_open_when_possible`. This call initializes SQLite, so it must follow the
+// other settings.
 static inline int casecluster_sqlite_waits_for_descriptors(void) {
     sqlite3_vfs *files = sqlite3_vfs_find("unix");
     if (!files || files->iVersion < 3) return SQLITE_NOTFOUND;

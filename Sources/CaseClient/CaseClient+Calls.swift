@@ -4,9 +4,10 @@ import NIOCore
 import RPC
 import SwiftProtobuf
 
-/// One call: attempts, pauses, at most one hop to a leader each, all within one deadline.
+/// The retry loop of a call. Each attempt follows at most one redirect to a leader, and all
+/// attempts and pauses share one deadline.
 extension CaseClient {
-    /// Reads: no key; an outcome is never unknown.
+    /// Performs a read. Reads need no idempotency key and never report an unknown outcome.
     func read<In: Message, Out: Message>(
         _ method: ProtocolMethod<In, Out>,
         _ message: In,
@@ -15,7 +16,7 @@ extension CaseClient {
         try await answer(method, message, options).value
     }
 
-    /// A read, and the metadata that came with its answer.
+    /// Performs a read and returns the response with its metadata.
     func answer<In: Message, Out: Message>(
         _ method: ProtocolMethod<In, Out>,
         _ message: In,
@@ -31,7 +32,8 @@ extension CaseClient {
         }
     }
 
-    /// Commands: every attempt carries the same key, which is the options', the message's own, or a fresh one.
+    /// Sends a command with the same idempotency key in every attempt. Uses the key from the
+    /// options, otherwise the message's key, otherwise a new key.
     func command<In: KeyedRequest, Out: Message>(
         _ method: ProtocolMethod<In, Out>,
         _ message: In,
@@ -49,7 +51,8 @@ extension CaseClient {
         }
     }
 
-    /// One call with all its attempts. A command that needs no key is one: when it fails, it may have been carried out.
+    /// Performs a call with retries. Commands without a key use this directly, so that a failure
+    /// can report an unknown outcome.
     func call<In: Message, Out: Message>(
         _ method: ProtocolMethod<In, Out>,
         _ request: In,
@@ -64,7 +67,7 @@ extension CaseClient {
         }
         let identity = try identity(options.token ?? configuration.token)
         let metadata = staleness.map { identity.plain.merging($0) } ?? identity.plain
-        // Who does with an older state needs no leader.
+        // Stale reads may go to any node.
         let mayFollow = configuration.followsLeaders && staleness == nil
         let shard = mayFollow ? (request as? any CaseBound)?.shard : nil
         var trial = Trial(
@@ -73,7 +76,8 @@ extension CaseClient {
         )
         trial.givesUp = configuration.unreachableDeadline.map { .now() + TimeAmount($0) }
         while true {
-            // Only what is about a case has one leader to follow; a leader out of reach is asked through others.
+            // Only a request about a single case has a leader to follow. If that leader is
+            // unreachable, other nodes forward the request.
             let follows = shard != nil && !trial.hasLostLeader
             let sent = follows ? identity.following : metadata
             var node = shard.flatMap { follows ? nodes.leader(of: $0) : nil } ?? nodes.preferred()
@@ -138,8 +142,8 @@ extension CaseClient {
                 metadata: answer.trailers
             )
         } catch {
-            // Carried out, and answered in a form that this library can't read: repeating changes
-            // nothing.
+            // The server executed the call, but this library cannot decode the response. A retry
+            // would not help.
             throw CaseClientError(
                 code: .internal,
                 kind: "damaged",
@@ -149,14 +153,15 @@ extension CaseClient {
     }
 }
 
-/// What a call was answered, and the metadata at its end.
+/// A call's response and its trailing metadata.
 struct Answer<Value: Sendable>: Sendable {
     let value: Value
     let metadata: RPCMetadata
 }
 
 extension CaseClient {
-    /// An answer names the shard's leader, or its node leads itself.
+    /// Records the shard's leader: the node named in the response, or the responding node if none
+    /// is named.
     private func learn(_ shard: ShardID, from answer: RPCReply, of node: Nodes.Node) {
         guard let address = answer.trailers[ShardLeaders.trailer] else {
             return nodes.learn(shard, node.endpoint)
@@ -165,18 +170,18 @@ extension CaseClient {
     }
 }
 
-/// What is known about a call between its attempts. A value, so that its rules can be tested alone.
+/// The retry state of a call. It is a value type, so its rules can be tested in isolation.
 struct Trial {
     let retry: CaseRetryPolicy
     let ends: NIODeadline
-    /// Attempts begun.
+    /// The number of attempts started.
     var attempts = 0
-    /// An attempt failed: whoever was thought to lead is asked through others from here on, who know of a
-    /// new leader first, and reach one that this side can't.
+    /// True after a failed attempt. Later attempts go through other nodes, which learn of a new
+    /// leader sooner and may reach a leader that the client cannot.
     var hasLostLeader = false
-    /// When to stop if no node could be connected to until then; nil once one was.
+    /// The deadline for connecting to any node. Nil once a connection has succeeded.
     var givesUp: NIODeadline?
-    /// An earlier attempt may have been carried out, or may yet be.
+    /// True if an earlier attempt may have taken effect, or still may.
     private var isOpen = false
 
     init(retry: CaseRetryPolicy, ends: NIODeadline) {
@@ -184,17 +189,19 @@ struct Trial {
         self.ends = ends
     }
 
-    /// Doublings of the first attempt's time at most: then it is far above any deadline, and would overflow.
+    /// Limits how often the attempt timeout doubles, to avoid overflow. At this limit, the timeout
+    /// far exceeds any deadline.
     private static let doublingsMax = 16
 
-    /// How long the attempt that was just begun may take.
+    /// Returns the timeout of the current attempt.
     func patience(_ first: Duration) -> TimeAmount {
         precondition(attempts >= 1, "no attempt was begun")
         return TimeAmount(first * (1 << min(attempts - 1, Self.doublingsMax)))
     }
 
-    /// Takes in how an attempt ended, and fills in what only this side can know: silence leaves the
-    /// outcome open, unless nothing was sent; an answer that carries a detail says itself whether it does.
+    /// Records a failed attempt and determines whether its outcome is unknown. Without a response,
+    /// the outcome is unknown unless nothing was sent. If the server sent an error detail, that
+    /// detail decides.
     mutating func note(
         _ failure: CaseClientError,
         isNeverSent: Bool = false
@@ -208,7 +215,7 @@ struct Trial {
         return failure
     }
 
-    /// The leader's address, when the answer was that another node leads.
+    /// Returns the leader's address if the failure is a redirect to another node.
     func hop(after failure: CaseClientError) -> String? {
         guard !failure.refused, !failure.outcomeUnknown, attempts < retry.attemptsMax else {
             return nil
@@ -216,20 +223,21 @@ struct Trial {
         return failure.leader
     }
 
-    /// Only what was not answered is tried again: no refusal, no bad request, no missing right.
+    /// Returns true only for transient failures. Refusals, invalid requests and permission errors
+    /// are not retried.
     func mayRetry(after failure: CaseClientError) -> Bool {
         guard !failure.refused, attempts < retry.attemptsMax, givesUp.map({ $0 > .now() }) ?? true
         else { return false }
         switch failure.code {
         case .unavailable, .deadlineExceeded: return true
-        case .resourceExhausted: return failure.retryAfter != nil  // It says so itself.
+        case .resourceExhausted: return failure.retryAfter != nil  // The server suggested a retry.
         default: return false
         }
     }
 
-    /// The call's end: the last failure, with what the attempts before it left open. A refusal
-    /// under the same key settles them: had one been carried out, its result would have been the
-    /// answer.
+    /// Returns the call's final error. Its outcome is unknown if that of any attempt was, unless
+    /// the last attempt was refused. A refusal proves that no attempt succeeded, because the server
+    /// would have returned the result stored under the key.
     func verdict(_ failure: CaseClientError) -> CaseClientError {
         var failure = failure
         failure.attempts = attempts
@@ -237,7 +245,7 @@ struct Trial {
         return failure
     }
 
-    /// Codes that a call ends with when nobody said what became of it.
+    /// Returns true for status codes that do not reveal whether the call took effect.
     private static func isSilence(_ code: CaseClientError.Code) -> Bool {
         switch code {
         case .unavailable, .deadlineExceeded, .cancelled, .internal, .unknown, .dataLoss: true

@@ -3,9 +3,9 @@ import ClusterPrimitives
 
 /// Cases: commands and reads.
 extension CaseClient {
-    /// Makes a case. Only `message` must be set; staff also name the requester.
+    /// Creates a case. Only `message` is required; staff must also name the requester.
     ///
-    /// Sets the idempotency key unless the options or the message bring one.
+    /// Generates an idempotency key unless the options or the message provide one.
     @discardableResult
     public func create(
         _ new: CaseDraft,
@@ -14,15 +14,15 @@ extension CaseClient {
         try await command(CasesMethods.create, new, options)
     }
 
-    /// Does one action on a case.
+    /// Performs one action on a case.
     ///
     /// - Parameters:
-    ///   - action: what to do.
-    ///   - caseID: 13 characters, as people read it out; checked before anything is sent.
-    ///   - version: the version that the decision was made on; nil for whatever it is now.
+    ///   - action: the action to perform.
+    ///   - caseID: the 13-character case ID. It is validated before anything is sent.
+    ///   - version: the case version that the caller last read; nil skips the check.
     ///   - options: key, deadline and token of this call.
-    /// - Returns: the case's version, status and owner after it.
-    /// - Throws: `stale-version` with `currentVersion` when somebody was faster.
+    /// - Returns: the case's version, status and owner after the action.
+    /// - Throws: `stale-version` with `currentVersion` if another caller changed the case first.
     @discardableResult
     public func execute(
         _ action: CaseOperation,
@@ -36,17 +36,20 @@ extension CaseClient {
         return try await command(CasesMethods.execute, request, options)
     }
 
-    /// Gives what somebody has in hand to a colleague, or back to its queues: they are ill, or had to leave. For supervisors.
-    /// Their switch is turned off first, so that they get no new cases.
+    /// Moves an agent's active cases to a colleague or back to their queues, for example when the
+    /// agent is ill. The agent is first set to away, so that they get no new cases. For
+    /// supervisors.
     ///
-    /// A case that changes hands meanwhile is left alone. Done again after a failure, it goes on with the rest.
+    /// A case that changes concurrently is skipped. After a failure, call this again to move the
+    /// remaining cases.
     /// - Parameters:
-    ///   - agent: who has it.
-    ///   - colleague: who gets it, also beyond their maximum; nil for the queues.
-    ///   - reason: stands in each case's history.
+    ///   - agent: the current owner.
+    ///   - colleague: the new owner, whose case limit is ignored; nil returns the cases to their
+    ///     queues.
+    ///   - reason: recorded in each case's history.
     ///   - options: deadline and token of each call.
     ///   - moved: called after each case.
-    /// - Throws: what ended it; what was moved until then stays where it is.
+    /// - Throws: the first error. Completed moves are not rolled back.
     public func relieve(
         _ agent: String,
         to colleague: String? = nil,
@@ -109,7 +112,8 @@ extension CaseClient {
         try await read(CasesMethods.list, query, options)
     }
 
-    /// Says that the caller looks at a case. Returns who else of staff has in the last minute.
+    /// Reports that the caller is viewing a case. Returns the other staff who viewed it in the last
+    /// minute.
     public func look(
         at caseID: String,
         options: CaseCallOptions = CaseCallOptions()
@@ -118,7 +122,7 @@ extension CaseClient {
         return try await read(CasesMethods.look, request, options).names
     }
 
-    /// What was counted of cases in the last days, today included, parted as asked for.
+    /// Returns case statistics for the last `days` days, including today, grouped by `parts`.
     public func figures(
         days: UInt32 = 1,
         by parts: [FigurePart] = [],
@@ -131,7 +135,8 @@ extension CaseClient {
         return try await read(CasesMethods.figures, request, options).rows
     }
 
-    /// Counts what each of some lists would have: 1 to 50 of them, in their order.
+    /// Counts the cases that match each of 1 to 50 filters. The counts are in the order of the
+    /// filters.
     public func count(
         _ lists: [CaseFilter],
         options: CaseCallOptions = CaseCallOptions()
@@ -140,7 +145,8 @@ extension CaseClient {
         return try await read(CasesMethods.count, request, options).counts
     }
 
-    /// The mails to customers that wait longest, and how many wait in all. For supervisors and admins.
+    /// Returns the oldest undelivered mails to customers, and the total number of undelivered
+    /// mails. For supervisors and admins.
     public func mails(
         limit: UInt32 = 0,
         options: CaseCallOptions = CaseCallOptions()
@@ -150,7 +156,7 @@ extension CaseClient {
         return (page.mails, page.count)
     }
 
-    /// The mails that became no case, the latest first. For supervisors and admins.
+    /// Returns the mails that intake refused, newest first. For supervisors and admins.
     public func refusedMails(
         limit: UInt32 = 0,
         options: CaseCallOptions = CaseCallOptions()
@@ -158,7 +164,8 @@ extension CaseClient {
         try await read(IntakeMethods.refused, .with { $0.limit = limit }, options).mails
     }
 
-    /// Has mails tried at once whose last try failed: those of one case, or all. Returns how many.
+    /// Immediately retries the failed mails of one case, or of all cases. Returns the number of
+    /// mails.
     @discardableResult
     public func retryMails(
         of caseID: String? = nil,
@@ -169,8 +176,8 @@ extension CaseClient {
         return try await read(CasesMethods.retryMails, request, options).count
     }
 
-    /// Reads one page of a history: entries above `number`. See `entries(of:)` for all pages. `wholeTexts` gives mail
-    /// with what it quotes, which is folded otherwise.
+    /// Reads one page of history entries after `number`. See `entries(of:)` for all pages. Quoted
+    /// text in mails is collapsed unless `wholeTexts` is true.
     public func history(
         _ caseID: String,
         after number: UInt64 = 0,
@@ -186,7 +193,7 @@ extension CaseClient {
         return try await read(CasesMethods.history, request, options)
     }
 
-    /// Has the cluster recompute a case's audit chain.
+    /// Asks the cluster to verify a case's audit chain.
     public func verify(
         _ caseID: String,
         options: CaseCallOptions = CaseCallOptions()

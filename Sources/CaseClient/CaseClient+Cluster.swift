@@ -1,21 +1,22 @@
 import CaseProtocol
 
-/// The cluster itself, and contacts from channels.
+/// Cluster administration and contact intake.
 extension CaseClient {
-    /// What the answering node knows of the cluster.
+    /// Returns the responding node's view of the cluster.
     public func clusterStatus(
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> ClusterStatus {
         try await read(ClusterMethods.status, PBStatusRequest(), options)
     }
 
-    /// Says whether the answering node's clock is right, which has stepped ahead. Needs an admin.
+    /// Confirms or rejects a forward jump of the responding node's clock. Needs an admin.
     /// - Parameters:
-    ///   - isRight: time goes on from that clock at once; what is due by then is done, which can't be taken back.
-    ///   - step: as `clusterStatus` has shown it.
+    ///   - isRight: if true, cluster time jumps immediately and all timers due by then fire. This
+    ///     cannot be undone.
+    ///   - step: the jump that `clusterStatus` reported.
     ///   - options: deadline and token of this call.
-    /// - Returns: the time from now on, in milliseconds since 1970.
-    /// - Throws: `failedPrecondition` where the clock shows no such step, or another one by now.
+    /// - Returns: the resulting cluster time, in milliseconds since 1970.
+    /// - Throws: `failedPrecondition` if the clock has no jump, or a different one.
     @discardableResult
     public func judgeClock(
         isRight: Bool,
@@ -29,20 +30,20 @@ extension CaseClient {
         return try await call(ClusterMethods.judgeClock, request, options).value.time
     }
 
-    /// What the answering node itself does and has: counters, sizes, its replicas. Needs an admin.
+    /// Returns the responding node's metrics: counters, sizes and replica states. Needs an admin.
     public func nodeLoad(
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> NodeLoad {
         try await read(ClusterMethods.load, PBLoadRequest(), options)
     }
 
-    /// What the answering node's own replicas hold: equal on all nodes at the same applied index. Needs
-    /// an admin; reads every row.
+    /// Returns checksums of the responding node's replicas. They are equal on all nodes at the same
+    /// applied index. Reads every row. Needs an admin.
     /// - Parameters:
-    ///   - shards: of these; empty for all.
+    ///   - shards: the shards to checksum; empty selects all.
     ///   - options: deadline and token of this call.
-    /// - Returns: by shard.
-    /// - Throws: as every read.
+    /// - Returns: one checksum per shard.
+    /// - Throws: the same errors as any other read.
     public func checksums(
         of shards: [UInt32] = [],
         options: CaseCallOptions = CaseCallOptions()
@@ -52,8 +53,8 @@ extension CaseClient {
         return try await read(ClusterMethods.checksums, request, options).shards
     }
 
-    /// Raises the cluster's version. Older programs don't start afterwards. Needs an admin.
-    /// - Throws: `failedPrecondition` if a node does not answer, or does not know `version`.
+    /// Raises the cluster version. Older binaries cannot start afterwards. Needs an admin.
+    /// - Throws: `failedPrecondition` if a node does not respond or does not support `version`.
     public func upgrade(
         to version: UInt32,
         options: CaseCallOptions = CaseCallOptions()
@@ -82,7 +83,7 @@ extension CaseClient {
         return try await command(ClusterMethods.setSetting, request, options).setting
     }
 
-    /// Past and coming nights, the latest first; at most 100.
+    /// Returns up to 100 past and upcoming nightly runs, newest first.
     public func nights(
         count: UInt32 = 10,
         options: CaseCallOptions = CaseCallOptions()
@@ -92,17 +93,17 @@ extension CaseClient {
         return try await read(ClusterMethods.nights, request, options).nights
     }
 
-    /// Takes one contact in: it becomes a case, or a message on one.
+    /// Submits a contact, which creates a case or adds a message to one.
     ///
-    /// Its own key (Message-ID, chat id, call id) makes it safe to hand in again, so it takes no
-    /// other.
+    /// The contact's own key (Message-ID, chat ID, call ID) makes retries safe, so no idempotency
+    /// key is needed.
     ///
     /// - Parameters:
-    ///   - contact: its bytes, at most `RawContact.bytesMax`.
-    ///   - queue: overrides the queue that the contact's address would choose.
+    ///   - contact: the raw contact, at most `RawContact.bytesMax` bytes.
+    ///   - queue: overrides the queue that the contact's address routes to.
     ///   - options: deadline and token of this call.
-    /// - Returns: its case, and what was done the first time.
-    /// - Throws: `invalid-argument` for what can't be read; never for what was taken before.
+    /// - Returns: the contact's case, and the outcome of its first submission.
+    /// - Throws: `invalid-argument` if the contact cannot be parsed. A duplicate is not an error.
     public func submit(
         _ contact: RawContact,
         queue: String = "",

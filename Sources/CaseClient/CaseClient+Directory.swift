@@ -1,12 +1,13 @@
 import CaseProtocol
 
-/// When an entry of the directory is put in place of what there is.
+/// A precondition for writing a directory entry.
 public enum DirectoryCondition: Sendable, Hashable {
-    /// In any case: adds it, or replaces the entry of that name as a whole.
+    /// Adds the entry unconditionally, and entirely replaces any entry with the same name.
     case always
-    /// Only if there is none of that name; otherwise the error's kind is `exists`.
+    /// Requires that no entry has this name. Otherwise the error's kind is `exists`.
     case isNew
-    /// Only if the directory still has this version; otherwise the error's kind is `directory-changed`.
+    /// Requires that the directory still has this version. Otherwise the error's kind is
+    /// `directory-changed`.
     case directoryVersion(UInt64)
 
     fileprivate var fields: (onlyNew: Bool, version: UInt64) {
@@ -18,8 +19,8 @@ public enum DirectoryCondition: Sendable, Hashable {
     }
 }
 
-/// The directory: principals, teams, queues, tokens. Changes need an admin's token, tokens a supervisor's; all staff
-/// see teams, queues and colleagues.
+/// The directory of principals, teams, queues and tokens. Changes need an admin. Supervisors can
+/// list tokens, and all staff can list teams, queues and colleagues.
 extension CaseClient {
     /// Adds or replaces a principal. Returns the directory's new version, as all changes here do.
     @discardableResult
@@ -53,7 +54,7 @@ extension CaseClient {
         try await put(DirectoryMethods.putQueue, condition, options) { $0.queue = queue }
     }
 
-    /// Removes a principal: its tokens end, its cases are released.
+    /// Removes a principal, invalidates its tokens and releases its cases.
     @discardableResult
     public func removePrincipal(
         _ name: String,
@@ -71,13 +72,14 @@ extension CaseClient {
         try await change(DirectoryMethods.removeTeam, name, options)
     }
 
-    /// Brings something back that was removed, with all that it had but its tokens.
+    /// Restores a removed entry with all of its data except tokens.
     /// - Parameters:
     ///   - subject: `team`, `queue` or `principal`.
-    ///   - name: its name.
+    ///   - name: the entry's name.
     ///   - options: key, deadline and token of this call.
     /// - Returns: the directory's version after the change.
-    /// - Throws: `not-found` where nothing of that name was removed, or it has an heir by now (`exists`).
+    /// - Throws: `not-found` if no entry with this name was removed, or `exists` if the name is in
+    ///   use again.
     @discardableResult
     public func restore(
         _ subject: String,
@@ -91,7 +93,8 @@ extension CaseClient {
         return try await command(DirectoryMethods.restore, request, options).directoryVersion
     }
 
-    /// Changes of the directory and the settings, with their authors: the latest first, 1 to 500 of them. For admins.
+    /// Returns up to `limit` (1 to 500) changes to the directory and the settings, newest first,
+    /// with their authors. For admins.
     public func changes(
         below number: UInt64 = 0,
         limit: UInt32 = 0,
@@ -104,21 +107,23 @@ extension CaseClient {
         return try await read(DirectoryMethods.changes, request, options).changes
     }
 
-    /// Has the cluster recompute the chain that these changes form. For admins.
+    /// Asks the cluster to verify the audit chain of directory changes. For admins.
     public func verifyChanges(
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> DirectoryVerification {
         try await read(DirectoryMethods.verifyChanges, PBVerifyChangesRequest(), options)
     }
 
-    /// Turns the switch that says whether somebody takes cases.
+    /// Sets whether an agent accepts new cases.
     ///
     /// - Parameters:
-    ///   - presence: available takes cases, away takes no new ones; offline is gone too, until they do something again.
-    ///   - name: whose, by the name in the directory; nil for the token's own principal.
+    ///   - presence: `available` accepts new cases and `away` does not. `offline` also marks the
+    ///     agent as absent until their next activity.
+    ///   - name: the agent's name in the directory; nil for the caller.
     ///   - options: key, deadline and token of this call.
     /// - Returns: the directory's version after the change.
-    /// - Throws: not permitted for another's presence, unless by a supervisor.
+    /// - Throws: a permission error if a caller who is not a supervisor sets another agent's
+    ///   presence.
     @discardableResult
     public func setPresence(
         _ presence: PrincipalPresence,
@@ -132,12 +137,12 @@ extension CaseClient {
         return try await command(DirectoryMethods.setPresence, request, options).directoryVersion
     }
 
-    /// Says that the caller is there: they have typed or clicked.
+    /// Reports that the caller has typed or clicked and is therefore present.
     ///
     /// - Parameters:
-    ///   - caseID: the case that they type on; nil for none.
+    ///   - caseID: the case on which the caller is typing, if any.
     ///   - options: deadline and token of this call.
-    /// - Throws: not permitted for others than staff.
+    /// - Throws: a permission error if the caller is not staff.
     public func stay(
         typingOn caseID: String? = nil,
         options: CaseCallOptions = CaseCallOptions()
@@ -146,7 +151,7 @@ extension CaseClient {
         _ = try await read(DirectoryMethods.here, request, options)
     }
 
-    /// Whose token the call carries.
+    /// Returns the principal that owns the call's token.
     public func me(
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> Principal {
@@ -170,7 +175,7 @@ extension CaseClient {
         try await pages(DirectoryMethods.listReplies, \.replies, \.name, options)
     }
 
-    /// Who has how many cases, and what waits.
+    /// Returns each agent's case load and the waiting cases.
     public func board(
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> Board {
@@ -186,7 +191,7 @@ extension CaseClient {
         try await change(DirectoryMethods.removeQueue, name, options)
     }
 
-    /// Ends a token, and the sessions that were begun with it.
+    /// Revokes a token and the sessions that were started with it.
     @discardableResult
     public func revokeToken(
         _ tokenID: String,
@@ -195,14 +200,16 @@ extension CaseClient {
         try await change(DirectoryMethods.revokeToken, tokenID, options)
     }
 
-    /// Makes a token. The secret is shown this once; a call repeated under its key gets none.
+    /// Issues a token. The secret is returned only once; a repeated call with the same key omits
+    /// it.
     ///
     /// - Parameters:
-    ///   - principal: whose, by its name in the directory.
-    ///   - lifetime: as `30d` or `12h`; nil for ever, or for a week where it signs in once.
-    ///   - signsInOnce: it signs in at the desk, once, and opens nothing else.
+    ///   - principal: the directory name of the token's owner.
+    ///   - lifetime: for example `30d` or `12h`. Nil means unlimited, or one week for a one-time
+    ///     sign-in token.
+    ///   - signsInOnce: if true, the token is valid only for a single sign-in at the desk.
     ///   - options: key, deadline and token of this call.
-    /// - Returns: the token's id, its secret, and when it ends.
+    /// - Returns: the token's ID, secret and expiry time.
     /// - Throws: `not-found` for a name that is not in the directory.
     public func issueToken(
         for principal: String,
@@ -218,21 +225,23 @@ extension CaseClient {
         return try await command(DirectoryMethods.issueToken, request, options)
     }
 
-    /// Begins a session with the call's token, as a browser does: its secret is the token of the calls that follow.
+    /// Starts a session with the call's token, as a browser does. Use the returned secret as the
+    /// token of later calls.
     public func signIn(
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> SignedIn {
         try await command(DirectoryMethods.signIn, PBSignInRequest(), options)
     }
 
-    /// Ends the session whose token the call carries, and no other token.
+    /// Ends the calling session. Other tokens stay valid.
     public func signOut(
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) {
         _ = try await command(DirectoryMethods.signOut, PBSignOutRequest(), options)
     }
 
-    /// The directory's version now: for a change that rests on what is read after it.
+    /// Returns the directory's current version. Call this before reading entries that a conditional
+    /// change will be based on.
     public func directoryVersion(
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> UInt64 {
@@ -250,14 +259,14 @@ extension CaseClient {
         try await pages(DirectoryMethods.listPrincipals, \.principals, \.name, options)
     }
 
-    /// Somebody by name; nil if the directory has nobody of that name.
+    /// Returns the principal with this name, or nil if there is none.
     public func principal(
         named name: String,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> Principal? {
         var request = PBListDirectoryRequest()
         request.pageSize = Self.pageRows
-        // The last place that is surely before it, in the order of names' bytes.
+        // Start the page at a prefix of the name, which always sorts before the name.
         request.after = String(name.dropLast())
         while true {
             let page = try await read(DirectoryMethods.listPrincipals, request, options)
@@ -290,7 +299,7 @@ extension CaseClient {
         try await pages(DirectoryMethods.listTokens, \.tokens, \.tokenID, options)
     }
 
-    /// Rows asked for at a time: the most that a server gives.
+    /// The page size to request, which is the server's maximum.
     private static let pageRows: UInt32 = 500
 
     private func change(
@@ -313,8 +322,7 @@ extension CaseClient {
         return try await command(method, request, options).directoryVersion
     }
 
-    /// Walks all pages. A page that is empty or does not move on ends the walk, whatever `more`
-    /// says.
+    /// Reads all pages. Stops at a page that is empty or makes no progress, even if `more` is true.
     private func pages<Page: DirectoryPage, Row>(
         _ method: ProtocolMethod<PBListDirectoryRequest, Page>,
         _ rows: KeyPath<Page, [Row]>,

@@ -1,16 +1,17 @@
 import CaseProtocol
 
-/// Nodes that come and go. Needs an admin.
+/// Cluster membership changes. These calls need an admin.
 extension CaseClient {
-    /// Takes a node into the cluster, which then gives it what it should hold by itself. Repeats without harm.
+    /// Adds a node to the cluster, which then sends it its replicas automatically. Idempotent.
     /// - Parameters:
-    ///   - id: the new node's, which no node of the cluster ever had.
-    ///   - peerAddress: where the others will reach it, as `host:port`.
-    ///   - replacing: a node whose replicas it takes over, and that is then removed for good; 0 for none.
+    ///   - id: the new node's ID, which must never have been used in this cluster.
+    ///   - peerAddress: the `host:port` that other nodes will connect to.
+    ///   - replacing: a node to remove permanently once the new node has taken over its replicas; 0
+    ///     for none.
     ///   - options: deadline and token of this call.
-    /// - Returns: what the new node has to be told.
-    /// - Throws: `alreadyExists` for an id or an address that is taken; `failedPrecondition` where the answering
-    ///   node can't speak to others.
+    /// - Returns: the information that the new node needs to join.
+    /// - Throws: `alreadyExists` if the ID or address is in use; `failedPrecondition` if the
+    ///   responding node cannot communicate with peers.
     @discardableResult
     public func addNode(
         _ id: UInt64,
@@ -22,13 +23,15 @@ extension CaseClient {
         request.nodeID = id
         request.peerAddress = peerAddress
         request.replaces = replacing
-        // Repeated it changes nothing, so it needs no key; unlike a read's its outcome may be unknown.
+        // The call is idempotent, so it needs no key. Unlike a read, it can have an unknown
+        // outcome.
         return try await call(ClusterMethods.addNode, request, options).value
     }
 
-    /// Corrects where the others reach a node, before or after it has come. Repeats without harm.
-    /// - Returns: the node as it is on record now.
-    /// - Throws: `invalidArgument` for an address that other machines can't reach; `notFound` for who is no member.
+    /// Changes a node's peer address, before or after the node has connected. Idempotent.
+    /// - Returns: the updated node.
+    /// - Throws: `invalidArgument` for an address that other machines cannot reach; `notFound` if
+    ///   the node is not a member.
     @discardableResult
     public func setNode(
         _ id: UInt64,
@@ -42,9 +45,9 @@ extension CaseClient {
         return try await call(ClusterMethods.setNode, request, options).value.node
     }
 
-    /// Takes a join back, of a node that never came or only follows. Repeats without harm.
-    /// - Returns: the members that are left.
-    /// - Throws: `failedPrecondition` for one that votes: it is replaced instead.
+    /// Removes a node that never connected or is only a learner. Idempotent.
+    /// - Returns: the remaining members.
+    /// - Throws: `failedPrecondition` for a voter, which must be replaced instead.
     @discardableResult
     public func removeNode(
         _ id: UInt64,
@@ -54,8 +57,8 @@ extension CaseClient {
         return try await call(ClusterMethods.removeNode, request, options).value.nodes
     }
 
-    /// How far a node has come in what it should hold.
-    /// - Throws: `notFound` for who is no member, or was removed.
+    /// Reports how far a node has caught up on its assigned replicas.
+    /// - Throws: `notFound` if the node is not a member or was removed.
     public func nodeProgress(
         _ id: UInt64,
         options: CaseCallOptions = CaseCallOptions()

@@ -6,37 +6,38 @@ import RPC
 import SwiftProtobuf
 import Synchronization
 
-/// A thin client of a case cluster: typed calls, retries that are safe, a feed that finds its way
-/// back.
+/// A thin client for a case cluster, with typed calls, safe retries and a feed that reconnects
+/// automatically.
 ///
-/// Every command goes out under an idempotency key, and every retry of it under the same one, so
-/// that it is carried out once however often it is sent. One client serves a whole program; it is
-/// safe from any thread, and its connections are opened when they are needed.
+/// Every command has an idempotency key that its retries reuse, so it takes effect only once. One
+/// client is enough for a whole program. It is thread-safe and opens connections on demand.
 ///
 /// ```swift
-/// let client = try CaseClient(CaseClientConfiguration(endpoints: [try
-/// CaseEndpoint("127.0.0.1:7400")])) let receipt = try await client.create(.with { $0.message =
-/// "The door is stuck" }) try await client.execute(.assignToMe, on: receipt.caseID) await
-/// client.shutdown()
+/// let endpoint = try CaseEndpoint("127.0.0.1:7400")
+/// let client = try CaseClient(CaseClientConfiguration(endpoints: [endpoint]))
+/// let receipt = try await client.create(.with { $0.message = "The door is stuck" })
+/// try await client.execute(.assignToMe, on: receipt.caseID)
+/// await client.shutdown()
 /// ```
 public final class CaseClient: Sendable {
-    /// As given at the start.
+    /// The configuration passed to the initializer.
     public let configuration: CaseClientConfiguration
     let nodes: Nodes
     private let executor: EventLoopTaskExecutor
     private let random: Mutex<any RandomNumberGenerator & Sendable>
-    /// What goes with calls, by token: made once, since a program makes most calls under the same few.
+    /// Caches call metadata by token, because a program makes most calls with the same few tokens.
     private let identities = Mutex<[String: CallIdentity]>([:])
-    /// Tokens that are remembered, at most; one more, and all are forgotten.
+    /// The maximum number of cached tokens. The cache is cleared when it would exceed this.
     private static let identitiesMax = 256
 
-    /// Checks the configuration and reads its files; connects to nothing yet.
-    /// - Throws: kind `misconfigured`, with what to mend.
+    /// Validates the configuration and reads its files. Does not connect yet.
+    /// - Throws: an error of kind `misconfigured` that describes the problem.
     public convenience init(_ configuration: CaseClientConfiguration) throws(CaseClientError) {
         try self.init(configuration, tls: try Nodes.tls(configuration.security))
     }
 
-    /// A client with connections of its own that takes renewed certificates together with another one.
+    /// Creates a client that has its own connections but shares the TLS context of `other`, so both
+    /// get renewed certificates.
     package convenience init(beside other: CaseClient) throws(CaseClientError) {
         try self.init(other.configuration, tls: other.certificates)
     }
@@ -55,20 +56,22 @@ public final class CaseClient: Sendable {
         random = Mutex(configuration.random)
     }
 
-    /// For tasks that mostly make calls of this client and never block: they run on the thread that answers arrive on,
-    /// which saves two changes of threads a call. Child tasks inherit the preference. While such a task computes,
-    /// nothing of this client is sent, answered or given up, nor of whoever else has been given the same event loop of
-    /// the process's shared ones.
+    /// An executor for tasks that mostly call this client and never block. They run on the event
+    /// loop that receives responses, which saves two thread switches per call. Child tasks inherit
+    /// the preference.
+    ///
+    /// While such a task computes, it delays all sends, responses and timeouts of this client, and
+    /// of any other user of the same shared event loop.
     ///
     /// ```swift
     /// await withTaskExecutorPreference(client.taskExecutor) { ... }
     /// ```
     public var taskExecutor: any TaskExecutor { executor }
 
-    /// Closes all connections; calls that still run fail.
+    /// Closes all connections. Calls in flight fail.
     public func shutdown() async { await nodes.shutdown() }
 
-    /// The TLS context of its connections; nil in plain text.
+    /// The TLS context of the client's connections. Nil for plaintext.
     package var certificates: TLSContext? { nodes.tls }
 
     /// A fresh idempotency key: 128 random bits in 32 hexadecimal digits.
@@ -88,10 +91,10 @@ public final class CaseClient: Sendable {
         }
     }
 
-    /// What goes with calls under a token; nil for none.
+    /// Returns the call metadata for a token. A nil token gives metadata without authorization.
     func identity(_ token: String?) throws(CaseClientError) -> CallIdentity {
         guard let token else { return CallIdentity(plain: [:]) }
-        // Only then are texts that are equal the same bytes.
+        // Cache only ASCII tokens. Other strings can compare equal although their bytes differ.
         guard token.utf8.allSatisfy({ $0 < 0x80 }) else {
             return CallIdentity(plain: try Self.metadata(token))
         }
@@ -104,7 +107,8 @@ public final class CaseClient: Sendable {
         return identity
     }
 
-    /// What goes with a call. A token with a line break in it would be a header of its own.
+    /// Builds the authorization header. The token is validated because a line break in it could
+    /// inject another header.
     static func metadata(_ token: String?) throws(CaseClientError) -> RPCMetadata {
         guard let token else { return [:] }
         guard !token.isEmpty, token.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F }) else {
@@ -117,10 +121,10 @@ public final class CaseClient: Sendable {
     }
 }
 
-/// What says who calls.
+/// The metadata that identifies the caller.
 struct CallIdentity: Sendable {
     let plain: RPCMetadata
-    /// With the wish to be told who leads.
+    /// `plain`, plus a header that asks the server to name the shard's leader.
     let following: RPCMetadata
 
     init(plain: RPCMetadata) {
@@ -129,17 +133,18 @@ struct CallIdentity: Sendable {
     }
 }
 
-/// What may differ from call to call.
+/// Per-call options.
 public struct CaseCallOptions: Sendable, Hashable {
-    /// The idempotency key of a command; nil for a fresh one. Give it to carry on with a command
-    /// that an earlier run of the program began. At most 1,000 bytes.
+    /// The command's idempotency key, at most 1,000 bytes. Nil generates a new key. Set it to retry
+    /// a command that an earlier run of the program started.
     public var idempotencyKey: String?
-    /// Instead of the configuration's deadline.
+    /// Overrides the configuration's deadline.
     public var deadline: Duration?
-    /// Instead of the configuration's token: for a program that acts for many over one connection.
+    /// Overrides the configuration's token, so that a program can act for many users over one
+    /// connection.
     public var token: String?
 
-    /// Puts options together.
+    /// Creates call options.
     public init(idempotencyKey: String? = nil, deadline: Duration? = nil, token: String? = nil) {
         self.idempotencyKey = idempotencyKey
         self.deadline = deadline

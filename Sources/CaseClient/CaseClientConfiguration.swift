@@ -1,6 +1,6 @@
 import RPC
 
-/// What a client needs to know. Only `endpoints` has no default.
+/// The configuration of a client. Only `endpoints` is required.
 ///
 /// ```swift
 /// let client = try CaseClient(
@@ -12,47 +12,50 @@ import RPC
 /// )
 /// ```
 public struct CaseClientConfiguration: Sendable {
-    /// Any nodes of the cluster, at least one, at most `endpointsMax`. The client starts with the
-    /// first one and moves on to the next when one does not answer.
+    /// The addresses of 1 to `endpointsMax` cluster nodes. The client starts with the first node
+    /// and tries the next when a node does not respond.
     public var endpoints: [CaseEndpoint]
 
-    /// How the connection is protected. Default: `.plaintext`, which takes loopback addresses only.
+    /// How connections are protected. Default: `.plaintext`, which allows only loopback addresses.
     public var security: CaseClientSecurity
 
     /// The secret sent as `authorization: Bearer …`; nil sends none, which every server refuses.
     public var token: String?
 
-    /// How long a call may take, all its attempts and pauses together. Default: 10 s.
+    /// The time limit of a call, including all attempts and pauses. Default: 10 s.
     public var deadline: Duration
 
-    /// How long the first attempt may take before the next node is asked; each one after it may take
-    /// twice as long as the one before. Default: 1 s, so that a node that stands still costs little more
-    /// than the election that it causes, while a call that takes its time gets it: a command under
-    /// the same key gives the result of the one that was carried out.
+    /// The timeout of the first attempt, after which the client tries the next node. It doubles
+    /// with each attempt.
+    ///
+    /// Default: 1 s, so a stalled node delays a call little longer than the resulting election.
+    /// Slow commands still complete, because a retry with the same key returns the original result.
     public var attemptDeadline: Duration
 
-    /// How long a call goes on while no node can be connected to. Default: nil, for as long as `deadline`: nodes
-    /// that are being restarted come back. A person who waits at a prompt wants to know sooner.
+    /// How long a call keeps trying while no node accepts a connection. Default: nil, which waits
+    /// until `deadline` so that nodes have time to restart. Interactive programs may want to fail
+    /// sooner.
     public var unreachableDeadline: Duration?
 
     /// When and how often to try again. Default: `CaseRetryPolicy()`.
     public var retry: CaseRetryPolicy
 
-    /// Whether calls about a case go to the node that leads the case's shard, also where it is none of `endpoints`.
-    /// Default: true. False: only `endpoints` are asked, and pass calls on: for a client that reaches no other
-    /// address.
+    /// Whether calls about a case go directly to the leader of its shard, even if that node is not
+    /// in `endpoints`. Default: true. Set it to false if the client can reach only `endpoints`;
+    /// those nodes then forward the calls.
     public var followsLeaders: Bool
 
-    /// Where idempotency keys and the jitter of pauses come from. Default: the system's generator.
+    /// The random source for idempotency keys and retry jitter. Default: the system's generator.
     ///
-    /// A generator of your own must not repeat itself between runs: a repeated key answers an
-    /// earlier call's result. Seeded ones are for tests.
+    /// A custom generator must not repeat values between runs, because a repeated key returns an
+    /// earlier call's result. Use seeded generators only in tests.
     public var random: any RandomNumberGenerator & Sendable
 
-    /// The most nodes worth naming: the client learns of others from the cluster's answers.
+    /// The maximum number of endpoints. The client discovers other nodes from the cluster's
+    /// responses.
     public static let endpointsMax = 64
 
-    /// Puts a configuration together.
+    /// Creates a configuration.
     public init(
         endpoints: [CaseEndpoint],
         security: CaseClientSecurity = .plaintext,
@@ -78,12 +81,13 @@ public struct CaseClientConfiguration: Sendable {
 
 /// How connections to the cluster are protected.
 public enum CaseClientSecurity: Sendable {
-    /// No protection. Only for loopback addresses: a token would be readable on the way.
+    /// No encryption. Allowed only for loopback addresses, because tokens would be readable in
+    /// transit.
     case plaintext
-    /// No protection, to any address. For a network that somebody else protects.
+    /// No encryption, to any address. Use this only on a network that is secured by other means.
     case plaintextToAnyAddress
-    /// TLS 1.3. `roots` is a PEM file with the certificates that the server's must lead to;
-    /// `certificate` and `key` (PEM files, both or none) are shown to servers that ask for one.
+    /// TLS 1.3. `roots` is a PEM file with the trusted root certificates. `certificate` and `key`
+    /// (PEM files, both or neither) are used if the server requests a client certificate.
     case tls(roots: String, certificate: String? = nil, key: String? = nil)
 
     var isPlaintext: Bool {
@@ -95,10 +99,10 @@ public enum CaseClientSecurity: Sendable {
 public struct CaseEndpoint: Sendable, Hashable, CustomStringConvertible {
     /// A name, an IPv4 address, or an IPv6 address without brackets.
     public let host: String
-    /// 1...65,535.
+    /// The TCP port, in 1...65,535.
     public let port: Int
 
-    /// The port that nodes take calls on, unless told otherwise.
+    /// The default port on which nodes accept client calls.
     public static let portDefault = 7400
 
     /// Wraps a host and a port.
@@ -107,7 +111,7 @@ public struct CaseEndpoint: Sendable, Hashable, CustomStringConvertible {
         self.port = port
     }
 
-    /// Reads `host`, `host:port`, `1.2.3.4:7400`, `[::1]:7400` or `::1`.
+    /// Parses `host`, `host:port`, `1.2.3.4:7400`, `[::1]:7400` or `::1`.
     public init(_ text: String) throws(CaseClientError) {
         guard let endpoint = Self.read(text) else {
             throw .misconfigured("'\(text)' is not an address: write host:port, as 127.0.0.1:7400")
@@ -115,7 +119,7 @@ public struct CaseEndpoint: Sendable, Hashable, CustomStringConvertible {
         self = endpoint
     }
 
-    /// On this machine alone, by its address; no name is looked up.
+    /// True if the host is a loopback address. No DNS lookup is performed.
     public var isLoopback: Bool { RPCTarget(host: host, port: port).isLoopback }
 
     /// `host:port`, with brackets around an IPv6 address.

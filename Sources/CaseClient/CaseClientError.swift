@@ -1,41 +1,41 @@
 import CaseProtocol
 import RPC
 
-/// Why a call gave no result. One struct for all of them, with an open `code`: a server newer than
-/// this library may send codes and kinds that have no name here.
+/// The error of any failed call. `code` is extensible, because a newer server may send codes and
+/// kinds that this library does not know.
 ///
-/// What to do, in this order:
-/// - `refused`: a rule said no; it is remembered under the key, and the same request gets the same
-///   answer.
-/// - `outcomeUnknown`: repeat the call with the same `idempotencyKey`, to any node, whenever you
-///   like.
-/// - otherwise nothing was done: look at `code`.
+/// Check the fields in this order:
+/// - `refused`: a rule refused the command. The refusal is stored under the key, so a retry gets
+///   the same result.
+/// - `outcomeUnknown`: retry with the same `idempotencyKey`, on any node and at any time.
+/// - Otherwise the call had no effect, and `code` gives the reason.
 public struct CaseClientError: Error, Sendable, Hashable, CustomStringConvertible {
-    /// gRPC's number; compare with the named ones and keep a default branch.
+    /// The gRPC status code. Include a default branch when switching over the named codes.
     public var code: Code
-    /// What happened, as a stable word: `wrong-status`, `stale-version`, `not-leader`,
-    /// `misconfigured` …
+    /// A stable error identifier, such as `wrong-status`, `stale-version`, `not-leader` or
+    /// `misconfigured`.
     public var kind: String
-    /// The field or action it is about, as the protocol spells it; or empty.
+    /// The protocol name of the field or action that the error refers to, or empty.
     public var field: String
-    /// For people. Carries no content of a case.
+    /// A human-readable message. It never contains case content.
     public var message: String
-    /// With `stale-version`: the case's version now.
+    /// The case's current version, for a `stale-version` error.
     public var currentVersion: UInt64?
-    /// The command may have been carried out, or may yet be.
+    /// True if the command may have taken effect, or still may.
     public var outcomeUnknown: Bool
-    /// A rule said no: committed, remembered, and the same for every retry.
+    /// True if a rule refused the command. The refusal is committed and stored, so every retry gets
+    /// it too.
     public var refused: Bool
-    /// The key that the command went out with; nil for reads and for what never left.
+    /// The key that the command was sent with. Nil for reads and for requests that were never sent.
     public var idempotencyKey: String?
-    /// How often it was tried; 0 if it never left.
+    /// The number of attempts. 0 if the request was never sent.
     public var attempts: Int
-    /// What the server advises to wait before another try.
+    /// The delay that the server suggests before a retry.
     public var retryAfter: Duration?
-    /// Where the leader is, if the server told.
+    /// The leader's address, if the server reported it.
     public var leader: String?
 
-    /// Puts an error together.
+    /// Creates an error.
     public init(
         code: Code,
         kind: String,
@@ -75,42 +75,42 @@ public struct CaseClientError: Error, Sendable, Hashable, CustomStringConvertibl
 
     /// A gRPC status code.
     public struct Code: RawRepresentable, Hashable, Sendable, CustomStringConvertible {
-        /// gRPC's number.
+        /// The numeric gRPC status code.
         public let rawValue: Int
-        /// Wraps a number.
+        /// Creates a code from its numeric value.
         public init(rawValue: Int) { self.rawValue = rawValue }
 
         /// The caller cancelled.
         public static let cancelled = Code(rawValue: 1)
-        /// Not said what.
+        /// The cause of the error is unknown.
         public static let unknown = Code(rawValue: 2)
-        /// The request is wrong, whatever the state.
+        /// The request is invalid, regardless of the cluster's state.
         public static let invalidArgument = Code(rawValue: 3)
-        /// The time ran out.
+        /// The deadline expired.
         public static let deadlineExceeded = Code(rawValue: 4)
-        /// No such thing, or not for this caller.
+        /// The item does not exist, or the caller may not see it.
         public static let notFound = Code(rawValue: 5)
-        /// The idempotency key was used with other content.
+        /// The idempotency key was already used for a different request.
         public static let alreadyExists = Code(rawValue: 6)
-        /// This principal may not.
+        /// The caller lacks the required permission.
         public static let permissionDenied = Code(rawValue: 7)
-        /// Too much at once, or out of room.
+        /// The server is overloaded or out of capacity.
         public static let resourceExhausted = Code(rawValue: 8)
-        /// The state does not allow it.
+        /// The current state does not allow the request.
         public static let failedPrecondition = Code(rawValue: 9)
-        /// Somebody was faster: read, decide again.
+        /// Another caller made a conflicting change first. Read the state again before retrying.
         public static let aborted = Code(rawValue: 10)
         /// A resume token that is too old.
         public static let outOfRange = Code(rawValue: 11)
-        /// The server does not know the call.
+        /// The server does not implement the method.
         public static let unimplemented = Code(rawValue: 12)
-        /// The server's fault.
+        /// An internal server error occurred.
         public static let `internal` = Code(rawValue: 13)
-        /// Nobody could answer.
+        /// No node could serve the request.
         public static let unavailable = Code(rawValue: 14)
-        /// Something is lost or damaged.
+        /// Data is lost or corrupt.
         public static let dataLoss = Code(rawValue: 15)
-        /// No token, or one that is not known.
+        /// The token is missing or unknown.
         public static let unauthenticated = Code(rawValue: 16)
 
         private static let names = [
@@ -120,7 +120,7 @@ public struct CaseClientError: Error, Sendable, Hashable, CustomStringConvertibl
             "unauthenticated",
         ]
 
-        /// `not-found`; a number for a code without a name here.
+        /// The code's name, such as `not-found`, or its number if this library does not know it.
         public var description: String {
             Self.names.indices.contains(rawValue) ? Self.names[rawValue] : "code-\(rawValue)"
         }
@@ -128,7 +128,7 @@ public struct CaseClientError: Error, Sendable, Hashable, CustomStringConvertibl
 }
 
 extension CaseClientError {
-    /// The client was set up or called wrongly; nothing left this process.
+    /// An error for a wrong configuration or use of the client. No request was sent.
     static func misconfigured(_ message: String, field: String = "") -> CaseClientError {
         CaseClientError(
             code: .invalidArgument,
@@ -138,7 +138,7 @@ extension CaseClientError {
         )
     }
 
-    /// One attempt's end as the server, or the transport, told it.
+    /// Converts the status that the server or the transport reported for one attempt.
     init(_ status: RPCStatus) {
         let detail = ErrorTrailer.read(status.metadata)
         let pause =
@@ -158,9 +158,10 @@ extension CaseClientError {
     }
 }
 
-/// The trailer beside grpc-status that says more.
+/// The trailer that carries error details in addition to grpc-status.
 enum ErrorTrailer {
-    /// Nil if it is absent, or damaged: the status code alone then says what there is to say.
+    /// Returns nil if the trailer is absent or corrupt. The caller then relies on the status code
+    /// alone.
     static func read(_ metadata: RPCMetadata) -> PBErrorDetail? {
         guard let bytes = metadata.bytes(WireError.trailer) else { return nil }
         do {

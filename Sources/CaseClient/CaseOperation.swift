@@ -1,10 +1,11 @@
 import CaseProtocol
 
-/// One thing to do to a case. What is possible when, and for whom, the server decides.
+/// An action on a case. The server decides whether the action is allowed for the case and the
+/// caller.
 ///
 /// Texts have at most 262,144 bytes; see `ExecuteRequest` in Protocol/casecluster/v1/cases.proto.
 public struct CaseOperation: Sendable, Hashable {
-    /// The action, and whom its text goes to in copy.
+    /// The request that holds the action and its CC changes.
     let wire: PBExecuteRequest
 
     init(_ wire: PBExecuteRequest.OneOf_Action) { self.wire = .with { $0.action = wire } }
@@ -14,11 +15,12 @@ public struct CaseOperation: Sendable, Hashable {
 }
 
 extension CaseOperation {
-    /// The same comment, question or solution for others too. Those whom the customer had in copy get it by themselves.
+    /// Changes the CC list of a comment, question or solution. The customer's CC recipients are
+    /// included by default.
     /// - Parameters:
-    ///   - added: mail addresses that get it in copy as well.
-    ///   - removed: those that get it no more.
-    /// - Returns: the same action, for them too.
+    ///   - added: the mail addresses to add.
+    ///   - removed: the mail addresses to remove.
+    /// - Returns: a copy of the action with these CC changes.
     public func inCopy(to added: [String], without removed: [String] = []) -> CaseOperation {
         var wire = wire
         wire.copyTo = added
@@ -40,7 +42,7 @@ extension CaseOperation {
         CaseOperation(.update(update))
     }
 
-    /// Hands it up. `summary` becomes an internal note.
+    /// Escalates the case. `summary` is stored as an internal note.
     public static func escalate(
         to target: EscalationTarget,
         reason: String,
@@ -57,7 +59,7 @@ extension CaseOperation {
         )
     }
 
-    /// To whom a case is handed up.
+    /// The target of an escalation.
     public enum EscalationTarget: Sendable, Hashable {
         /// Any human of this queue's team.
         case queue(String)

@@ -1,18 +1,18 @@
 import CaseProtocol
 
-/// All cases that a query finds, page by page as they are asked for.
+/// All cases that match a query. Pages are fetched on demand.
 ///
-/// Each page is linearizable per shard; cases that change meanwhile stay in their place in the
-/// order, and the list is not one cut over the cluster.
+/// Each page is linearizable per shard, but the list is not a cluster-wide snapshot. Cases that
+/// change during the iteration keep their position in the sort order.
 public struct CaseListing: AsyncSequence, Sendable {
     let client: CaseClient
     let query: CaseFilter
     let options: CaseCallOptions
 
-    /// Starts from the query's page token, or from the front.
+    /// Starts at the query's page token, or at the beginning if it has none.
     public func makeAsyncIterator() -> Iterator { Iterator(client, query, options) }
 
-    /// Walks the pages.
+    /// Iterates over the cases and fetches pages as needed.
     public struct Iterator: AsyncIteratorProtocol {
         private let client: CaseClient
         private let options: CaseCallOptions
@@ -33,7 +33,7 @@ public struct CaseListing: AsyncSequence, Sendable {
             while rows.isEmpty, !isLast {
                 let page = try await client.list(query, options: options)
                 rows = page.cases[...]
-                // A token that stands still would walk in a circle.
+                // Also stop if the token did not advance, to avoid an infinite loop.
                 isLast = page.nextPageToken.isEmpty || page.nextPageToken == query.pageToken
                 query.pageToken = page.nextPageToken
             }
@@ -42,7 +42,7 @@ public struct CaseListing: AsyncSequence, Sendable {
     }
 }
 
-/// A case's whole history, page by page as it is asked for.
+/// A case's complete history. Pages are fetched on demand.
 public struct CaseHistory: AsyncSequence, Sendable {
     let client: CaseClient
     let caseID: String
@@ -50,17 +50,17 @@ public struct CaseHistory: AsyncSequence, Sendable {
     let wholeTexts: Bool
     let options: CaseCallOptions
 
-    /// Starts above the number given.
+    /// Starts after the requested entry number.
     public func makeAsyncIterator() -> Iterator { Iterator(self) }
 
-    /// Walks the pages.
+    /// Iterates over the entries and fetches pages as needed.
     public struct Iterator: AsyncIteratorProtocol {
         private let history: CaseHistory
         private var after: UInt64
         private var rows: ArraySlice<CaseEntry> = []
         private var isLast = false
 
-        /// Rows asked for at a time: the most that a server gives.
+        /// The page size to request, which is the server's maximum.
         private static let pageRows: UInt32 = 500
 
         init(_ history: CaseHistory) {
@@ -99,7 +99,7 @@ extension CaseClient {
         CaseListing(client: self, query: query, options: options)
     }
 
-    /// The entries of a case above number `after`; `wholeTexts` as for `history`.
+    /// Returns the case's entries after `number`. See `history` for the meaning of `wholeTexts`.
     public func entries(
         of caseID: String,
         after number: UInt64 = 0,

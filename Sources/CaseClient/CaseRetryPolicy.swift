@@ -1,24 +1,25 @@
-/// When a call is tried again: only while nobody could answer, never after an answer.
+/// Controls retries. A call is retried only while no node can serve it, never after a definite
+/// result.
 ///
-/// The pauses double from `pauseMin` up to `pauseMax`; each is drawn from the upper half of its
-/// length, so that clients which lost the same node don't come back at the same instant.
+/// The backoff doubles from `pauseMin` up to `pauseMax`. Each pause is a random 50% to 100% of the
+/// backoff, so that clients of a failed node do not all retry at the same time.
 public struct CaseRetryPolicy: Sendable, Hashable {
-    /// Attempts of one call, the first included. Default: 16, which outlasts an election of a few
-    /// seconds; the call's deadline ends it sooner.
+    /// The maximum number of attempts, including the first. Default: 16, which outlasts an election
+    /// of a few seconds. The call's deadline may end the retries sooner.
     public var attemptsMax: Int
-    /// The longest first pause. Default: 20 ms.
+    /// The upper bound of the first pause. Default: 20 ms.
     public var pauseMin: Duration
-    /// The longest pause of all. Default: 1 s.
+    /// The upper bound of any pause. Default: 1 s.
     public var pauseMax: Duration
 
-    /// The longest pause that a server's advice can ask for: a wrong advice must not hang a client.
+    /// Caps the delay that a server can suggest, so that a wrong value cannot hang the client.
     public static let advisedPauseMax: Duration = .seconds(5)
 
-    /// No second attempt, ever.
+    /// A policy that never retries.
     public static let none = CaseRetryPolicy(attemptsMax: 1)
 
-    /// Puts a policy together.
-    /// - Precondition: at least one attempt, and pauses that don't fall.
+    /// Creates a retry policy.
+    /// - Precondition: `attemptsMax >= 1` and `0 <= pauseMin <= pauseMax`.
     public init(
         attemptsMax: Int = 16,
         pauseMin: Duration = .milliseconds(20),
@@ -31,13 +32,13 @@ public struct CaseRetryPolicy: Sendable, Hashable {
         self.pauseMax = pauseMax
     }
 
-    /// The pause after failed attempt number `attempt`, counted from 1.
+    /// Returns the pause after a failed attempt.
     ///
     /// - Parameters:
-    ///   - attempt: the number of the attempt that failed.
-    ///   - advised: what the server asked for; waited for at least, up to `advisedPauseMax`.
+    ///   - attempt: the number of the failed attempt, starting at 1.
+    ///   - advised: the minimum delay that the server suggested. It is capped at `advisedPauseMax`.
     ///   - random: the source of the jitter.
-    /// - Returns: a pause of at most `pauseMax`, or what was advised.
+    /// - Returns: a pause of at most `pauseMax`, or the suggested delay if that is longer.
     public func pause(
         afterAttempt attempt: Int,
         advised: Duration? = nil,

@@ -2,27 +2,28 @@ import CaseProtocol
 import NIOCore
 import RPC
 
-/// Changes of cases as they happen, without gaps, over lost connections and nodes that go.
+/// A live sequence of case changes that has no gaps, even if connections or nodes fail.
 ///
-/// Each event carries a resume token: whoever keeps the last one can go on from there in another
-/// process. The sequence reconnects by itself from the last token; it ends by cancelling the task,
-/// or throws what can't be mended by trying again: a token too old (`out-of-range`: read the state
-/// anew and start without a token), a missing right, or nobody answering for `CaseClient.watch`'s
-/// `patience`.
+/// Each event carries a resume token. The sequence reconnects automatically from the last token,
+/// and another process can resume from it too. Cancel the task to end the sequence. It throws only
+/// if a retry cannot help:
+/// - The token is too old (`out-of-range`). Reload the state and start without a token.
+/// - The caller lacks permission.
+/// - No node responds within the `patience` passed to `CaseClient.watch`.
 ///
-/// It pulls: while the caller is busy nothing is buffered here beyond the connection's window.
+/// The sequence applies backpressure: it buffers no more than the connection's flow-control window.
 public struct CaseWatch: AsyncSequence, Sendable {
     let client: CaseClient
     let request: WatchRequest
     let patience: Duration
     let includesHeartbeats: Bool
-    /// Whose changes; nil for the configuration's token.
+    /// The access token to watch with. Nil uses the configuration's token.
     let token: String?
 
-    /// The longest life of one stream; then it is opened again from the last token. A connection
-    /// that died without a word is found out by this at the latest.
+    /// The maximum lifetime of a stream, after which it is reopened from the last token. This
+    /// bounds the time needed to detect a silently dead connection.
     static let streamLifeMax: Duration = .seconds(300)
-    /// This one's.
+    /// The stream lifetime for this watch.
     var streamLife: Duration = Self.streamLifeMax
 
     /// Starts from the request's token.
@@ -51,7 +52,7 @@ public struct CaseWatch: AsyncSequence, Sendable {
             token = watch.token
         }
 
-        /// Where to go on: the token of the last event or heartbeat; empty before the first.
+        /// The resume token of the last event or heartbeat. Empty before the first one.
         public var resumeToken: String { request.resumeToken }
 
         /// The next event; nil only after the task was cancelled.
@@ -65,7 +66,8 @@ public struct CaseWatch: AsyncSequence, Sendable {
                         take(event)
                         if includesHeartbeats || !event.heartbeat { return event }
                     } else {
-                        // The server ended it in peace: a restart, or the end of its life.
+                        // The server closed the stream gracefully, for a restart or because its
+                        // lifetime ended.
                         self.feed = nil
                         try await pauseAndMoveOn(from: feed, nil, isolation: actor)
                     }
@@ -109,7 +111,7 @@ public struct CaseWatch: AsyncSequence, Sendable {
                 let isSilence = error.code == .unavailable || error.code == .deadlineExceeded
                 guard isSilence, !error.refused else { throw error }
                 if feed.hasOutlived {
-                    // Its life was over: nothing is wrong with the node, nor has it been silent.
+                    // The stream's lifetime ended, which does not count as a node failure.
                     silentSince = .now()
                 } else {
                     guard NIODeadline.now() < silentSince + TimeAmount(patience) else {
@@ -123,13 +125,13 @@ public struct CaseWatch: AsyncSequence, Sendable {
             do {
                 try await Task.sleep(for: pause)
             } catch {
-                return  // Cancelled: the loop sees it.
+                return  // The caller's loop detects the cancellation.
             }
         }
     }
 }
 
-/// One stream of events. A class, so that leaving a loop over the sequence ends the call.
+/// One stream of events. It is a class so that `deinit` cancels the call when the iteration ends.
 private final class Feed {
     let node: Nodes.Node
     private let stream: RPCClientStream
@@ -187,16 +189,17 @@ private final class Feed {
 }
 
 extension CaseClient {
-    /// Follows changes.
+    /// Watches cases for changes.
     ///
     /// - Parameters:
-    ///   - request: where to begin, and of which case; unset for all that the caller may see, from
+    ///   - request: the starting position and filter. The default watches all visible cases from
     ///     now on.
-    ///   - patience: how long nobody may answer, at the start or later, before it gives up.
-    ///   - includesHeartbeats: also give events without a change, whose token has moved on.
-    ///   - token: instead of the configuration's: for a program that watches for many.
-    /// - Returns: the events; the call is made when they are iterated.
-    /// - Throws: for a request that contradicts itself; nothing is sent yet.
+    ///   - patience: how long to keep retrying while no node responds, at the start or later.
+    ///   - includesHeartbeats: whether to also return events that only advance the resume token.
+    ///   - token: overrides the configuration's token, so that a program can watch for many users.
+    /// - Returns: the events. The call starts when they are iterated.
+    /// - Throws: an error if the request has conflicting options. Nothing has been sent at that
+    ///   point.
     public func watch(
         _ request: WatchRequest = WatchRequest(),
         patience: Duration = .seconds(60),

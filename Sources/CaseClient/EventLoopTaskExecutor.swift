@@ -2,11 +2,11 @@ import NIOCore
 
 /// Runs tasks on one event loop.
 ///
-/// A task that awaits answers on another thread than they arrive on is woken by the system twice a call: once
-/// there, and once to send the next call from here. On the answers' own loop it just goes on.
+/// A task on another thread needs two thread wake-ups per call: one to receive the response and one
+/// to send the next request. A task on the connection's event loop needs none.
 ///
-/// Confined to nothing: jobs may come from any thread. They must not block: no other call of the client is sent or
-/// answered meanwhile.
+/// Jobs may be enqueued from any thread. They must not block, because that stalls all other calls
+/// of the client.
 final class EventLoopTaskExecutor: TaskExecutor {
     private let eventLoop: any EventLoop
 

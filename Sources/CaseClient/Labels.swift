@@ -1,54 +1,54 @@
 import CaseModel
 import CaseProtocol
 
-// The protocol's enumerations as people spell them: `propose-solution` in English, the words of
-// Swedish contact centres in Swedish. A number that this library does not know keeps its number.
+// Display names for the protocol's enums: English labels such as `propose-solution`, and the terms
+// used in Swedish contact centres. An unknown value is shown as its number.
 
 extension PBCaseStatus {
-    /// `new`, `escalated` …
+    /// The English label, such as `new` or `escalated`.
     public var label: String { spelled(\CaseStatus.label) }
-    /// `Nytt`, `Eskalerat` …
+    /// The Swedish name, such as `Nytt` or `Eskalerat`.
     public var swedish: String { spelled(\CaseStatus.swedish) }
-    /// Reads a label; nil for anything else.
+    /// Parses an English label. Returns nil if it is unknown.
     public init?(label: String) { self.init(label: label, \.label) }
 }
 
 extension PBRole {
-    /// `agent`, `ai-agent` …
+    /// The English label, such as `agent` or `ai-agent`.
     public var label: String { spelled(\Role.label) }
-    /// `Agent`, `AI-agent` …
+    /// The Swedish name, such as `Agent` or `AI-agent`.
     public var swedish: String { spelled(\Role.swedish) }
-    /// Reads a label; nil for anything else.
+    /// Parses an English label. Returns nil if it is unknown.
     public init?(label: String) { self.init(label: label, \.label) }
 }
 
 extension PBPriority {
-    /// `low`, `normal`, `high`, `urgent`.
+    /// The English label: `low`, `normal`, `high` or `urgent`.
     public var label: String { spelled(\Priority.label) }
-    /// `Låg`, `Normal` …
+    /// The Swedish name, such as `Låg` or `Normal`.
     public var swedish: String { spelled(\Priority.swedish) }
-    /// Reads a label; nil for anything else.
+    /// Parses an English label. Returns nil if it is unknown.
     public init?(label: String) { self.init(label: label, \.label) }
 }
 
 extension PBHelpReason {
-    /// `answer-late`, `solution-late`, `urgent`.
+    /// The English label: `answer-late`, `solution-late` or `urgent`.
     public var label: String { spelled(\HelpReason.label) }
 }
 
 extension PBChannel {
-    /// `email`, `chat`, `call`, `api`.
+    /// The English label: `email`, `chat`, `call` or `api`.
     public var label: String { spelled(\Channel.label) }
-    /// `E-post`, `Chatt` …
+    /// The Swedish name, such as `E-post` or `Chatt`.
     public var swedish: String { spelled(\Channel.swedish) }
-    /// Reads a label; nil for anything else.
+    /// Parses an English label. Returns nil if it is unknown.
     public init?(label: String) { self.init(label: label, \.label) }
 }
 
 extension PBLinkKind {
-    /// `follow-up-of`, `related-to`, `followed-up-by`.
+    /// The English label: `follow-up-of`, `related-to` or `followed-up-by`.
     public var label: String { spelled(\LinkKind.label) }
-    /// How the other case's number is announced: `follows`, `see also`, `goes on in`.
+    /// The phrase shown before the linked case's ID: `follows`, `see also` or `goes on in`.
     public var words: String {
         switch self {
         case .followUpOf: "follows"
@@ -56,26 +56,26 @@ extension PBLinkKind {
         default: "see also"
         }
     }
-    /// Reads a label; nil for anything else.
+    /// Parses an English label. Returns nil if it is unknown.
     public init?(label: String) { self.init(label: label, \.label) }
 }
 
 extension PBSenderKind {
-    /// `other`, `customer`, `participant`, `machine`.
+    /// The English label: `other`, `customer`, `participant` or `machine`.
     public var label: String { spelled { (kind: SenderKind) in "\(kind)" } }
-    /// Reads a label; nil for anything else.
+    /// Parses an English label. Returns nil if it is unknown.
     public init?(label: String) { self.init(label: label, \.label) }
 }
 
 extension PBEntryKind {
-    /// `created`, `comment` …
+    /// The English label, such as `created` or `comment`.
     public var label: String {
         if case .UNRECOGNIZED(let number) = self { "\(number)" } else { "\(self)" }
     }
 }
 
 extension PBTokenKind {
-    /// `access`, `node`, `sign-in`, `session`.
+    /// The English label: `access`, `node`, `sign-in` or `session`.
     public var label: String {
         switch self {
         case .unspecified: ""
@@ -87,7 +87,7 @@ extension PBTokenKind {
 }
 
 extension PBSubmitOutcome {
-    /// `created`, `commented`, `attached`, `follow-up`.
+    /// The English label: `created`, `commented`, `attached`, `follow-up` or `refused`.
     public var label: String {
         switch self {
         case .followUp: "follow-up"

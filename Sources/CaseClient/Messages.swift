@@ -6,7 +6,7 @@ import CaseProtocol
 
 /// One case, without its history.
 public typealias CaseDetails = PBCase
-/// Where a case stands.
+/// The lifecycle status of a case.
 public typealias CaseState = PBCaseStatus
 /// One item of a case's history.
 public typealias CaseEntry = PBEntry
@@ -14,73 +14,73 @@ public typealias CaseEntry = PBEntry
 public typealias CaseHelpReason = PBHelpReason
 /// A case's call for help.
 public typealias CaseHelpCall = PBHelpCall
-/// What was said last on a case.
+/// The last public message of a case.
 public typealias CaseLastMessage = PBLastMessage
-/// A mail to the customer that has not arrived yet.
+/// A mail to the customer that has not been delivered yet.
 public typealias PendingDelivery = PBDelivery
-/// A mail that became no case.
+/// A refused mail, for which no case was created.
 public typealias RefusedContact = PBRefusedMail
 /// An AI agent's suggested answer.
 public typealias SuggestedAnswer = PBDraft
-/// What kind an entry is.
+/// The kind of a history entry.
 public typealias CaseEntryKind = PBEntryKind
-/// A message of a chat, with who wrote it.
+/// A chat message and its author.
 public typealias CaseChatLine = PBChatLine
 /// A file that came with a message.
 public typealias CaseAttachment = PBAttachment
-/// What is learned of an accepted command.
+/// The result of an accepted command.
 public typealias CommandReceipt = PBReceipt
-/// Who asked.
+/// The customer of a case.
 public typealias CaseRequester = PBRequester
-/// A pointer to another case.
+/// A link to another case.
 public typealias LinkedCase = PBCaseLink
-/// How a case points at another.
+/// The relation between two linked cases.
 public typealias CaseLinkKind = PBLinkKind
-/// The requester's word after the end.
+/// The requester's feedback after the case has ended.
 public typealias CaseSurvey = PBSurvey
-/// The part that a sender other than the customer plays in a case.
+/// The role that a sender other than the customer has in a case.
 public typealias CaseSenderKind = PBSenderKind
-/// How urgent.
+/// The urgency of a case.
 public typealias CasePriority = PBPriority
-/// The way a contact came in.
+/// The channel through which a contact arrived.
 public typealias CaseChannel = PBChannel
 /// A name and a value.
 public typealias CaseNamedValue = PBNamedValue
-/// To whom a case is handed up.
+/// The target of an escalation.
 public typealias CaseEscalationTarget = PBEscalationTarget
-/// A case to be made; its `idempotencyKey` is set by the client unless given.
+/// A request to create a case. The client generates its `idempotencyKey` if none is set.
 public typealias CaseDraft = PBCreateRequest
-/// Changes of fields; what is not set stays.
+/// Changes to a case's fields. Unset fields stay unchanged.
 public typealias CaseUpdate = PBUpdateAction
-/// Which cases, in which order.
+/// The filter and sort order of a case list.
 public typealias CaseFilter = PBListRequest
-/// An order of cases.
+/// The sort order of a case list.
 public typealias CaseOrder = PBListOrder
 /// A page of cases.
 public typealias CaseListPage = PBListResponse
-/// How far a list was looked through.
+/// How far a search got.
 public typealias CaseListReach = PBListReach
 /// A page of a history.
 public typealias CaseHistoryPage = PBHistoryResponse
-/// What recomputing an audit chain found.
+/// The result of verifying an audit chain.
 public typealias CaseVerification = PBVerifyResponse
-/// From where to follow changes.
+/// The starting position and filter of a watch.
 public typealias WatchRequest = PBWatchRequest
-/// Something happened to a case.
+/// A change to a watched case.
 public typealias WatchEvent = PBWatchEvent
-/// Where a case stood before something happened to it.
+/// A case's status and assignment before a change.
 public typealias WatchPlace = PBWatchPlace
 
-/// What became of a contact.
+/// The result of submitting a contact.
 public typealias IntakeReceipt = PBSubmitResponse
-/// In one word.
+/// The outcome of submitting a contact, such as a new case or a comment.
 public typealias IntakeOutcome = PBSubmitOutcome
 
-/// Somebody who can act.
+/// A person or program that can perform actions.
 public typealias Principal = PBPrincipal
-/// Whether somebody takes cases now.
+/// Whether an agent is present and accepts new cases.
 public typealias PrincipalPresence = PBPresence
-/// In which capacity.
+/// The role in which a principal acts.
 public typealias PrincipalRole = PBRole
 /// A text that staff send often.
 public typealias StandardReply = PBReply
@@ -94,7 +94,7 @@ public typealias TokenEntry = PBToken
 public typealias DirectoryChange = PBDirectoryChange
 /// One value that was changed.
 public typealias DirectoryFieldChange = PBFieldChange
-/// The result of a check of the directory's chain of evidence.
+/// The result of verifying the directory's audit chain.
 public typealias DirectoryVerification = PBVerifyChangesResponse
 /// A new token, with its secret.
 public typealias IssuedToken = PBIssueTokenResponse
@@ -103,28 +103,28 @@ public typealias TokenPurpose = PBTokenKind
 /// A session, with its secret.
 public typealias SignedIn = PBSignInResponse
 
-/// What was counted of one day's cases.
+/// The case statistics of one day.
 public typealias Figures = PBFigures
-/// What figures can be parted by.
+/// A dimension that statistics can be grouped by.
 public typealias FigurePart = PBFigurePart
-/// Lengths of time that were counted.
+/// A summary of measured durations.
 public typealias FigureDurations = PBDurations
-/// Who has how many cases, and what waits.
+/// The agents' case loads and the waiting cases.
 public typealias Board = PBBoardResponse
-/// Somebody who may own cases, and how many they have.
+/// An agent and their case load.
 public typealias BoardAgent = PBBoardAgent
-/// Cases that wait for the same people.
+/// Waiting cases that the same group of agents can take.
 public typealias BoardLine = PBBoardLine
-/// Why waiting cases go to nobody.
+/// The reason why waiting cases cannot be assigned.
 public typealias BoardObstacle = PBObstacle
 
-/// What a node knows of the cluster.
+/// A node's view of the cluster.
 public typealias ClusterStatus = PBStatusResponse
-/// A step of a lone node's clock that an admin has to judge.
+/// A clock jump in a single-node cluster, which an admin must confirm or reject.
 public typealias ClockStep = PBClockStep
-/// What one node does and has, as of one moment.
+/// A snapshot of one node's metrics.
 public typealias NodeLoad = PBLoadResponse
-/// One replica of that node.
+/// The metrics of one replica.
 public typealias GroupLoad = PBGroupLoad
 /// A cluster setting.
 public typealias ClusterSetting = PBSetting
@@ -132,22 +132,22 @@ public typealias ClusterSetting = PBSetting
 public typealias ClusterNight = PBNight
 /// A node.
 public typealias ClusterNode = PBNodeStatus
-/// One replication group on the answering node.
+/// One replication group on the responding node.
 public typealias ClusterGroup = PBGroupStatus
-/// What one replica of a shard holds.
+/// The checksum of one replica of a shard.
 public typealias ShardChecksum = PBShardChecksum
-/// What a new node has to be told.
+/// The information that a new node needs to join.
 public typealias AddedNode = PBAddNodeResponse
-/// How far a node has come.
+/// A node's progress in catching up on its replicas.
 public typealias NodeProgress = PBNodeProgressResponse
-/// A node's part in one group.
+/// A node's progress in one replication group.
 public typealias NodeGroupProgress = PBGroupProgress
-/// What a node is in a group.
+/// A node's role in a replication group.
 public typealias NodeReplicaRole = PBReplicaRole
 
-// For pages of this package, whose words must cover all of them.
+// The desk uses the following enums to provide a display text for every value.
 
-/// Causes of errors: what `CaseClientError.kind` can say.
+/// The possible values of `CaseClientError.kind`.
 package typealias CaseErrorKind = ErrorKind
-/// Actions: what `CaseEntry.action` can say.
+/// The possible values of `CaseEntry.action`.
 package typealias CaseActionName = ActionName

@@ -5,11 +5,11 @@ import NIOPosix
 import RPC
 import Synchronization
 
-/// The nodes that this client knows: those it was told of, in order, and leaders that answers
-/// named.
+/// The nodes known to this client: the configured endpoints in order, and the leaders named in
+/// responses.
 ///
-/// Which one to ask is decided here and not in the connection's layer, so that a retry goes to
-/// another node than the attempt before it. Safe from any thread.
+/// This class, not the connection layer, selects the node, so that a retry goes to a different node
+/// than the previous attempt. Thread-safe.
 final class Nodes: Sendable {
     /// One node's connection.
     struct Node: Sendable {
@@ -18,11 +18,11 @@ final class Nodes: Sendable {
         let rpc: RPCClient
     }
 
-    /// Connections to leaders outside the configured endpoints; a cluster has fewer nodes than
-    /// this, and a server that invents addresses can't make the client open more.
+    /// The maximum number of connections to leaders outside the configured endpoints. It exceeds
+    /// any cluster's size, and stops a faulty server from causing unlimited connections.
     static let hintedMax = 16
 
-    /// Bytes of one message: the largest contact, and room for the fields around it.
+    /// The maximum message size in bytes: the largest contact plus space for the other fields.
     static let messageBytesMax = RawContact.bytesMax + 64 * 1_024
 
     private struct State {
@@ -32,7 +32,8 @@ final class Nodes: Sendable {
         var isShutDown = false
     }
 
-    /// All connections of a client are on one thread: who runs there too changes threads for none of its calls.
+    /// All of a client's connections share this event loop, so a caller that runs on it needs no
+    /// thread switches.
     let eventLoop: any EventLoop = MultiThreadedEventLoopGroup.singleton.next()
     private let endpoints: [CaseEndpoint]
     private let configured: [RPCClient]
@@ -76,18 +77,18 @@ final class Nodes: Sendable {
         return Node(index: index, endpoint: endpoints[index], rpc: configured[index])
     }
 
-    /// The node that led a shard when last heard of; nil where nobody has said.
+    /// Returns the last known leader of a shard, or nil if none is known.
     func leader(of shard: ShardID) -> Node? {
         state.withLock { $0.leaders[shard] }.flatMap { node(at: $0) }
     }
 
-    /// Notes who leads a shard.
+    /// Records the leader of a shard.
     func learn(_ shard: ShardID, _ endpoint: CaseEndpoint) {
         state.withLock { $0.leaders.learn(shard, endpoint) }
     }
 
-    /// Notes that `node` did not answer: the next one takes its place. Two callers that lost the
-    /// same node at once move on by one, not by two.
+    /// Records that `node` did not respond, and prefers the next endpoint. Concurrent reports about
+    /// the same node advance the preference only once.
     func moveOn(from node: Node) {
         state.withLock { state in
             state.leaders.forget(node.endpoint)
@@ -96,7 +97,7 @@ final class Nodes: Sendable {
         }
     }
 
-    /// The node at an address that an answer named; nil if it can't be asked safely.
+    /// Returns the node at an address named in a response, or nil if connecting to it is not safe.
     func hinted(_ address: String) -> Node? {
         let endpoint: CaseEndpoint
         do { endpoint = try CaseEndpoint(address) } catch { return nil }
@@ -128,7 +129,8 @@ final class Nodes: Sendable {
         for rpc in configured + hinted { await rpc.shutdown() }
     }
 
-    /// A token must not travel in plain text, neither to an endpoint nor to where an answer points.
+    /// Checks that the security mode allows this address. This keeps tokens from being sent in
+    /// plaintext to a remote endpoint or redirect target.
     static func mayReach(_ endpoint: CaseEndpoint, _ security: CaseClientSecurity) -> Bool {
         switch security {
         case .plaintext: endpoint.isLoopback

@@ -1,7 +1,7 @@
 import CaseProtocol
 import Foundation
 
-/// One contact from a channel, raw. A mail has at most 25 MiB, a chat or call 1 MiB.
+/// An unparsed contact from a channel. The limit is 25 MiB for a mail and 1 MiB for a chat or call.
 public enum RawContact: Sendable, Hashable {
     /// A message as RFC 5322 bytes.
     case mail([UInt8])
@@ -10,7 +10,7 @@ public enum RawContact: Sendable, Hashable {
     /// A call record as JSON (Protocol/intake.md).
     case call([UInt8])
 
-    /// The largest contact that the protocol takes, in bytes.
+    /// The maximum size of a contact, in bytes.
     public static let bytesMax = 25 * 1_024 * 1_024
 
     var wire: PBSubmitRequest.OneOf_Contact {

@@ -2,7 +2,7 @@ import CaseProtocol
 import ClusterPrimitives
 import RPC
 
-/// A request about one case: the case's id says which shard to ask.
+/// A request about a single case. The case ID determines the shard.
 protocol CaseBound {
     var caseID: String { get }
 }
@@ -14,29 +14,32 @@ extension PBVerifyRequest: CaseBound {}
 extension PBGetRawRequest: CaseBound {}
 
 extension CaseBound {
-    /// The shard; nil for what is no id, which the server says better.
+    /// The case's shard. Nil for an invalid ID, which is left to the server to report.
     var shard: ShardID? {
         do { return try CaseID(parsing: caseID).shard } catch { return nil }
     }
 }
 
-/// Which node led which shard when it was last heard of: learned from answers, never asked for. A value.
+/// Caches the last known leader of each shard. Leaders are learned from responses and never
+/// queried.
 ///
-/// Wrong entries cost a hop: the node that is asked names the leader.
+/// A stale entry costs one extra hop, because the contacted node names the real leader.
 struct ShardLeaders {
-    /// Beside an answer: the leader's address, if another node gave the answer.
+    /// The response trailer that holds the leader's address if a non-leader responded.
     static let trailer = "casecluster-leader"
-    /// Asks a node to name the leader rather than to pass the call on.
+    /// Asks a node to name the leader instead of forwarding the call.
     static let followHeader: RPCMetadata = ["casecluster-follow": "1"]
 
     private var known: [ShardID: CaseEndpoint] = [:]
 
     subscript(shard: ShardID) -> CaseEndpoint? { known[shard] }
 
-    /// At most as many entries as there can be shards: an id has no more.
+    /// Records a shard's leader. The cache is bounded by the number of shards that a case ID can
+    /// encode.
     mutating func learn(_ shard: ShardID, _ endpoint: CaseEndpoint) { known[shard] = endpoint }
 
-    /// The node at that address did not answer: whatever it led, somebody else leads or will.
+    /// Removes the entries of a node that did not respond, because other nodes will take over its
+    /// shards.
     mutating func forget(_ endpoint: CaseEndpoint) {
         known = known.filter { $0.value != endpoint }
     }

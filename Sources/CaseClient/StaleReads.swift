@@ -2,26 +2,28 @@ import CaseProtocol
 import RPC
 import SwiftProtobuf
 
-/// What a read found, and how old it may be.
+/// The result of a read, with a bound on its staleness.
 public struct Aged<Value: Sendable>: Sendable {
-    /// What was found.
+    /// The value that was read.
     public var value: Value
-    /// How long before its answer the node last showed all that the shard's leader had committed: what was
-    /// acknowledged since then may be missing. Zero: nothing that was acknowledged before the call is missing.
+    /// The time since the responding node was last up to date with the shard's leader. Writes
+    /// acknowledged within this time may be missing. Zero means that the value includes every write
+    /// acknowledged before the call.
     public var age: Duration
 
-    /// Puts an answer together.
+    /// Creates a result from a value and its age.
     public init(value: Value, age: Duration) {
         self.value = value
         self.age = age
     }
 }
 
-/// Reads that any node answers from its own replica, without asking the shard's leader: they also work where
-/// most nodes are out of reach, and spare the leader. What they miss is bounded by the age that comes along.
+/// Stale reads, which any node serves from its own replica without contacting the shard's leader.
+/// They work without a quorum and reduce the leader's load. The returned age bounds their
+/// staleness.
 ///
-/// Each takes the greatest age that the caller does with; an older answer is dropped and the read is made
-/// linearizable instead. Nil takes any.
+/// If a result is older than `ageMax`, the client discards it and performs a linearizable read. A
+/// nil `ageMax` accepts any age.
 extension CaseClient {
     /// Reads one case.
     public func getStale(
@@ -34,7 +36,7 @@ extension CaseClient {
         return try await stale(CasesMethods.get, request, ageMax, options)
     }
 
-    /// Reads one page of a list; its age is that of the oldest shard in it.
+    /// Reads one page of a list. The page's age is that of its stalest shard.
     public func listStale(
         _ query: CaseFilter = CaseFilter(),
         ageMax: Duration? = nil,
@@ -43,7 +45,8 @@ extension CaseClient {
         try await stale(CasesMethods.list, query, ageMax, options)
     }
 
-    /// Reads one page of a history: entries above `number`, 100 where `pageSize` is zero, at most 500.
+    /// Reads one page of history entries after `number`. `pageSize` is at most 500, and zero
+    /// selects 100.
     public func historyStale(
         _ caseID: String,
         after number: UInt64 = 0,
@@ -80,12 +83,13 @@ extension CaseClient {
     }
 }
 
-/// How a stale read looks on the wire; see `Protocol/wire.md`.
+/// The wire metadata of stale reads. See `Protocol/wire.md`.
 enum StaleReads {
     static let request: RPCMetadata = ["casecluster-stale": "1"]
     static let trailer = "casecluster-age-ms"
 
-    /// Without the trailer the answer is linearizable after all. One that can't be read promises nothing.
+    /// Returns the response's age. A missing trailer means that the read was linearizable. A
+    /// malformed trailer is treated as extremely old.
     static func age(_ metadata: RPCMetadata) -> Duration {
         guard let text = metadata[trailer] else { return .zero }
         guard let milliseconds = Int64(text), milliseconds >= 0 else {

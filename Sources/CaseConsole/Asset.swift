@@ -2,15 +2,16 @@ import HTTPTypes
 import Hummingbird
 import NIOCore
 
-/// A file that belongs to the pages. Its address names its content, so that browsers keep it for ever.
+/// A static file used by the pages. Its URL contains a content hash, so browsers can cache it
+/// forever.
 struct Asset: Sendable {
     static let style: Asset = {
         let bytes = PackageResources.console_css + Array(Icon.styles.utf8)
         return Asset("/assets/\(hash(bytes))/console.css", "text/css", bytes)
     }()
 
-    /// The modules, the first of which loads the others. They name each other, so they share a folder, which is named by what
-    /// all of them contain.
+    /// The JavaScript modules, with the entry point first. They import each other by name, so they
+    /// share one folder named after the hash of all of them.
     static let scripts: [Asset] = {
         let modules = [
             ("console", PackageResources.console_js), ("alerts", PackageResources.alerts_js),
@@ -28,7 +29,8 @@ struct Asset: Sendable {
 
     static let all = [style] + scripts
 
-    /// Loads the modules: each at once, and not only when another one asks for it.
+    /// The markup that loads the scripts. It preloads all modules in parallel instead of waiting
+    /// for their imports.
     static let loading: HTML = """
         \(scripts.dropFirst().map { #"<link rel="modulepreload" href="\#($0.path)">"# as HTML })\
         <script type="module" src="\(scripts[0].path)"></script>
@@ -44,14 +46,15 @@ struct Asset: Sendable {
         self.bytes = bytes
     }
 
-    /// Without indentation and lines of comment, a fifth of a script. No text in them goes over several lines.
+    /// Strips indentation and comment lines, which make up a fifth of a script. This is safe
+    /// because the scripts have no multi-line strings.
     private static func withoutRemarks(_ script: [UInt8]) -> [UInt8] {
         let lines = script.split(separator: UInt8(ascii: "\n"))
             .map { $0.drop { $0 == UInt8(ascii: " ") } }
         return Array(lines.filter { !$0.starts(with: "//".utf8) }.joined(separator: "\n".utf8))
     }
 
-    /// FNV-1a.
+    /// Returns the FNV-1a hash in base 36.
     private static func hash(_ bytes: [UInt8]) -> String {
         let hash = bytes.reduce(UInt64(0xcbf2_9ce4_8422_2325)) {
             ($0 ^ UInt64($1)) &* 0x100_0000_01b3

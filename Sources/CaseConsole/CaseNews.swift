@@ -1,20 +1,21 @@
 import CaseClient
 
-/// Steps of others in a case, which somebody must know before what they wrote leaves.
+/// Detects changes by other people that a user must see before their text is sent.
 ///
-/// A text belongs to the version that it was begun on, however long its writer takes. Their own steps are no news to them, nor
-/// is what the customer said before their eyes; a colleague's answer always is, since two of them may contradict each other.
+/// A text is tied to the case version at which typing began. The user's own changes do not count,
+/// nor do customer messages that the user has seen on screen. A colleague's reply always counts,
+/// because two replies may contradict each other.
 struct CaseNews {
-    /// The version that the text was begun on.
+    /// The case version at which typing began.
     let begun: UInt64
-    /// The latest one whose words of the customer stood before the writer's eyes.
+    /// The latest version whose customer messages the user has seen on screen.
     let seen: UInt64
-    /// Something was written. A mere button, such as "Take", is pressed whatever others say meanwhile.
+    /// True if the action carries text. New messages do not block a plain button such as "Take".
     let isWritten: Bool
-    /// The writer.
+    /// The principal who submitted the form.
     let writer: String
 
-    /// `form` is what was sent for `action`.
+    /// `form` holds the values submitted for `action`.
     init(_ form: FormValues, for action: String, by writer: String) {
         begun = UInt64(form["version"]) ?? 0
         seen = UInt64(form["seen"]) ?? 0
@@ -27,12 +28,12 @@ struct CaseNews {
         let isMove = [.status, .assignment].contains(entry.kind) && entry.to != writer
         switch entry.role {
         case .agent, .supervisor, .aiAgent:
-            // An answer to another customer would go astray.
+            // If the requester changed, the reply would go to the wrong customer.
             let isExchange = entry.kind == .field && entry.field == "requester"
             return isMove || isExchange || (isWritten && [.comment, .note].contains(entry.kind))
         case .requester:
             return entry.version > seen && (isMove || (isWritten && entry.kind == .comment))
-        // Others' mail. An acknowledgement has no sender.
+        // Mail from third parties counts. Automatic acknowledgements, which have no sender, do not.
         case .intake:
             return entry.version > seen && isWritten && entry.kind == .comment
                 && !entry.from.isEmpty
@@ -43,13 +44,15 @@ struct CaseNews {
 }
 
 extension Desk {
-    /// Times that a case may change while one form is on its way.
+    /// The maximum number of retries after version conflicts for one form submission.
     private static let changesMax = 5
 
-    /// Does what a form asks for, unless there is news for its writer (`stale-version`).
+    /// Executes a form's action. Throws `stale-version` if the case has changes that the user must
+    /// see first.
     ///
-    /// The cluster decides by version, also between two who press "Send" at once. A refusal is remembered under its key, so
-    /// the next try has one of its own: the same again when the form is sent twice.
+    /// The cluster's version check also decides between two users who press "Send" at the same
+    /// time. A refusal is stored under its idempotency key, so each retry needs a new key. That key
+    /// is derived deterministically, so a form submitted twice takes effect once.
     func execute(
         _ action: CaseOperation,
         named name: String,
@@ -57,7 +60,7 @@ extension Desk {
         _ form: FormValues
     ) async throws {
         let news = CaseNews(form, for: name, by: session.me.name)
-        // A note contradicts nobody.
+        // An internal note cannot conflict with other replies, so skip the version check.
         var version = name == "note" ? nil : UInt64(form["version"])
         var key = form["key"]
         var changes = 0
@@ -88,6 +91,6 @@ extension Desk {
 }
 
 extension CaseEntry {
-    /// By a colleague, or by an AI agent.
+    /// True if the entry's actor is an agent, a supervisor or an AI agent.
     var isByStaff: Bool { [.agent, .supervisor, .aiAgent].contains(role) }
 }

@@ -6,11 +6,13 @@ import Hummingbird
 import Logging
 import NIOCore
 
-/// The pages by their addresses.
+/// Maps URLs to the desk's pages.
 struct ConsoleRoutes: Sendable {
-    /// Bytes of a form: the longest text, with each of its bytes written as three.
+    /// The maximum form size in bytes. It fits the longest text even if percent-encoding triples
+    /// every byte.
     static let formBytesMax = 1 << 20
-    /// Bytes of the form that signs in, which anybody may send: a token, and a customer's words beside their verdict.
+    /// The maximum size of the unauthenticated sign-in form, in bytes. It fits a token and a
+    /// customer's comment on a solution.
     static let signInBytesMax = 32 << 10
 
     let client: CaseClient
@@ -30,11 +32,11 @@ struct ConsoleRoutes: Sendable {
         router.get("signin") { request, _ in
             html(SignInPage.html(phrases(request), key: client.makeKey()))
         }
-        // Where the links in mails lead.
+        // The landing page of the links in mails.
         router.get("case") { request, _ in
             html(SignInPage.html(phrases(request), key: client.makeKey(), isForCustomers: true))
         }
-        // The two in a mail that brings a solution.
+        // The landing pages of the accept and reject links in a solution mail.
         for answer in SolutionAnswer.allCases {
             router.get("case/\(answer.rawValue)") { request, _ in
                 html(SignInPage.html(phrases(request), key: client.makeKey(), answer))
@@ -56,7 +58,7 @@ struct ConsoleRoutes: Sendable {
             )
         }
         page(router, "find") { session, request, _ in
-            // In a query a space is a plus.
+            // Query strings encode a space as "+".
             let words =
                 request.uri.query?.split(separator: "=", maxSplits: 1).last
                 .flatMap { $0.replacing("+", with: "%20").removingPercentEncoding } ?? ""
@@ -105,7 +107,7 @@ struct ConsoleRoutes: Sendable {
             let page = NewCasePage(client: client, session: session)
             do {
                 let caseID = try await page.create(form)
-                // It may wait with another team.
+                // The new case may be in another team's queue, where the user cannot see it.
                 let desk = Desk(client: client, session: session)
                 let isSeen = try await desk.actions(on: caseID) != nil
                 return .redirect(to: "/desk/mine\(isSeen ? "/\(caseID)" : "")")
@@ -128,7 +130,8 @@ struct ConsoleRoutes: Sendable {
         }
         form(router, "people/:what") { session, _, context, form in
             let what = try context.parameters.require("what")
-            // Never what the request calls this host: it could lead colleagues elsewhere.
+            // Never use the request's Host header. A forged value could send colleagues to another
+            // site.
             let port = HTTP1Connection.current?.localPort ?? 0
             let host = "\(isSecure ? "https" : "http")://\(host):\(port)"
             let desk = PeopleDesk(client: client, session: session)
@@ -197,7 +200,8 @@ struct ConsoleRoutes: Sendable {
             ) async throws -> Response
     ) {
         router.post(path) { request, context in
-            // Only a known caller may have the node keep a whole text.
+            // Authenticate first, so that an unknown caller cannot make the node buffer a large
+            // body.
             try await signedIn(request) { session in
                 let form = try await values(request, upTo: Self.formBytesMax)
                 return try await body(session, request, context, form)
@@ -231,14 +235,16 @@ struct ConsoleRoutes: Sendable {
         }
     }
 
-    /// Asks the cluster whose token it is. The connection counts as that caller's from then on.
+    /// Asks the cluster for the token's owner. From then on, the connection counts as a customer or
+    /// staff connection.
     private func identify(_ token: String) async throws -> Principal {
         try await HTTP1Connection.identify(as: { $0.role == .requester ? .customer : .staff }) {
             try await client.me(options: CaseCallOptions(token: token))
         }
     }
 
-    /// Begins a session. A form that is sent twice begins one: its token may work once.
+    /// Starts a session. Submitting the form twice gives the same session, which matters because
+    /// the token may be single-use.
     private func signIn(_ request: Request) async throws -> Response {
         let form = try await values(request, upTo: Self.signInBytesMax)
         let token = form["token"].trimmingCharacters(in: .whitespacesAndNewlines)
@@ -272,7 +278,8 @@ struct ConsoleRoutes: Sendable {
         }
     }
 
-    /// Accepts or rejects a solution. A case that has moved on meanwhile is shown as it is.
+    /// Accepts or rejects a solution. If the case no longer allows this, the refusal is ignored and
+    /// the customer sees the current state.
     private func say(
         _ answer: SolutionAnswer,
         _ form: FormValues,
@@ -291,13 +298,15 @@ struct ConsoleRoutes: Sendable {
         }
     }
 
-    /// Ends the session in the cluster. Should that fail, the browser keeps it, and says so.
+    /// Ends the session in the cluster. If that fails, the browser keeps its cookie and shows an
+    /// error.
     private func signOut(_ request: Request) async throws -> Response {
         let token = request.cookies[Session.cookieName(isSecure: isSecure)]?.value ?? ""
         do throws(CaseClientError) {
             if !token.isEmpty { try await client.signOut(options: CaseCallOptions(token: token)) }
         } catch {
-            // Otherwise it has ended before, or was no session.
+            // These two codes mean that the session has already ended or never existed, so signing
+            // out can continue.
             guard error.code == .unauthenticated || error.code == .invalidArgument else {
                 return html(ErrorPage.html(phrases(request), error), status: Self.status(of: error))
             }
@@ -328,7 +337,8 @@ struct ConsoleRoutes: Sendable {
         return html(DeskPage(session: session, content: content, client: client).html)
     }
 
-    /// Does something to a case, and shows it as it is then. What was typed comes back with a refusal.
+    /// Performs an action on a case and shows the updated case. After a refusal, the page still
+    /// contains the typed text.
     private func act(
         _ session: Session,
         _ caseID: String,
@@ -336,7 +346,7 @@ struct ConsoleRoutes: Sendable {
         _ form: FormValues
     ) async throws -> Response {
         let isCustomer = session.me.role == .requester
-        // A text that is marked as a note stays one, whatever button was pressed.
+        // A text marked as a note is saved as a note, regardless of the button pressed.
         let isNote = form["kind"] == "note" && ["comment", "request-info"].contains(name)
         let name = isNote ? "note" : name
         let view = DeskView(form["view"]) ?? .mine
@@ -346,7 +356,7 @@ struct ConsoleRoutes: Sendable {
         let desk = Desk(client: client, session: session)
         do {
             try await desk.execute(action, named: name, on: caseID, form)
-            // A withdrawn case has left its customer's page.
+            // The customer can no longer see a withdrawn case, so return to their list.
             guard !isCustomer else {
                 return .redirect(to: name == "withdraw" ? "/my" : "/my/\(caseID)")
             }
@@ -356,7 +366,7 @@ struct ConsoleRoutes: Sendable {
                 : Move.named(name)?.leavesDesk == true
             return .redirect(to: "/desk/\(view.address)\(isGone ? "" : "/\(caseID)")")
         } catch let error as CaseClientError {
-            // A fact that stays as it was has been saved.
+            // Treat an update that changes nothing as successful.
             if name == "update", error.field == "update" {
                 return .redirect(to: "/desk/\(view.address)/\(caseID)")
             }
@@ -371,8 +381,8 @@ struct ConsoleRoutes: Sendable {
         }
     }
 
-    /// Each change that this person may see, as it happens. An event's id is where to go on after a lost connection, at
-    /// any node.
+    /// Streams the changes that the user may see. Each event ID is a resume token that works on any
+    /// node after a lost connection.
     private func events(_ session: Session, _ request: Request) -> Response {
         let name = HTTPField.Name("Last-Event-ID")
         let last = name.flatMap { request.headers[$0] } ?? ""
@@ -381,7 +391,8 @@ struct ConsoleRoutes: Sendable {
             headers: [.contentType: "text/event-stream"],
             body: ResponseBody { [live] writer in
                 try await writer.write(ByteBuffer(string: "retry: 1000\n\n"))
-                // A browser that has gone is told nothing more, also while nothing happens.
+                // Cancel the watch as soon as the browser disconnects, even if no events are being
+                // sent.
                 try await request.body.consumeWithCancellationOnInboundClose { _ in
                     try await live.follow(session, after: last, &writer)
                 }
@@ -398,7 +409,7 @@ struct ConsoleRoutes: Sendable {
         )
     }
 
-    /// Something that was typed can't be taken: it is said beside the form.
+    /// Returns true if the error is about the user's input and should be shown beside the form.
     private static func isForms(_ error: CaseClientError) -> Bool {
         error.refused || error.code == .invalidArgument || error.code == .alreadyExists
     }
@@ -410,7 +421,7 @@ struct ConsoleRoutes: Sendable {
         case .invalidArgument: .badRequest
         case .aborted, .failedPrecondition, .alreadyExists: .conflict
         case .resourceExhausted: .tooManyRequests
-        // The script sends again what gets this answer.
+        // The browser script retries requests that get status 503.
         case .unavailable, .deadlineExceeded, .cancelled: .serviceUnavailable
         default: .internalServerError
         }

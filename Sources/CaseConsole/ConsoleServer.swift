@@ -7,19 +7,19 @@ import NIOCore
 import NIOPosix
 import ServiceLifecycle
 
-/// The desk in the browser: a client of the cluster like any other, which speaks HTML.
+/// The web server of the browser desk. It is an ordinary cluster client that renders HTML.
 package final class ConsoleServer: Service {
-    /// Its settings.
     package struct Configuration: Sendable {
         package var host: String
         package var port: Int
         /// Certificate and key as PEM files; nil for plain HTTP, on loopback.
         package var tls: (certificate: String, key: String)?
-        /// The places for browsers' connections.
+        /// The table that tracks and limits browser connections.
         package var connections: ConnectionTable
-        /// The cluster. Its token is not used: each call carries that of the person who looks.
+        /// The cluster client's configuration. Its token is unused, because each call carries the
+        /// signed-in user's token.
         package var cluster: CaseClientConfiguration
-        /// The time by which cases are due.
+        /// The clock that case deadlines are compared with.
         package var now: @Sendable () -> Date
 
         package init(
@@ -39,20 +39,22 @@ package final class ConsoleServer: Service {
         }
     }
 
-    /// The event loops of browsers' connections, apart from those of the desk's calls: a flood of connections must not stand
-    /// before each answer of the cluster. They run until the process ends, since connections close after the listener.
+    /// The event loops for browser connections. They are separate from those for cluster calls, so
+    /// that a connection flood cannot delay the cluster's responses. They run until the process
+    /// exits, because connections outlive the listener.
     private static let browsers = MultiThreadedEventLoopGroup(numberOfThreads: System.coreCount)
 
-    /// Where it is: `http://127.0.0.1:7480`.
+    /// The desk's base URL, for example `http://127.0.0.1:7480`.
     package let address: String
-    /// The TLS contexts of browsers' connections and of its own calls, for the watch that reads renewed certificates.
+    /// The TLS contexts for browser connections and cluster calls. The certificate watcher reloads
+    /// them after a renewal.
     package let certificates: [TLSContext]
     private let client: CaseClient
     private let live: LiveUpdates
     private let server: HTTP1Server
 
-    /// Listens.
-    /// - Throws: where the address can't be had, or the files can't be used.
+    /// Starts listening.
+    /// - Throws: an error if the address cannot be bound or the TLS files cannot be used.
     package static func start(
         _ configuration: Configuration,
         logger: Logger
@@ -79,7 +81,7 @@ package final class ConsoleServer: Service {
             settings.speaksHTTP2 = false
             return try TLSContext(settings)
         }
-        // A desk that listens on all addresses is reached under the name of its node.
+        // If the desk listens on all interfaces, its URLs use the node's host name.
         let isEverywhere = ["0.0.0.0", "::"].contains(configuration.host)
         let name = isEverywhere ? configuration.cluster.endpoints[0].host : configuration.host
         let host = name.contains(":") ? "[\(name)]" : name
@@ -113,7 +115,7 @@ package final class ConsoleServer: Service {
     /// Serves until a graceful shutdown is asked for.
     package func run() async throws {
         try await gracefulShutdown()
-        // Browsers come back to another node, or to this one when it is there again.
+        // Browsers reconnect to another node, or to this node after its restart.
         await server.stop()
         await live.shutdown()
         await client.shutdown()

@@ -1,27 +1,28 @@
 import CaseClient
 import Foundation
 
-/// A list of the desk, as an address names it: `mine`, `waiting`, `solved`, `queue.support`, `owner.eva`, `find.ann%20berg`.
+/// A case list on the desk, as named in a URL: `mine`, `waiting`, `solved`, `queue.support`,
+/// `owner.eva`, `find.ann%20berg`.
 enum DeskView: Hashable, Sendable {
     case mine
     case waiting
     case solved
     /// Solved and closed cases of any owner: a reviewer's list.
     case allSolved
-    /// Promised cases, the first to be late on top.
+    /// Cases with a service-level deadline, earliest first.
     case due
-    /// Cases whose customers may want nothing more.
+    /// Cases whose customers may need no further help.
     case over
-    /// Cases that call the reader for help. For supervisors.
+    /// Cases that call for the signed-in supervisor's help.
     case help
     /// Deleted cases that can still be restored. For supervisors.
     case bin
     case queue(String)
-    /// A colleague's cases in hand.
+    /// A colleague's active cases.
     case owner(String)
-    /// With these words in title or customer.
+    /// Cases with these words in the title or the customer's details.
     case find(String)
-    /// All of a customer's.
+    /// All cases of one customer.
     case customer(String)
 
     init?(_ text: String) {
@@ -47,7 +48,7 @@ enum DeskView: Hashable, Sendable {
         }
     }
 
-    /// Fits a path.
+    /// The view's name, encoded as a URL path component.
     var address: String {
         switch self {
         case .mine: "mine"
@@ -69,17 +70,17 @@ enum DeskView: Hashable, Sendable {
         name.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? ""
     }
 
-    /// The order of a list, from its top.
+    /// The sort order of a list.
     enum Order: String, CaseIterable {
         /// The latest change first.
         case latest
-        /// The next one to be served first.
+        /// The order in which a queue is served.
         case turn
-        /// The first to be late.
+        /// The earliest deadline first.
         case due
-        /// By what a case asks of its owner.
+        /// Grouped by the action that each case needs from its owner.
         case stage
-        /// Cases that have not ended, the newest on top; below them the others, the last one to end on top.
+        /// Active cases, newest first, followed by ended cases, most recently ended first.
         case found
     }
 
@@ -93,7 +94,7 @@ enum DeskView: Hashable, Sendable {
         }
     }
 
-    /// A colleague's cases in hand.
+    /// True if the view lists a colleague's cases.
     var isColleagues: Bool { if case .owner = self { true } else { false } }
 
     var query: CaseFilter {
@@ -138,47 +139,50 @@ enum DeskView: Hashable, Sendable {
     }
 }
 
-/// Reads everything that a person's desk shows. Each call carries that person's token: there is no second way past the rules.
+/// Loads the data for a user's desk. Every call carries that user's token, so the desk cannot
+/// bypass access rules.
 struct Desk: Sendable {
-    /// Cases in the list.
+    /// The number of cases per list page.
     static let listRows: UInt32 = 50
-    /// Cases in somebody's own list, which is ordered by what they ask, and so stands on one page.
+    /// The page size of an owner's list. The desk sorts this list by required action, so it must
+    /// fit on one page.
     static let ownRows: UInt32 = 200
-    /// Entries of a conversation, the latest; all of them on demand.
+    /// The number of recent conversation entries shown until the user asks for all.
     static let entriesShown: UInt64 = 100
-    /// Entries at most, also on demand.
+    /// The maximum number of entries shown, even if the user asks for all.
     static let entriesMax: UInt64 = 2_000
-    /// Cases of the same customer beside one.
+    /// The number of the customer's other cases shown beside an open case.
     static let othersShown: UInt32 = 6
 
     /// A case that is open on the desk.
     struct Opened: Sendable {
         var record: CaseDetails
         var entries: [CaseEntry]
-        /// Of the same customer, what has not ended first.
+        /// The customer's other cases, active ones first.
         var others: [CaseDetails]
-        /// There are more than these.
+        /// True if the customer has more cases than `others` holds.
         var hasMoreOthers: Bool
-        /// Colleagues who look at it, too.
+        /// The colleagues who are also viewing the case.
         var readers: [String]
         var replies: [StandardReply]
     }
 
     struct Content: Sendable {
         var view: DeskView
-        /// The opened case and its surroundings, without list and counts.
+        /// True if only the open case and its related data were loaded, without the list and
+        /// counts.
         var isOnlyCase: Bool
-        /// Its list begins with the first case.
+        /// True if the list is on its first page.
         var isFirstPage: Bool
         var counts: [DeskView: UInt64]
-        /// Those with a view of their own: of this person's teams.
+        /// The queues of the user's teams. Each has its own view.
         var queues: [QueueEntry]
         var allQueues: [QueueEntry]
         var colleagues: [Principal]
         var cases: [CaseDetails]
-        /// Where the list goes on; empty at its end.
+        /// The token of the list's next page. Empty on the last page.
         var nextPage: String
-        /// How far a search has looked, where it goes on.
+        /// How far an unfinished search got.
         var reach: CaseListReach?
         var opened: Opened?
 
@@ -192,7 +196,8 @@ struct Desk: Sendable {
 
     var options: CaseCallOptions { CaseCallOptions(token: session.token) }
 
-    /// Where to look for what somebody types in: a case's id, or a customer's name, address or number.
+    /// Returns the desk path for a search text, which may be a case ID or a customer's name,
+    /// address or phone number.
     func find(_ words: String) async throws -> String {
         let words = words.trimmingCharacters(in: .whitespacesAndNewlines)
         do {
@@ -203,7 +208,8 @@ struct Desk: Sendable {
         }
     }
 
-    /// Actions that the reader has on a case that has just changed; nil for one that they can't see any more.
+    /// Returns the actions that the user may perform on a case, or nil if the user can no longer
+    /// see it.
     func actions(on caseID: String) async throws -> [String]? {
         do throws(CaseClientError) {
             return try await client.get(caseID, options: options).actions
@@ -271,8 +277,9 @@ struct Desk: Sendable {
         return [list, unread]
     }
 
-    /// Solves cases whose customers want nothing more, without a mail: as before where they answered a solution. One that has
-    /// changed since it was shown, or is somebody else's by now, stays as it is.
+    /// Resolves cases that need no further help, without sending mail. If the customer replied to a
+    /// solution, that solution is restored. Skips cases that have changed since they were displayed
+    /// or now have another owner.
     func solve(_ cases: [(id: String, version: UInt64)], key: String) async throws {
         for (id, version) in cases.sorted(by: { $0.id < $1.id }) {
             for (name, action) in [

@@ -1,7 +1,7 @@
-/// Markup. Interpolated text is escaped, unless it is markup itself.
+/// HTML markup. Interpolated values are escaped unless they are `HTML` themselves.
 ///
-/// Why no templates: a page is a function of its data, checked by the compiler, and a list of 50 cases takes a quarter of a
-/// millisecond.
+/// The desk uses no template engine, so that each page is a compiler-checked function of its data.
+/// A list of 50 cases renders in 0.25 ms.
 struct HTML: ExpressibleByStringInterpolation, Sendable {
     private(set) var text: String
 

@@ -1,14 +1,16 @@
 import CaseClient
 import Foundation
 
-/// Something to do with a case besides writing: a button, with a small form where it has to carry something.
+/// A button for a case action other than writing a message, with a small form if the action needs
+/// input.
 ///
-/// Which ones there are the cluster says with each case (`CaseDetails.actions`); here is only how they look.
+/// The cluster reports the available actions of each case (`CaseDetails.actions`). This type
+/// defines only their appearance.
 struct Move: Sendable {
     enum Field: String, Sendable {
         case reason, message, note, party
         case agent, queue, target, until, mark, remarks
-        /// A box to tick before what can't be undone.
+        /// A checkbox that confirms an irreversible action.
         case sure
     }
 
@@ -27,7 +29,7 @@ struct Move: Sendable {
     func title(_ phrases: Phrases) -> String { phrases.isSwedish ? swedish : english }
 }
 
-/// The values of a form. Lines end as everywhere else, and not as browsers send them.
+/// The values of a submitted form, with CRLF line endings converted to LF.
 struct FormValues: Sendable {
     private var values: [String: String]
 
@@ -40,7 +42,7 @@ struct FormValues: Sendable {
         set { values[name] = newValue }
     }
 
-    /// Cases that a form names, with the versions that it showed.
+    /// The cases selected in the form, with the versions that were displayed.
     var cases: [(id: String, version: UInt64)] {
         values.compactMap { name, value in
             guard name.hasPrefix("case-"), let version = UInt64(value) else { return nil }
@@ -48,12 +50,12 @@ struct FormValues: Sendable {
         }
     }
 
-    /// The values of all fields whose names begin so, in the order of their names.
+    /// Returns the values of all fields whose names start with `prefix`, sorted by name.
     func all(_ prefix: String) -> [String] {
         values.filter { $0.key.hasPrefix(prefix) }.sorted { $0.key < $1.key }.map(\.value)
     }
 
-    /// Nil for a field that the form does not have.
+    /// Returns a field's value, or nil if the form has no such field.
     func given(_ name: String) -> String? { values[name] }
 }
 

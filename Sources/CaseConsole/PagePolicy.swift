@@ -2,10 +2,10 @@ import HTTPTypes
 import Hummingbird
 import Logging
 
-/// Tells browsers the rules for every page, and refuses forms of other sites.
+/// Adds security headers to every page and rejects cross-site form submissions.
 ///
-/// A form of another site would be sent with this site's cookie: browsers say where a request comes from, and older ones
-/// at least name the site.
+/// A cross-site form would be sent with this site's cookie. The check uses the `Sec-Fetch-Site`
+/// header, or `Origin` for older browsers.
 struct PagePolicy<Context: RequestContext>: RouterMiddleware {
     let logger: Logger
 
@@ -20,7 +20,7 @@ struct PagePolicy<Context: RequestContext>: RouterMiddleware {
         do {
             response = try await next(request, context)
         } catch let error as any HTTPResponseError {
-            throw error  // The request's fault, and its answer.
+            throw error  // A client error, which carries its own HTTP response.
         } catch {
             logger.error("a page failed", metadata: ["reason": "\(type(of: error))"])
             throw error

@@ -2,24 +2,26 @@ import CaseClient
 import Foundation
 import Hummingbird
 
-/// The reader: a session's token in a cookie, so that any node can check it, and end it, and nothing lives in this program's
-/// memory.
+/// The signed-in user. The session token is stored in a cookie, so any node can verify or end the
+/// session, and this process keeps no session state.
 struct Session: Sendable {
     let token: String
     let me: Principal
     let phrases: Phrases
-    /// The node's time, which need not be what its machine's clock shows.
+    /// The node's time, which may differ from its machine's clock.
     let now: Date
 
-    /// Whether a team's queues stand among this person's views.
+    /// Whether the team's queues appear among this user's views.
     func hasView(ofTeam team: String) -> Bool {
         me.role == .supervisor || me.teams.contains(team)
     }
 
-    /// Browsers take a cookie of this name from a secure page of the whole host alone.
+    /// Browsers accept a `__Host-` cookie only from a secure page, and only if it is scoped to the
+    /// whole host.
     static func cookieName(isSecure: Bool) -> String { isSecure ? "__Host-session" : "session" }
 
-    /// `expiresAt`: when the browser forgets it, as the session's token says; in milliseconds. `now` is the node's time.
+    /// Creates the session cookie. `expiresAt` is the token's expiry time in milliseconds, and
+    /// `now` is the node's time.
     static func cookie(
         _ token: String,
         expiresAt: Int64,

@@ -1,7 +1,8 @@
-/// The field in which a mail server says whether a mail comes from where it says (RFC 8601).
+/// The Authentication-Results header (RFC 8601), in which a mail server reports whether a mail's
+/// sender is authentic.
 ///
-/// Anybody can write one. The centre's own server puts its field above all others, so that only the topmost counts, and
-/// only under a name that the centre has given.
+/// Any sender can forge this header. The help desk's own server adds its header above all others,
+/// so only the topmost one is trusted, and only if it has a configured server name.
 struct AuthenticationResults {
     private struct Result {
         let method: String
@@ -27,10 +28,10 @@ struct AuthenticationResults {
         }
     }
 
-    /// More than a server checks.
+    /// The maximum number of results to parse. Real servers run fewer checks.
     private static let resultsMax = 64
 
-    /// The judgement of the centre's server on mail from `address`.
+    /// Returns the trusted mail server's verdict on whether the mail is really from `address`.
     static func proof(
         of address: String,
         in headers: HeaderBlock,
@@ -52,12 +53,13 @@ struct AuthenticationResults {
         for result in results where result.method == "dmarc" {
             switch result.value {
             case "pass", "bestguesspass":
-                // The server may have judged another From than the one that is shown.
+                // The server may have checked a different From address than the one that is
+                // displayed.
                 let isSame =
                     result.properties["header.from"] == nil || isAbout(result, "header.from")
                 return isSame ? .proved : .forged
             case "fail": return .forged
-            default: break  // The domain has no policy: the methods below speak for themselves.
+            default: break  // The domain has no DMARC policy, so fall back to DKIM and SPF.
             }
         }
         let isSigned = results.contains {
@@ -71,7 +73,8 @@ struct AuthenticationResults {
 
     // MARK: Reading
 
-    /// The words between semicolons, in lower case, without comments and quotes.
+    /// Splits the header at semicolons, and each part into lowercase words. Removes comments and
+    /// quotes.
     private static func parts(of field: [UInt8]) -> [[String]] {
         var parts: [[String]] = [[]]
         var word: [UInt8] = []

@@ -1,15 +1,15 @@
-/// Tells machines from people by what their mail says of itself, and who may be answered by one. No
-/// guessing from subjects: "Out of office" in a customer's own subject must not silence the customer.
+/// Decides from a mail's headers whether a machine wrote it, and whether an automatic reply is
+/// allowed. The subject is ignored, because a customer may also write "Out of office" there.
 ///
-/// Why two questions: how a mail travelled (a list, a company's ticket system) says nothing about who
-/// wrote it, but forbids an automatic answer all the same.
+/// The two decisions are separate: mail from a mailing list or a ticket system may be written by a
+/// person, but must still get no automatic reply.
 enum AutomaticMail {
-    /// Whether a machine wrote it, and why.
+    /// Classifies the mail as automatic or as written by a person.
     static func kind(of headers: HeaderBlock, body: MIMENode) -> IncomingContact.AutomaticKind {
         let returnPath = headers.keyword("return-path")
         let isNullPath = returnPath?.filter { $0 != " " } == "<>"
         if case .multipart("report", _, _) = body { return .autoReply }
-        // Forwarded by a rule is still written by a person.
+        // An auto-forwarded mail was still written by a person.
         if let submitted = headers.keyword("auto-submitted"), !submitted.isEmpty,
             !submitted.hasPrefix("no"), !submitted.hasPrefix("auto-forwarded")
         {
@@ -28,8 +28,8 @@ enum AutomaticMail {
         return isNullPath ? .autoReply : .none
     }
 
-    /// Whether a person's mail may be answered by a machine: not through a list, where all would read
-    /// it, nor where the sender's system asks for none.
+    /// Whether a person's mail may get an automatic reply. False if the sender's system opts out,
+    /// or if the mail arrived through a list, whose members would all see the reply.
     static func isAnswerable(_ headers: HeaderBlock) -> Bool {
         !isSet(headers, "x-auto-response-suppress") && !isSet(headers, "auto-submitted")
             && !["bulk", "list"].contains(headers.keyword("precedence") ?? "")

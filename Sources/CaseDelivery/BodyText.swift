@@ -1,11 +1,12 @@
 import ClusterPrimitives
 
-/// What a mail's structure comes to: its text, its files, and the mails within it.
+/// Extracts the text and the attachments, including attached mails, from a MIME tree.
 struct BodyText {
     private(set) var text = ""
     private(set) var attachments: [MailAttachment] = []
 
-    /// Of the first text that comes with a file's name: the message, if nothing else is one.
+    /// The first text part that has a file name. It becomes the message if there is no other body
+    /// text.
     private var namedText = ""
     private var signedDepth = 0
     private var markupBytesLeft = IntakeLimits.markupBytesMax
@@ -16,7 +17,7 @@ struct BodyText {
         if text.isEmpty { text = TextHygiene.multiline(namedText) }
     }
 
-    /// The text to show for `node`; files on the way are added to `attachments`.
+    /// Returns the text to show for `node`, and adds any files in it to `attachments`.
     private mutating func body(of node: MIMENode) -> String {
         switch node {
         case .leaf(let leaf):
@@ -43,7 +44,8 @@ struct BodyText {
         }
     }
 
-    /// Nil if the message is encrypted, or signed more often than anybody would.
+    /// Returns the text inside a signed part. Nil if the part is encrypted or signatures are nested
+    /// too deeply.
     private mutating func signedText(of leaf: MIMELeaf) -> String? {
         guard signedDepth < IntakeLimits.signedDepthMax,
             let content = SignedMail.content(of: leaf.content)
@@ -55,8 +57,9 @@ struct BodyText {
         return body(of: inner.root)
     }
 
-    /// The same content in several forms: plain text if it is the same, else the page; both where each
-    /// says something of its own. An invitation adds its subject, time and place.
+    /// Chooses the text of a `multipart/alternative`: the plain text if it matches the HTML, the
+    /// HTML if the plain text is a stub, and both if they differ. A calendar invitation adds its
+    /// subject, time and location.
     private mutating func alternative(_ children: [MIMENode]) -> String {
         var plain = ""
         var page = ""
@@ -80,14 +83,14 @@ struct BodyText {
             case .other: text = plain + "\n\n" + page
             }
         }
-        // An invitation repeats its text as a description.
+        // Drop the invitation's description, which repeats the mail's text.
         let facts =
             text.isEmpty ? nil : other.firstRange(of: "\n\n").map { other[..<$0.lowerBound] }
         return [String(facts ?? other[...]), text].filter { !$0.isEmpty }.joined(separator: "\n\n")
     }
 
-    /// The first part is the message; the others belong to it: pictures, a signature, a report's
-    /// evidence.
+    /// Treats the first part as the message and the others as attachments, such as images, a
+    /// signature or a report's details.
     private mutating func firstAndFiles(_ children: [MIMENode]) -> String {
         guard let first = children.first else { return "" }
         let text = body(of: first)
@@ -114,8 +117,8 @@ struct BodyText {
         )
     }
 
-    /// The last component of the name given: a path in it must never lead anywhere. Without a name,
-    /// the sender's description, and an ending by the type.
+    /// Returns the last component of the declared file name, to prevent path traversal. If there is
+    /// no name, builds one from the part's description and media type.
     private func fileName(of leaf: MIMELeaf) -> String {
         let given = leaf.fileName ?? ""
         let last = given.split(whereSeparator: { $0 == "/" || $0 == "\\" }).last ?? ""
@@ -170,10 +173,11 @@ struct BodyText {
     }
 }
 
-/// The words of a text and the pairs that they stand in: enough to tell whether two texts say the
-/// same, in any language.
+/// The words and adjacent word pairs of a text. Used to check whether two texts have the same
+/// content, in any language.
 private struct Wording {
-    /// Bytes that are looked at; a page says the same in more of them.
+    /// The maximum number of bytes to compare. The HTML version needs more bytes for the same
+    /// content.
     private static let bytesMax = 64 * 1_024
 
     private let words: [String]
@@ -181,12 +185,12 @@ private struct Wording {
     init(_ text: String) {
         var words: [String] = []
         var word = ""
-        // Both may have the same link, which says nothing.
+        // Ignore links: a shared link does not show that two texts match.
         let text = TextHygiene.prefix(of: text, bytesMax: Self.bytesMax)
             .split(whereSeparator: \.isWhitespace)
             .filter { !$0.contains("://") && !$0.contains("www.") }.joined(separator: " ")
         for scalar in text.unicodeScalars {
-            // Chinese and Japanese put nothing between words: each character is one.
+            // Chinese and Japanese have no spaces between words, so treat each character as a word.
             let standsAlone = scalar.value >= 0x2E80
             if !word.isEmpty, standsAlone || !Self.isInWord(scalar) {
                 words.append(word.lowercased())
@@ -205,11 +209,11 @@ private struct Wording {
     private var pairs: [String] { zip(words, words.dropFirst()).map { "\($0) \($1)" } }
 
     enum Relation {
-        /// This says what the page says.
+        /// The plain text has the same content as the HTML.
         case same
-        /// The page says all of this and more, or this only says that there is a page.
+        /// The plain text is only a part of the HTML, or only a notice that the mail is in HTML.
         case stub
-        /// Each says something of its own.
+        /// Each version has content that the other lacks.
         case other
     }
 
@@ -219,7 +223,7 @@ private struct Wording {
         guard !own.isEmpty, !theirs.isEmpty else { return theirs.isEmpty ? .same : .stub }
         let ownInPage = own.count(where: Set(theirs).contains) * 100 / own.count
         let pageInOwn = theirs.count(where: Set(own).contains) * 100 / theirs.count
-        // A gateway's note alone, without the message above it, is no text of the mail's.
+        // The plain text may hold only a gateway's footer, without the message itself.
         if ownInPage >= 90, pageInOwn < 80 { return .stub }
         if max(ownInPage, pageInOwn) >= 50 { return .same }
         let isNotice = words.contains { $0 == "html" || $0 == "mime" }
@@ -227,7 +231,7 @@ private struct Wording {
     }
 }
 
-/// How files of a type are called.
+/// File name extensions for media types.
 private enum FileEnding {
     static let byType = [
         "application/gzip": "gz", "application/json": "json", "application/msword": "doc",
@@ -260,11 +264,11 @@ private enum FileEnding {
     }
 }
 
-/// Undoes `format=flowed` (RFC 3676): a line that ends with a space goes on in the next one of its
-/// quote depth.
+/// Decodes `format=flowed` (RFC 3676): a line that ends with a space continues on the next line of
+/// the same quote depth.
 enum FlowedText {
     static func joined(_ text: String, deletesSpace: Bool) -> String {
-        // Far behind what is kept: each line costs more than it has.
+        // Skip texts far above the size that is stored, because the cost per line is high.
         guard text.utf8.count <= 4 * IntakeLimits.textBytesMax else { return text }
         var lines: [String] = []
         var openDepth: Int?

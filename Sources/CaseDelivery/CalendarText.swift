@@ -1,7 +1,7 @@
-/// The facts of an invitation (RFC 5545), as a person would write them down.
+/// Converts a calendar invitation (RFC 5545) to readable text.
 enum CalendarText {
-    /// Subject, time, place and description of the first event, a line each; empty if there is none.
-    /// `source` is unfolded already.
+    /// Returns the subject, time, location and description of the first event, one per line. Empty
+    /// if there is no event. `source` must already be unfolded.
     static func plain(_ source: String) -> String {
         var properties: [String: Property] = [:]
         var components: [String] = []
@@ -14,7 +14,7 @@ enum CalendarText {
             } else if property.name == "end" {
                 if components.popLast() == "vevent" { break }
             } else if property.name == "method" || components.last == "vevent" {
-                // An alarm within the event has a description of its own.
+                // Nested components are skipped, because an alarm has its own description.
                 if names.contains(property.name), properties[property.name] == nil {
                     properties[property.name] = property
                 }
@@ -29,7 +29,7 @@ enum CalendarText {
         var lines = ["summary", "time", "location"].compactMap { name in
             name == "time" ? time(properties) : properties[name].map { unescaped($0.value) }
         }
-        // An invitation that is taken back must not read like one.
+        // Label cancellations and replies so that they do not look like invitations.
         if let method = properties["method"].map({ ASCII.lowercased($0.value) }),
             ["cancel", "reply", "counter", "declinecounter"].contains(method)
         {
@@ -41,7 +41,7 @@ enum CalendarText {
         return lines.joined(separator: "\n")
     }
 
-    /// `2026-03-05 09:00-10:00 UTC`; the zone is the one that the invitation names.
+    /// Formats the event's time in the invitation's own zone, such as `2026-03-05 09:00-10:00 UTC`.
     private static func time(_ properties: [String: Property]) -> String? {
         guard let start = properties["dtstart"], let (day, clock) = start.instant else {
             return nil
@@ -58,7 +58,8 @@ enum CalendarText {
         let parameters: Substring
         let value: Substring
 
-        /// `DTSTART;TZID=Europe/Stockholm:20260305T090000`; a colon inside quotes ends no name.
+        /// Parses a line such as `DTSTART;TZID=Europe/Stockholm:20260305T090000`. A colon inside
+        /// quotes is not a separator.
         init?(_ line: Substring) {
             var isQuoted = false
             let colon = line.firstIndex { character in
@@ -72,7 +73,7 @@ enum CalendarText {
             value = line[line.index(after: colon)...]
         }
 
-        /// Day and time of day; the latter is empty for a whole day.
+        /// The date and the time of day. The time is empty for an all-day event.
         var instant: (day: String, clock: String)? {
             let digits = value.filter(\.isNumber)
             guard digits.count >= 8 else { return nil }
@@ -91,7 +92,8 @@ enum CalendarText {
         }
     }
 
-    /// Joins lines that go on in the next. In bytes: programs fold within a character.
+    /// Joins folded lines. Works on bytes because some programs fold in the middle of a multi-byte
+    /// character.
     static func unfolded(_ bytes: [UInt8]) -> [UInt8] {
         var output: [UInt8] = []
         output.reserveCapacity(bytes.count)

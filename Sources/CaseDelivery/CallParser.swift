@@ -1,18 +1,18 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Reads a telephone call's record (JSON; `Protocol/intake.md` has the form) into a contact. A pure
-/// function of the bytes; safe on any thread.
+/// Parses a JSON phone call record (see `Protocol/intake.md`) into a contact. Parsing is pure and
+/// thread-safe.
 package enum CallParser {
-    /// Reads one record.
+    /// Parses one call record.
     ///
     /// - Parameters:
     ///   - bytes: UTF-8 JSON, at most `IntakeLimits.recordBytesMax`.
-    ///   - countryCode: for national numbers, digits only, such as `46`; without it they are
-    ///     refused.
-    /// - Returns: the contact; equal for equal bytes.
-    /// - Throws: `.tooLarge`, `.notJSON`, `.missingField` and `.invalidField`, all final for these
-    ///   bytes.
+    ///   - countryCode: the calling code for national numbers, digits only, such as `46`. If nil,
+    ///     national numbers are rejected.
+    /// - Returns: the contact. The same input always gives the same result.
+    /// - Throws: `.tooLarge`, `.notJSON`, `.missingField` or `.invalidField`. Retrying the same
+    ///   bytes fails again.
     package static func parse(
         _ bytes: [UInt8],
         countryCode: String? = nil
@@ -43,7 +43,7 @@ package enum CallParser {
                 isVerified: false
             ),
             recipients: house.map { [ContactAddress(kind: .phone, value: $0)] } ?? [],
-            // The summary is for staff alone, and customers see titles.
+            // Do not use the summary as the title: it is internal, and customers see titles.
             title: IncomingContact.title(subject, text: "", name: person),
             text: fullText.isEmpty ? IncomingContact.defaultText : fullText,
             fullText: fullText,
@@ -61,7 +61,7 @@ package enum CallParser {
         )
     }
 
-    /// Nil for a number that is withheld.
+    /// Normalises a phone number. Returns nil if the number is withheld.
     private static func number(
         _ text: String?,
         path: String,
@@ -80,7 +80,7 @@ package enum CallParser {
         )
     }
 
-    /// The summary, then the transcript.
+    /// Returns the summary followed by the transcript.
     private static func text(of record: CallRecord) -> String {
         [record.summary, record.transcript]
             .compactMap { $0.map(TextHygiene.multiline) }
@@ -119,7 +119,7 @@ package enum CallParser {
         return details
     }
 
-    /// A reference, kept as it is and never fetched.
+    /// Validates the recording's URL. The URL is stored unchanged and never fetched.
     private static func recording(_ text: String?) throws(IntakeError) -> String? {
         guard let text, !TextHygiene.isBlank(text) else { return nil }
         let lower = text.lowercased()
@@ -137,7 +137,7 @@ package enum CallParser {
     }
 }
 
-/// The form of a call's record.
+/// The JSON format of a call record.
 private struct CallRecord: Decodable {
     enum Direction: String, Decodable {
         case inbound

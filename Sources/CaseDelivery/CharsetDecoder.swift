@@ -1,10 +1,10 @@
 import CGMime
 
-/// Turns bytes of a named character set into text. Never fails: what can't be read becomes U+FFFD.
+/// Decodes bytes in a named charset. Never fails: invalid bytes become U+FFFD.
 ///
-/// Mail lies about its character sets in a few well-known ways, and each is answered here: UTF-8
-/// under another name, a vendor's superset under its subset's name (GBK as GB2312, windows-1252 as
-/// ISO-8859-1), no name at all, a name that nobody knows.
+/// Handles the common labelling errors in mail: UTF-8 labelled as another charset, a vendor's
+/// superset labelled as its subset (GBK as GB2312, windows-1252 as ISO-8859-1), a missing label and
+/// an unknown label.
 enum CharsetDecoder {
     static func decode(_ bytes: [UInt8], charset: String?) -> String {
         if bytes.starts(with: [0xEF, 0xBB, 0xBF]) {
@@ -28,16 +28,18 @@ enum CharsetDecoder {
         return convert(bytes, fromSupersetOf: name) ?? fallback(bytes)
     }
 
-    /// The name that iconv knows, or the superset that its users mean.
+    /// Returns the iconv name for a charset, or for the superset that senders actually use under
+    /// that label.
     static func canonicalName(_ charset: String?) -> String {
-        // `ISO_8859-1:1987` names the year as well.
+        // Drop a year suffix, as in `ISO_8859-1:1987`.
         let allowed = (charset ?? "").utf8.prefix(64).prefix { $0 != UInt8(ascii: ":") }.filter {
             ASCII.isLetter($0) || ASCII.isDigit($0) || $0 == UInt8(ascii: "-")
                 || $0 == UInt8(ascii: "_")
         }
         let name = String(decoding: allowed.map(ASCII.lowercased), as: UTF8.self)
         if let part = number(behind: "8859", in: name) {
-            // Hebrew and Arabic add how the writing runs: `iso-8859-8-i`.
+            // This drops the text direction suffix of Hebrew and Arabic labels, as in
+            // `iso-8859-8-i`.
             return supersets["iso-8859-\(part)"] ?? "iso-8859-\(part)"
         }
         if let page = number(behind: "125", in: name), page < 9 { return "windows-125\(page)" }
@@ -64,51 +66,57 @@ enum CharsetDecoder {
         "koi8-r": "koi8-u", "x-mac-roman": "macintosh", "unicode-1-1-utf-7": "utf-7",
     ]
 
-    /// Another reading of the same name, for the characters that the first one refuses: the euro.
+    /// Alternative charsets to try when the first choice rejects a character, such as the euro
+    /// sign.
     private static let siblings = ["gb18030": "gbk", "big5-hkscs": "cp950"]
 
-    /// Windows sets that fill the 32 places which ISO 8859 leaves to control characters.
+    /// Windows charsets that assign characters to the 32 codes that ISO 8859 reserves for control
+    /// characters.
     private static let windowsPartners: [String: String] = [
         "iso-8859-2": "windows-1250", "iso-8859-4": "windows-1257", "iso-8859-5": "windows-1251",
         "iso-8859-6": "windows-1256", "iso-8859-7": "windows-1253", "iso-8859-8": "windows-1255",
         "iso-8859-13": "windows-1257", "iso-8859-15": "windows-1252",
     ]
 
-    /// UTF-16 and UTF-32 have zero bytes in ASCII: nothing else about them holds.
+    /// Whether the charset is UTF-16 or UTF-32. These pad ASCII with zero bytes, so the byte-based
+    /// heuristics do not apply.
     private static func isWide(_ name: String) -> Bool {
         name.hasPrefix("utf-16") || name.hasPrefix("utf-32") || name.hasPrefix("ucs-")
     }
 
-    /// Character sets whose ASCII bytes are not ASCII.
+    /// Whether bytes in the ASCII range can represent other characters in this charset.
     private static func isStateful(_ name: String) -> Bool {
         name.hasPrefix("iso-2022") || name.hasPrefix("utf-7") || name.hasPrefix("hz")
             || name.hasPrefix("ibm") || name.hasPrefix("ebcdic")
     }
 
-    /// Whether a mail's charset can be that of its unmarked fields: ASCII is ASCII in it, and it has more.
+    /// Whether `charset` is a useful guess for unlabelled header text. It must be a strict superset
+    /// of ASCII.
     static func tellsOfOtherText(_ charset: String) -> Bool {
         let name = canonicalName(charset)
         return name.hasPrefix("iso-2022")
             || name != "us-ascii" && !isWide(name) && !isStateful(name)
     }
 
-    /// How many multi-byte sequences prove UTF-8 against the declared name. One, against a set of
-    /// single bytes, in which they are nonsense; several where two bytes make a character, because
-    /// there short words exist that are right in both (a known one has two).
+    /// The number of valid multi-byte sequences needed to treat text as UTF-8 despite its label.
+    /// One is enough for a single-byte charset, where such a sequence is nonsense. Double-byte
+    /// charsets need more, because some short words are valid in both (one known word has two
+    /// sequences).
     private static func sequencesThatProve(_ name: String) -> Int {
         let doubleByte = ["gb18030", "cp949", "cp932", "big5-hkscs", "euc-jp", "euc-tw"]
         return doubleByte.contains(name) ? 4 : 1
     }
 
-    /// How many multi-byte sequences `bytes` has; nil if it is no UTF-8.
+    /// Counts the multi-byte sequences in `bytes`. Returns nil if `bytes` is not valid UTF-8.
     private static func multibyteSequences(_ bytes: [UInt8]) -> Int? {
         guard bytes.contains(where: { $0 >= 0x80 }) else { return 0 }
         guard String(validating: bytes, as: UTF8.self) != nil else { return nil }
         return bytes.reduce(0) { $0 + ($1 >= 0xC0 ? 1 : 0) }
     }
 
-    /// Without a usable name: UTF-8 if it is almost that (a cut in the last character, a stray
-    /// byte), else windows-1252, in which every byte is something.
+    /// Decodes text without a usable label. Uses UTF-8 if the text is nearly valid (a truncated
+    /// last character, a stray byte). Otherwise guesses the charset, with windows-1252 as the
+    /// default because it accepts any byte.
     private static func fallback(_ bytes: [UInt8]) -> String {
         let high = bytes.reduce(0) { $0 + ($1 >= 0x80 ? 1 : 0) }
         let asUTF8 = String(decoding: bytes, as: UTF8.self)
@@ -117,7 +125,7 @@ enum CharsetDecoder {
         return convert(bytes, from: CharsetGuess.byLetters(bytes) ?? "windows-1252") ?? asUTF8
     }
 
-    /// Converts, and reads the characters that vendors added to a standard set under its old name.
+    /// Converts from the named charset, including the characters that vendors added to it.
     private static func convert(_ bytes: [UInt8], fromSupersetOf name: String) -> String? {
         if name == "iso-2022-jp" || name == "euc-jp",
             let shifted = JapaneseText.asShiftJIS(bytes, isEUC: name == "euc-jp")
@@ -146,15 +154,14 @@ enum CharsetDecoder {
         )
     }
 
-    /// Converts with iconv; a byte that it refuses becomes U+FFFD. Nil if iconv does not know the
-    /// name.
+    /// Converts with iconv, replacing invalid bytes with U+FFFD. Returns nil if iconv does not know
+    /// the charset.
     static func convert(_ bytes: [UInt8], from name: String) -> String? {
         guard !name.isEmpty else { return nil }
         let converter = g_iconv_open("UTF-8", name)
         guard let converter, cgmime_iconv_is_open(converter) else { return nil }
         defer { g_iconv_close(converter) }
-        // iconv takes its input as a pointer to mutable bytes but does not write there: a copy is
-        // safe.
+        // iconv requires a mutable input pointer although it does not write to it, so pass a copy.
         var input = bytes
         var output: [UInt8] = []
         output.reserveCapacity(bytes.count * 2)
@@ -173,13 +180,15 @@ enum CharsetDecoder {
                 }
                 output.append(contentsOf: chunk.prefix(produced).lazy.map { UInt8(bitPattern: $0) })
                 if produced == 0, remaining == before {
-                    // Refused or incomplete here: pass one byte, so that the loop always ends.
+                    // The sequence is invalid or incomplete. Skip one byte so that the loop always
+                    // terminates.
                     output.append(contentsOf: [0xEF, 0xBF, 0xBD])
                     next = next.map { $0 + 1 }
                     remaining -= 1
                 }
             }
-            // Sets with combining marks hold the last letter back, in case a mark follows.
+            // Flush iconv. For charsets with combining marks, it buffers the last letter in case a
+            // mark follows.
             var room = gsize(chunk.count)
             chunk.withUnsafeMutableBufferPointer { space in
                 var target = space.baseAddress
@@ -191,8 +200,9 @@ enum CharsetDecoder {
     }
 }
 
-/// ISO-2022-JP and EUC-JP as Shift_JIS, which says the same. For the vendors' characters (①, ㈱, 髙,
-/// half-width katakana): iconv refuses them in the other forms, or takes them for private ones.
+/// Converts ISO-2022-JP and EUC-JP to Shift_JIS. This preserves vendor characters (①, ㈱, 髙,
+/// half-width katakana), which iconv rejects or maps to private-use characters in the original
+/// encodings.
 private enum JapaneseText {
     private enum CharacterSet {
         case ascii
@@ -205,7 +215,7 @@ private enum JapaneseText {
         (Array("(I".utf8), .katakana), (Array("$@".utf8), .kanji), (Array("$B".utf8), .kanji),
     ]
 
-    /// Nil where a character is in none but the rare supplementary set.
+    /// Returns nil if the text uses the rare supplementary character set, which Shift_JIS lacks.
     static func asShiftJIS(_ bytes: [UInt8], isEUC: Bool) -> [UInt8]? {
         var output: [UInt8] = []
         output.reserveCapacity(bytes.count)
@@ -223,13 +233,13 @@ private enum JapaneseText {
                 set = escape.set
                 index += escape.sequence.count
             } else if byte <= 0x20 {
-                // A line begins in ASCII, whatever the one before forgot.
+                // Every line starts in ASCII, even if the previous line did not switch back.
                 if byte == 10 { set = .ascii }
                 output.append(byte)
             } else if isEUC, byte == 0x8F {
                 return nil
             } else if isEUC, byte == 0x8E {
-                continue  // The katakana behind it stands for itself.
+                continue  // Drop the prefix. The katakana byte after it is copied unchanged.
             } else if !isEUC, byte >= 0x80 || set == .katakana {
                 output.append(byte | 0x80)
             } else if set == .kanji || isEUC && byte >= 0x80 && !followsKana(bytes, index) {
@@ -243,12 +253,13 @@ private enum JapaneseText {
         return output
     }
 
-    /// Whether the byte before `index` stands behind EUC's sign for one katakana.
+    /// Whether the byte before `index` follows EUC's katakana prefix (0x8E).
     private static func followsKana(_ bytes: [UInt8], _ index: Int) -> Bool {
         index >= 2 && bytes[index - 2] == 0x8E
     }
 
-    /// A byte that is nothing in Shift_JIS for a pair that is no character.
+    /// Converts a JIS row and cell to Shift_JIS. An invalid pair becomes 0xFF, which is also
+    /// invalid in Shift_JIS.
     private static func pair(_ row: UInt8, _ cell: UInt8) -> [UInt8] {
         let places: ClosedRange<UInt8> = 0x21...0x7E
         guard places.contains(row), places.contains(cell) else { return [0xFF] }

@@ -1,6 +1,6 @@
-/// Names the character set of a text whose label is missing.
+/// Guesses the charset of unlabelled text.
 enum CharsetGuess {
-    /// By the sequences with which a text changes between sets (ISO 2022): they stand in no other text.
+    /// Detects the charset from ISO 2022 escape sequences, which occur in no other text.
     static func byEscapes(_ bytes: [UInt8]) -> String? {
         guard let first = bytes.firstIndex(of: 0x1B) else { return nil }
         let rest = bytes[(first + 1)...].prefix(3)
@@ -12,8 +12,8 @@ enum CharsetGuess {
         ("$@", "iso-2022-jp"), ("(J", "iso-2022-jp"), ("(I", "iso-2022-jp"),
     ].map { (sequence: $0.0, name: $0.1) }
 
-    /// By its letters, where whole words have none of ASCII's: such words are in no Western language. Nil for a Western text,
-    /// or one that is too short.
+    /// Guesses the charset from letter frequencies, if whole words are non-ASCII. Western languages
+    /// have no such words. Returns nil for Western or very short text.
     static func byLetters(_ bytes: [UInt8]) -> String? {
         let sample = bytes.prefix(bytesMax)
         var foreign = 0
@@ -34,14 +34,15 @@ enum CharsetGuess {
         return best?.name
     }
 
-    /// Bytes that are looked at: a page of text.
+    /// The sample size, about one page of text.
     private static let bytesMax = 4_096
-    /// Fewer letters could be anything: an enumeration such as ÅÄÖ.
+    /// The minimum number of letters for a guess. Fewer could be a Western list such as ÅÄÖ.
     private static let lettersMin = 6
-    /// Of all letters, the frequent ones are more than half in every language.
+    /// The required share of frequent letters. In every language they make up more than half of a
+    /// text.
     private static let percentMin = 50
 
-    /// The commonest letters of each script, in the sets that mail programs used without saying so.
+    /// The most frequent letters for each charset that mail programs have used without a label.
     private static let alphabets = [
         ("windows-1251", "оеаинтсрвлкмі"), ("koi8-u", "оеаинтсрвлкмі"),
         ("iso-8859-5", "оеаинтсрвлкмі"), ("windows-1253", "αοιετσνηυρκπό"),

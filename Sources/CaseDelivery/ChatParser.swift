@@ -1,17 +1,18 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Reads a web chat's transcript (JSON; `Protocol/intake.md` has the form) into a contact. A pure
-/// function of the bytes; safe on any thread.
+/// Parses a JSON web chat transcript (see `Protocol/intake.md`) into a contact. Parsing is pure and
+/// thread-safe.
 package enum ChatParser {
-    /// Reads one transcript.
+    /// Parses one transcript.
     ///
     /// - Parameters:
     ///   - bytes: UTF-8 JSON, at most `IntakeLimits.recordBytesMax`.
-    ///   - countryCode: for the visitor's national telephone number, digits only, such as `46`.
-    /// - Returns: the contact; equal for equal bytes.
-    /// - Throws: `.tooLarge`, `.notJSON`, `.missingField` and `.invalidField`, all final for these
-    ///   bytes.
+    ///   - countryCode: the calling code for the visitor's national phone number, digits only, such
+    ///     as `46`.
+    /// - Returns: the contact. The same input always gives the same result.
+    /// - Throws: `.tooLarge`, `.notJSON`, `.missingField` or `.invalidField`. Retrying the same
+    ///   bytes fails again.
     package static func parse(
         _ bytes: [UInt8],
         countryCode: String? = nil
@@ -65,8 +66,8 @@ package enum ChatParser {
         )
     }
 
-    /// The mail address before the number before the visitor's id; a nameless visitor is known by
-    /// the chat.
+    /// Identifies the visitor by mail address, phone number, visitor ID or chat ID, in that order
+    /// of preference.
     private static func sender(
         _ visitor: ChatRecord.Visitor,
         chatID: String,
@@ -100,7 +101,8 @@ package enum ChatParser {
         )
     }
 
-    /// A line for each message, more where its text has them.
+    /// Formats the messages as text. Each message starts on a new line and keeps its own line
+    /// breaks.
     private static func transcript(
         _ messages: [ChatRecord.Message],
         visitorName: String
@@ -127,7 +129,7 @@ package enum ChatParser {
     }
 }
 
-/// The form of a transcript.
+/// The JSON format of a chat transcript.
 private struct ChatRecord: Decodable {
     struct Visitor: Decodable {
         var id: String?

@@ -1,11 +1,11 @@
-/// Decodes header text: RFC 2047 encoded words, and raw 8-bit bytes, which mail programs send
-/// regardless.
+/// Decodes header text: RFC 2047 encoded words, and the raw 8-bit bytes that mail programs send
+/// despite the standard.
 ///
-/// Why not the MIME library's decoder: of two adjacent base64 words in one character set it loses
-/// the second if the first ends with padding, which is what long subjects look like.
+/// The MIME library's decoder is not used because of a bug that affects long subjects. Given two
+/// adjacent base64 words in the same charset, it drops the second if the first ends with padding.
 enum EncodedWords {
-    /// The field's value as text, words decoded. `charset` is that of what stands there unmarked; nil if
-    /// nothing suggests one.
+    /// Decodes a header value. `charset` applies to bytes outside encoded words; pass nil if it is
+    /// unknown.
     static func decode(_ value: [UInt8], charset unmarked: String? = nil) -> String {
         var text = ""
         for run in runs(of: value) {
@@ -18,17 +18,16 @@ enum EncodedWords {
         return text
     }
 
-    /// A stretch of a header value.
+    /// A segment of a header value.
     enum Run: Equatable {
-        /// As it stands.
+        /// Bytes outside any encoded word.
         case plain([UInt8])
-        /// One or more adjacent words of one character set: a character may be split over two of
-        /// them.
+        /// One or more adjacent encoded words in the same charset. They are joined because a
+        /// character may be split across two words.
         case encoded(charset: String, [UInt8])
     }
 
-    /// Takes a value apart. White space between two encoded words belongs to neither and is
-    /// dropped.
+    /// Splits a header value into runs. White space between two encoded words is dropped.
     static func runs(of value: [UInt8]) -> [Run] {
         let bytes = value.prefix(IntakeLimits.headerFieldBytesMax)
         var runs: [Run] = []
@@ -66,11 +65,11 @@ enum EncodedWords {
         var end: Int
     }
 
-    /// A word may have 75 characters; longer ones are sent all the same. The bound keeps the scan
-    /// linear.
+    /// The standard limits an encoded word to 75 characters, but senders exceed that. This bound
+    /// keeps the scan linear.
     private static let wordBytesMax = 2_048
 
-    /// The word `=?charset?B?text?=` that begins at `start`, if one does.
+    /// Parses the encoded word `=?charset?B?text?=` at `start`. Returns nil if there is none.
     private static func word(in bytes: ArraySlice<UInt8>, at start: Int) -> Word? {
         let question = UInt8(ascii: "?")
         let window = bytes[start...].prefix(wordBytesMax)
@@ -112,7 +111,9 @@ enum EncodedWords {
             case UInt8(ascii: "+"), UInt8(ascii: "-"): value = 62
             case UInt8(ascii: "/"), UInt8(ascii: "_"): value = 63
             case UInt8(ascii: "="):
-                count = 0  // Padding ends a quantum; some senders join two encoded texts here.
+                // Padding ends a base64 group. Keep reading, because some senders concatenate two
+                // encoded texts.
+                count = 0
                 continue
             default: continue
             }

@@ -1,6 +1,7 @@
 /// The character references of HTML.
 enum HTMLEntities {
-    /// Names that count without their semicolon: ISO 8859-1's upper half, and the signs of markup.
+    /// Entity names that are valid without a semicolon: the upper half of ISO 8859-1 and the markup
+    /// characters.
     private static let unclosed: Set<Substring> = Set(
         ("AMP COPY GT LT QUOT REG amp gt lt quot "
             + "nbsp iexcl cent pound curren yen brvbar sect uml copy ordf laquo not shy reg macr "
@@ -24,7 +25,8 @@ enum HTMLEntities {
         return names
     }()
 
-    /// Numbers 128...159 mean windows-1252, whatever the standard said.
+    /// Numeric references 128...159 are interpreted as windows-1252 instead of as control
+    /// characters.
     private static let windows1252: [UInt16] = [
         0x20AC, 0x81, 0x201A, 0x192, 0x201E, 0x2026, 0x2020, 0x2021, 0x2C6, 0x2030, 0x160, 0x2039,
         0x152,
@@ -33,9 +35,8 @@ enum HTMLEntities {
         0x161, 0x203A, 0x153, 0x9D, 0x17E, 0x178,
     ]
 
-    /// The reference that begins with the `&` at `start`: its text, and where the source goes on.
-    /// Nil if it is none, and then `&` stands for itself. In an attribute `&copy=2` is a part of an
-    /// address, not a sign.
+    /// Parses the character reference whose `&` is at `start`. Returns its text and the index after
+    /// it, or nil if the `&` is literal. In an attribute, `&copy=2` is treated as part of a URL.
     static func reference(
         in bytes: [UInt8],
         at start: Int,

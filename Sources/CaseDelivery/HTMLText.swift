@@ -1,10 +1,11 @@
-/// Turns HTML into text that reads well in a case: paragraphs and lists as lines, quotes with `> `,
-/// links with their target. Linear in the input, whatever the input, and done when there is more text than is kept.
+/// Converts HTML to readable text: paragraphs and lists become lines, quotes get `> `, and links
+/// show their target. Runs in linear time on any input and stops at the text size limit.
 ///
-/// Why own: a case needs text, not a page. A browser's parser repairs nesting, which does not
-/// matter here, and is a large attack surface for what strangers send.
+/// A browser's parser is not used. Its repair of bad nesting is not needed for plain text, and it
+/// would be a large attack surface for untrusted mail.
 struct HTMLText {
-    /// The text of `html`. Takes its tags off `tagsLeft`, and ends where none is left.
+    /// Returns the text of `html`. Decrements `tagsLeft` for each tag and stops when it reaches
+    /// zero.
     static func plain(_ html: String, tagsLeft: inout Int) -> String {
         var converter = HTMLText(Array(html.utf8), tagsLeft)
         converter.run()
@@ -12,10 +13,12 @@ struct HTMLText {
         return String(decoding: converter.output, as: UTF8.self)
     }
 
-    /// Bytes in which a page, or a mail's body, names its charset.
+    /// The number of leading bytes of an HTML page or mail body to search for a charset
+    /// declaration.
     static let headBytesMax = 2_048
 
-    /// The character sets that the page's own head, or the fields of a mail's parts, name.
+    /// Returns the charsets declared near the start of `bytes`, in an HTML head or in MIME part
+    /// headers.
     static func declaredCharsets(in bytes: [UInt8]) -> [String] {
         let head = bytes.prefix(headBytesMax).map(ASCII.lowercased)
         return head.ranges(of: Array("charset=".utf8)).compactMap { range in
@@ -35,7 +38,8 @@ struct HTMLText {
     private var quoteDepth = 0
     private var preformattedDepth = 0
     private var link: (target: String, start: Int)?
-    /// Once a search for the end of a comment or of a skipped element has failed, none can succeed.
+    /// End markers that a search has failed to find. Later searches for them would fail too, so
+    /// they are skipped.
     private var hopeless: Set<String> = []
 
     private init(_ source: [UInt8], _ tagsLeft: Int) {
@@ -71,7 +75,7 @@ struct HTMLText {
         let rest = source[position...]
         if rest.starts(with: Array("<!--".utf8)) {
             if skip(past: "-->", from: position + 4) { return }
-            // Never closed: only the mark itself is dropped, the text behind it is shown.
+            // The comment is never closed. Drop only `<!--` and show the text after it.
             position += 4
             return
         }
@@ -97,11 +101,12 @@ struct HTMLText {
         element(ASCII.lowercased(String(decoding: name, as: UTF8.self)), tag, isClosing: isClosing)
     }
 
-    /// The `>` that closes the tag at `position`; one inside quotes does not, if the quotes close.
+    /// Returns the index of the `>` that closes the tag at `position`. A `>` inside properly closed
+    /// quotes is ignored.
     ///
-    /// Linear over all tags: outside quotes a scan ends at the next `<`; a scan inside never-closed
-    /// quotes runs to the end, and only the last quote of each of the two kinds can be never
-    /// closed.
+    /// The total time for all tags is linear. Outside quotes, a scan stops at the next `<`. Only an
+    /// unclosed quote makes a scan reach the end, and only the last `"` and the last `'` can be
+    /// unclosed.
     private func endOfTag() -> Int? {
         var quote: UInt8?
         var firstBracket: Int?
@@ -111,7 +116,7 @@ struct HTMLText {
             if let open = quote {
                 if byte == open { quote = nil }
                 if byte == UInt8(ascii: ">"), firstBracket == nil { firstBracket = index }
-                // A quote that runs over a further tag was never closed.
+                // Treat a quote that extends into another tag as unclosed.
                 if byte == UInt8(ascii: "<"), firstBracket != nil { return firstBracket }
             } else if byte == UInt8(ascii: ">") {
                 return index
@@ -171,7 +176,8 @@ struct HTMLText {
         }
     }
 
-    /// Moves behind the next `mark` (in lower case); false, and no move, if there is none.
+    /// Advances past the next `mark`, which must be lowercase. Returns false without advancing if
+    /// there is none.
     private mutating func skip(past mark: String, from start: Int) -> Bool {
         guard !hopeless.contains(mark) else { return false }
         let pattern = Array(mark.utf8)
@@ -242,11 +248,11 @@ struct HTMLText {
         link = (target, output.count)
     }
 
-    /// Writes the target behind the link's text, unless the text is the target already.
+    /// Appends the link's URL after its text, unless the text already shows the URL.
     private mutating func closeLink() {
         guard let (target, start) = link else { return }
         link = nil
-        // No text that long is its own target.
+        // Skip the URL for a very long link text, which cannot be the URL itself.
         guard output.count - start <= 2 * IntakeLimits.urlBytesMax else { return }
         let shown = TextHygiene.trimmed(String(decoding: output[start...], as: UTF8.self))
         let plain = target.hasPrefix("mailto:") ? String(target.dropFirst(7)) : target
@@ -295,7 +301,7 @@ struct HTMLText {
         output.append(contentsOf: text.utf8)
     }
 
-    /// Writes the line ends, quote marks and space that are owed before the next character.
+    /// Writes the pending line breaks, quote marks and space before the next character.
     private mutating func flush() {
         let mark = [UInt8](
             repeating: UInt8(ascii: ">"),

@@ -1,22 +1,23 @@
-/// The header fields at the head of a mail, read with all the tolerance that real mail needs.
+/// The header fields of a mail, parsed leniently enough for real-world mail.
 ///
-/// Why not the MIME library's own list: it ends the block at the first line that is no field, so
-/// that one broken line hides a From below it. Here such a line is passed over.
+/// The MIME library's parser stops at the first malformed line, which would hide a From field below
+/// it. This parser skips such lines.
 struct HeaderBlock: Equatable, Sendable {
-    /// A field: the name in lower case, the value as it came, still folded and encoded.
+    /// A header field with its lowercase name and its raw value, still folded and encoded.
     struct Field: Equatable, Sendable {
         let name: String
         let value: [UInt8]
     }
 
     private(set) var fields: [Field] = []
-    /// Where the body begins.
+    /// The byte offset at which the body begins.
     private(set) var bodyStart = 0
     private var seen: Set<String> = []
-    /// Fields that were left out for their number or size.
+    /// The number of fields dropped because of a limit.
     private(set) var omittedCount = 0
 
-    /// The names that are read; the limit on fields in number never leaves these out.
+    /// The fields that intake needs. The first of each is kept even beyond the limit on the field
+    /// count.
     private static let essential: Set<String> = [
         "from", "sender", "reply-to", "return-path", "to", "cc", "delivered-to", "x-original-to",
         "subject", "date", "message-id", "in-reply-to", "references", "content-type",
@@ -24,8 +25,7 @@ struct HeaderBlock: Equatable, Sendable {
         "authentication-results",
     ]
 
-    /// Reads the block at the head of `message`: it ends at the first empty line, or with the
-    /// bytes.
+    /// Parses the headers of `message`, up to the first empty line or the end of the input.
     init(parsing message: [UInt8]) {
         var lines = LineCursor(message)
         lines.skipPreamble()
@@ -37,7 +37,7 @@ struct HeaderBlock: Equatable, Sendable {
                 var ahead = lines
                 if let next = ahead.next(), Self.isText(next) { break }
             }
-            // The first field has nothing above it to belong to.
+            // The first field cannot be a continuation line, so drop its indentation.
             let line = name == nil ? line.drop(while: ASCII.isBlank) : line
             if Self.isFolded(line) || name != nil && Self.isParameter(line, behind: value) {
                 if value.count + line.count <= IntakeLimits.headerFieldBytesMax {
@@ -56,24 +56,26 @@ struct HeaderBlock: Equatable, Sendable {
         assert(bodyStart <= message.count)
     }
 
-    /// The first field of this name (in lower case).
+    /// Returns the value of the first field called `name`, which must be lowercase.
     func first(_ name: String) -> [UInt8]? {
         assert(name == name.lowercased())
         return fields.first { $0.name == name }?.value
     }
 
-    /// Every field of this name, in order.
+    /// Returns the values of all fields called `name`, in order.
     func all(_ name: String) -> [[UInt8]] {
         assert(name == name.lowercased())
         return fields.compactMap { $0.name == name ? $0.value : nil }
     }
 
-    /// The first field of this name as one line of lower-case text: for keywords, not for people.
+    /// Returns the first field called `name` as one lowercase line, for keyword matching rather
+    /// than display.
     func keyword(_ name: String) -> String? {
         first(name).map { TextHygiene.trimmed(Self.lowercased($0[...])).description }
     }
 
-    /// Whether a line below one of nothing but blanks is the body's: gateways put blanks into the empty line.
+    /// Whether a line that follows a whitespace-only line is body text. Some gateways put spaces
+    /// into the empty line that ends the headers.
     static func isText(_ line: ArraySlice<UInt8>) -> Bool {
         !line.allSatisfy(ASCII.isBlank) && !isFolded(line) && endOfName(in: line) == nil
     }
@@ -82,12 +84,13 @@ struct HeaderBlock: Equatable, Sendable {
         line.first == UInt8(ascii: " ") || line.first == UInt8(ascii: "\t")
     }
 
-    /// `boundary="b1"` on a line of its own, not indented, below a value that ends with `;`.
+    /// Whether `line` is a parameter that lost its indentation, such as `boundary="b1"` after a
+    /// value that ends with `;`.
     static func isParameter(
         _ line: ArraySlice<UInt8>,
         behind value: some BidirectionalCollection<UInt8>
     ) -> Bool {
-        // The end alone: a long run of blanks must not be walked again for each line.
+        // Check only the last bytes, to avoid rescanning a long run of spaces for every line.
         guard value.suffix(64).last(where: { !ASCII.isBlank($0) }) == UInt8(ascii: ";") else {
             return false
         }
@@ -104,8 +107,8 @@ struct HeaderBlock: Equatable, Sendable {
         fields.append(Field(name: name, value: value))
     }
 
-    /// Where the name ends, if the line is a field at all: printable ASCII up to a colon; a blank
-    /// before the colon is an old habit.
+    /// Returns the index of the colon after the field name, or nil if the line is not a field. The
+    /// name must be printable ASCII. The obsolete space before the colon is accepted.
     static func endOfName(in line: ArraySlice<UInt8>) -> Int? {
         guard let colon = line.prefix(200).firstIndex(of: UInt8(ascii: ":")),
             colon > line.startIndex
@@ -123,15 +126,14 @@ struct HeaderBlock: Equatable, Sendable {
     }
 }
 
-/// Walks over lines that end with LF, CRLF, or a CR alone at the very end.
+/// Iterates over lines that end with LF or CRLF. The last line may also end with a bare CR.
 struct LineCursor {
     private let bytes: [UInt8]
     private(set) var position = 0
 
     init(_ bytes: [UInt8]) { self.bytes = bytes }
 
-    /// Passes what stands before the first field: a byte-order mark, blank lines, an mbox
-    /// separator.
+    /// Skips any byte-order mark, blank lines and mbox separator before the first field.
     mutating func skipPreamble() {
         if bytes.starts(with: [0xEF, 0xBB, 0xBF]) { position = 3 }
         while position < bytes.count, bytes[position] == 10 || bytes[position] == 13 {
@@ -140,12 +142,12 @@ struct LineCursor {
         let rest = bytes[position...]
         guard rest.starts(with: Array("From ".utf8)) || rest.starts(with: Array(">From ".utf8))
         else { return }
-        // `From : anna@example.com` is a field.
+        // `From : anna@example.com` is a header field, not an mbox separator.
         let start = position
         if let line = next(), HeaderBlock.endOfName(in: line) != nil { position = start }
     }
 
-    /// The next line without its end; nil after the last.
+    /// Returns the next line without its line ending, or nil at the end of the input.
     mutating func next() -> ArraySlice<UInt8>? {
         guard position < bytes.count else { return nil }
         let start = position
@@ -156,7 +158,7 @@ struct LineCursor {
     }
 }
 
-/// What of ASCII the parsers need, without a locale.
+/// Locale-independent ASCII helpers for the parsers.
 enum ASCII {
     static func lowercased(_ byte: UInt8) -> UInt8 {
         (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte) ? byte + 32 : byte
@@ -174,7 +176,7 @@ enum ASCII {
         (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(lowercased(byte))
     }
 
-    /// `text` with A...Z made small; other letters stay.
+    /// Lowercases A...Z and leaves all other characters unchanged.
     static func lowercased(_ text: some StringProtocol) -> String {
         String(decoding: text.utf8.map(lowercased), as: UTF8.self)
     }

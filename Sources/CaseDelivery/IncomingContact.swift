@@ -1,11 +1,10 @@
 import CaseModel
 import ClusterPrimitives
 
-/// One contact, read from the raw bytes of its channel. A value: the same bytes give an equal one,
-/// on every machine, in every locale and time zone.
+/// An incoming mail, chat or call, parsed from its raw bytes. The same bytes give an equal value on
+/// every machine, in every locale and time zone.
 package struct IncomingContact: Equatable, Sendable {
     package enum Way: String, CaseIterable, Sendable {
-        /// A mail.
         case email
         /// A web chat's transcript.
         case chat
@@ -13,71 +12,73 @@ package struct IncomingContact: Equatable, Sendable {
         case call
     }
 
-    /// Whether a machine sent it, and in which way.
+    /// Whether a machine sent the contact, and if so, what kind of message it is.
     package enum AutomaticKind: String, CaseIterable, Sendable {
-        /// A person wrote it, as far as can be told.
+        /// The message appears to be written by a person.
         case none
         /// A vacation notice, a receipt or another program's message.
         case autoReply
-        /// A report about a mail that was sent: see `report`.
+        /// A delivery report for a sent mail. See `report`.
         case bounce
     }
 
     package var channel: Way
-    /// What makes the contact itself, within its channel: the Message-ID without angle brackets,
-    /// else `sha256:` and the digest of the bytes; `chat:` or `call:` and the id. At most
-    /// `IntakeLimits.keyBytesMax` bytes.
+    /// Identifies the contact within its channel. For mail, it is the Message-ID without angle
+    /// brackets, or `sha256:` and the digest of the bytes if there is none. Chats and calls use
+    /// `chat:` or `call:` and their ID. At most `IntakeLimits.keyBytesMax` bytes.
     package var externalKey: String
-    /// The person who made the contact; of a form's mail the one whom the form names, which gives them no word on a case
-    /// that exists: see `origin`.
+    /// The person who contacted the help desk. For mail from a web form, this is the person named
+    /// in the form, who gains no right to write on an existing case. See `origin`.
     package var sender: ContactSender
-    /// Of a mail: who sent it, and how far to believe that.
+    /// For mail only: the actual sender and how well they are authenticated.
     package var origin: MailOrigin?
-    /// Where it went, in the order in which the addresses may choose a queue; no address twice.
+    /// The destination addresses without duplicates, in order of precedence for choosing a queue.
     package var recipients: [ContactAddress]
-    /// Of a mail: the people in To and Cc beside the sender, lists left out. Addresses of the centre are still among them.
+    /// For mail only: the To and Cc addresses, except the sender and mailing lists. The help desk's
+    /// own addresses are still included.
     package var copies: [String] = []
-    /// The subject, else the first line of the text; one line, never empty.
+    /// The subject, or the first line of the text if there is no subject. Always a single non-empty
+    /// line.
     package var title: String
-    /// What is new in it: a mail's text without the quoted history; never empty (`defaultText`).
+    /// The new text, without a mail's quoted history. Never empty: it falls back to `defaultText`.
     package var text: String
-    /// All of its text, quoted history too; empty where there is none.
+    /// The complete text, including quoted history. May be empty.
     package var fullText: String
-    /// When it was sent, by its own account; nil where that can't be read.
+    /// The send time claimed by the contact, or nil if it cannot be parsed.
     package var sentAt: Timestamp?
-    /// Ids of what it answers, oldest first, in the form of `externalKey`.
+    /// The IDs of earlier messages in the thread, oldest first, in the format of `externalKey`.
     package var references: [String]
-    /// The case named in the subject or record, its check character verified. A hint: it proves no
-    /// right.
+    /// The case ID found in the subject or record, with a valid check character. It is only a hint
+    /// and grants no access.
     package var caseIDHint: CaseID?
-    /// Whether a machine wrote it. Says nothing about how it came: a person's answer through a
-    /// mailing list is a person's.
+    /// Whether a machine wrote the contact. A person's reply through a mailing list does not count
+    /// as automatic.
     package var automatic: AutomaticKind
     /// A delivery report's content; nil for anything else.
     package var report: MailReport?
-    /// Whether it may be answered automatically: not what a machine wrote, nor what came through a
-    /// list or asks for no such answer.
+    /// Whether an automatic reply is allowed. False for machine-written mail, list mail and mail
+    /// that opts out.
     package var allowsAutomaticAnswer: Bool
-    /// What came with the text, in order.
+    /// The attachments, in their original order.
     package var attachments: [MailAttachment]
-    /// `sv`, `en` or another two-letter code; nil where it can't be told.
+    /// A two-letter language code such as `sv` or `en`, or nil if unknown.
     package var language: String?
-    /// What else the channel says: widget, direction, recording ... Names are stable, order is
-    /// fixed.
+    /// Channel-specific metadata, such as widget, direction or recording. Names and order are
+    /// stable.
     package var details: [ContactDetail]
-    /// How many bytes came in.
+    /// The size of the raw input.
     package var rawByteCount: Int
-    /// Of the bytes that came in.
+    /// The digest of the raw input.
     package var rawDigest: SHA256Digest
 
-    /// The title without what mail programs put before an answer, and without the number of a case of ours.
+    /// The title without reply prefixes such as "Re:" and without our case ID tag.
     package var topic: String {
         let topic = MailWords.topic(of: title)
         return topic.isEmpty ? title : topic
     }
 
-    /// Whether the customer says something in `text`, which is this contact's or a part of it. What a
-    /// machine wrote, our side of a chat and a call that we made are no word of the customer's.
+    /// Whether `text`, which is all or part of this contact's text, contains a message from the
+    /// customer. Automatic mail, the staff's side of a chat and outbound calls do not count.
     package func hasCustomersWord(in text: String) -> Bool {
         switch channel {
         case .email: automatic == .none
@@ -86,51 +87,49 @@ package struct IncomingContact: Equatable, Sendable {
         }
     }
 
-    /// The title of a contact: its subject, else the first line of a text, else the name of a file or a person.
+    /// Returns the first non-empty candidate: the subject, the first line of `text`, or `name` (a
+    /// file's or person's name).
     static func title(_ subject: String, text: String, name: String) -> String {
         let titles = [subject, LastMessage.firstLine(text), name]
         return titles.first { !$0.isEmpty } ?? defaultText
     }
 
-    /// The text of a contact that brings none: a case's message is never blank.
+    /// The placeholder for a contact without text, because a case's message must not be blank.
     package static let defaultText = "(no text)"
 }
 
-/// An address of some kind. Equal addresses are equal values: mail addresses are in lower case,
-/// telephone numbers in E.164.
+/// An address on any channel. It is normalised for comparison: mail addresses are lowercase, and
+/// phone numbers are in E.164 format.
 package struct ContactAddress: Hashable, Sendable {
-    /// What the value is.
     package enum Kind: String, CaseIterable, Sendable {
         /// `anna@example.com`, in lower case.
         case email
-        /// `+46701234567`; an inner extension is its digits.
+        /// A number such as `+46701234567`, or the digits of an internal extension.
         case phone
-        /// A chat visitor, or a caller who withheld the number: a name within the channel.
+        /// A channel-specific ID for a chat visitor, or for a caller who withheld their number.
         case visitor
         /// A chat widget's name.
         case widget
     }
 
-    /// What the value is.
     package var kind: Kind
     /// At most `IntakeLimits.nameBytesMax` bytes.
     package var value: String
 
-    /// Puts an address together; the value is in its kind's form already.
+    /// `value` must already be normalised for `kind`.
     package init(kind: Kind, value: String) {
         self.kind = kind
         self.value = value
     }
 }
 
-/// Who made a contact.
 package struct ContactSender: Hashable, Sendable {
-    /// The name that the sender gives, else the address; never empty.
+    /// The name given by the sender, or the address if there is none. Never empty.
     package var displayName: String
-    /// Where an answer goes.
+    /// The address that replies are sent to.
     package var address: ContactAddress
-    /// The channel vouches for the address: a chat visitor who signed in. Never for mail: From is a
-    /// claim.
+    /// True if the channel has verified the address, as for a signed-in chat visitor. Always false
+    /// for mail, because From can be forged.
     package var isVerified: Bool
 
     package init(displayName: String, address: ContactAddress, isVerified: Bool) {
@@ -140,23 +139,23 @@ package struct ContactSender: Hashable, Sendable {
     }
 }
 
-/// What came with a mail. The content itself stays in the raw mail, which is kept with the case.
+/// The metadata of an attachment. Its content stays in the raw mail, which is stored with the case.
 package struct MailAttachment: Hashable, Sendable {
-    /// Without directories and control characters; `attachment-2` where the mail gives none.
+    /// The file name without directories or control characters. Unnamed files get a name such as
+    /// `attachment-2`.
     package var fileName: String
-    /// `image/png`, in lower case.
+    /// The lowercase media type, such as `image/png`.
     package var mediaType: String
-    /// Of the decoded content.
+    /// The size of the decoded content.
     package var byteCount: Int
-    /// Of the decoded content.
+    /// The digest of the decoded content.
     package var digest: SHA256Digest
 }
 
-/// A name and a value that the channel adds.
+/// One item of channel-specific metadata.
 package struct ContactDetail: Hashable, Sendable {
-    /// `widget`, `direction` ...: the field's name in the channel's form.
+    /// The field's name in the channel's record format, such as `widget` or `direction`.
     package var name: String
-    /// As text.
     package var value: String
 
     package init(name: String, value: String) {

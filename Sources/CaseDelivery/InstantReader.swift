@@ -1,10 +1,11 @@
 import ClusterPrimitives
 
-/// Reads dates without locale, time zone data or clock: the same text is the same instant
-/// everywhere.
+/// Parses dates without using a locale, time zone data or a clock, so the result is the same on
+/// every machine.
 enum InstantReader {
-    /// A mail's date (RFC 5322 with its obsolete forms, and what else is common): `Mon, 2 Apr 2012
-    /// 18:22:10 +0400 (MSK)`. Without a zone it is taken as UTC. Nil if it can't be read.
+    /// Parses a mail date such as `Mon, 2 Apr 2012 18:22:10 +0400 (MSK)`. Accepts RFC 5322, its
+    /// obsolete forms and other common variants. The default zone is UTC. Returns nil if the date
+    /// is invalid.
     static func mailDate(_ text: String) -> Timestamp? {
         if let instant = iso8601(TextHygiene.trimmed(text).description) { return instant }
         var day: Int64?
@@ -34,7 +35,8 @@ enum InstantReader {
         return instant(year, month, day, seconds: time, milliseconds: 0, offset: zone ?? 0)
     }
 
-    /// `2026-03-02T08:15:30Z`, with a fraction or an offset if wanted. The zone is needed.
+    /// Parses a date such as `2026-03-02T08:15:30Z`. Fractional seconds are optional. A zone (`Z`
+    /// or an offset) is required.
     static func iso8601(_ text: String) -> Timestamp? {
         let bytes = Array(text.utf8)
         guard bytes.count >= 20, bytes.count <= 40, bytes[4] == 45, bytes[7] == 45,
@@ -62,7 +64,7 @@ enum InstantReader {
         return instant(year, month, day, seconds: seconds, milliseconds: milliseconds, offset: zone)
     }
 
-    /// Lower-case words, without comments and commas.
+    /// Splits `text` into lowercase words, dropping comments and commas.
     private static func tokens(of text: String) -> [String] {
         var tokens: [String] = []
         var current: [UInt8] = []
@@ -73,7 +75,8 @@ enum InstantReader {
             let ends =
                 ASCII.isBlank(byte) || byte == UInt8(ascii: ",")
                 || byte == UInt8(ascii: "(") || byte == UInt8(ascii: ")")
-            // `2-Apr-2012`: hyphens separate a date, but a zone begins with one.
+            // A hyphen is a separator in `2-Apr-2012`, but a leading hyphen is the sign of a zone
+            // offset.
             let separates = byte == UInt8(ascii: "-") && !current.isEmpty
             if depth == 0, !ends, !separates {
                 current.append(ASCII.lowercased(byte))
@@ -94,7 +97,8 @@ enum InstantReader {
         months.firstIndex { token.hasPrefix($0) }.map { Int64($0) + 1 }
     }
 
-    /// Obsolete names, in seconds east of Greenwich (RFC 5322, 4.3); others say nothing.
+    /// Obsolete zone names (RFC 5322, 4.3) and their offsets in seconds east of UTC. Other names
+    /// are ignored.
     private static let namedZones: [String: Int64] = [
         "ut": 0, "utc": 0, "gmt": 0, "z": 0, "est": -18_000, "edt": -14_400, "cst": -21_600,
         "cdt": -18_000, "mst": -25_200, "mdt": -21_600, "pst": -28_800, "pdt": -25_200,
@@ -119,7 +123,7 @@ enum InstantReader {
         return hour * 3_600 + minute * 60 + min(second, 59)
     }
 
-    /// `+0200`, `-05:00`, in seconds.
+    /// Converts a zone offset such as `+0200` or `-05:00` to seconds.
     private static func offset(_ text: String) -> Int64? {
         let digits = text.utf8.dropFirst().filter { $0 != UInt8(ascii: ":") }
         guard let sign = text.utf8.first, sign == UInt8(ascii: "+") || sign == UInt8(ascii: "-"),
@@ -134,7 +138,8 @@ enum InstantReader {
         return Int64(String(decoding: digits, as: UTF8.self))
     }
 
-    /// Days from civil (H. Hinnant), 1970...9999.
+    /// Converts a date in the years 1970...9999 to a timestamp, using H. Hinnant's
+    /// `days_from_civil` algorithm.
     private static func instant(
         _ year: Int64,
         _ month: Int64,

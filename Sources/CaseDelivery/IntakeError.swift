@@ -1,19 +1,18 @@
-/// Why raw input did not become a contact. Every case is final for these bytes: sending them again,
-/// here or to another node, gives the same answer.
+/// The reason that raw input could not be parsed into a contact. All errors are permanent: the same
+/// bytes fail again on any node.
 package enum IntakeError: Error, Equatable, Sendable, CustomStringConvertible {
-    /// More than the limit of its kind, both in bytes. The sender has to make it smaller.
+    /// The input exceeds its size limit, so the sender must reduce it. Both values are in bytes.
     case tooLarge(bytes: Int, limit: Int)
-    /// A mail of which neither From, Sender, Reply-To nor Return-Path names anyone who could be
-    /// answered.
+    /// The mail has no usable address in From, Sender, Reply-To or Return-Path.
     case noSender
-    /// Not JSON at all, or not an object.
+    /// The input is not a JSON object.
     case notJSON
-    /// A field of a chat or call record is not there. `path` is written `messages[3].at`.
+    /// A field of a chat or call record is missing. `path` has the form `messages[3].at`.
     case missingField(path: String)
-    /// A field of a chat or call record can't be read; `reason` says what it has to be.
+    /// A field of a chat or call record is invalid. `reason` describes the expected value.
     case invalidField(path: String, reason: String)
 
-    /// A short stable word for logs, counters and the record of refused contacts.
+    /// A short, stable code for logs, counters and the record of rejected contacts.
     package var code: String {
         switch self {
         case .tooLarge: "too-large"
@@ -24,7 +23,7 @@ package enum IntakeError: Error, Equatable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// For people. Carries names of fields and sizes, never content.
+    /// A human-readable message. It includes field names and sizes, but never content.
     package var description: String {
         switch self {
         case .tooLarge(let bytes, let limit): "\(bytes) bytes; at most \(limit) are taken"

@@ -1,79 +1,91 @@
-/// What intake takes in, in one place. Each has its unit and its reason.
+/// All limits on incoming contacts, each with its unit and reason.
 ///
-/// Text, title, name, key and attachment limits equal those of the case that the contact becomes: what
-/// passes here fits there.
+/// The limits on text, title, name, key and attachments equal those of a case, so an accepted
+/// contact always fits into a case.
 package enum IntakeLimits {
-    /// A raw mail: what mail providers take. Larger ones are refused for good.
+    /// The maximum size of a raw mail, matching common mail providers. Larger mails are rejected
+    /// permanently.
     package static let mailBytesMax = 25 * 1_024 * 1_024
-    /// A chat or call record: 2,000 messages of ordinary length are a tenth of this.
+    /// The maximum size of a chat or call record. 2,000 ordinary messages need a tenth of this.
     package static let recordBytesMax = 1_024 * 1_024
 
-    /// Header fields of a mail that are read; long delivery paths have some hundred.
+    /// The maximum number of header fields read per mail. Long delivery paths produce a few
+    /// hundred.
     package static let headerFieldsMax = 1_000
-    /// Bytes of one header field that are read; lists of hundreds of recipients fit.
+    /// The maximum number of bytes read per header field, enough for hundreds of recipients.
     package static let headerFieldBytesMax = 64 * 1_024
-    /// Bytes of a subject or name before decoding; decoding is linear in words times this.
+    /// The maximum size of a subject or name before decoding. Decoding time is proportional to this
+    /// size times the number of encoded words.
     package static let headerWordBytesMax = 16 * 1_024
-    /// Multiparts within multiparts; mail programs make about five. Deeper ones become one
-    /// attachment.
+    /// The maximum nesting depth of multiparts. Mail programs use about five levels. Deeper content
+    /// becomes one attachment.
     package static let mimeDepthMax = 32
-    /// Signed messages within signed messages: each one is taken apart anew.
+    /// The maximum nesting depth of signed messages. Each level needs another parsing pass.
     static let signedDepthMax = 4
-    /// Parts of a mail. Further ones are counted in the contact's details; the raw mail has them.
+    /// The maximum number of MIME parts. Extra parts are counted in the contact's details and
+    /// remain in the raw mail.
     package static let partsMax = 256
-    /// Lines that could be MIME boundaries. Above it the body is not taken apart: each part costs
-    /// the MIME library about 1 KiB, and 4 MiB of boundaries would cost a gigabyte.
+    /// The maximum number of lines that look like MIME boundaries. A body with more is not parsed.
+    /// The MIME library uses about 1 KiB per part, so 4 MiB of boundaries would use a gigabyte.
     package static let boundaryLinesMax = 5_000
-    /// Lines that could be header fields of parts. Above it the body is not taken apart, for the
-    /// same reason.
+    /// The maximum number of lines that look like part headers. A body with more is not parsed, to
+    /// limit memory use.
     package static let headerLikeLinesMax = 50_000
 
-    /// Text kept as a message, in bytes of UTF-8. A notice says that there was more.
+    /// The maximum size of a stored message, in UTF-8 bytes. Longer text is truncated with a
+    /// notice.
     package static let textBytesMax = 256 * 1_024
-    /// Bytes of a plain text that are read: blank lines and wide charsets take more than they leave.
+    /// The maximum number of plain text bytes to read. It exceeds `textBytesMax` because blank
+    /// lines and wide charsets shrink during conversion.
     static let plainBytesMax = 4 * textBytesMax
-    /// Bytes of a mail's HTML that are read, all parts together: some write pictures into it.
+    /// The maximum number of HTML bytes to read across all parts of a mail. It is large because
+    /// some senders embed images.
     static let markupBytesMax = 8 * 1_024 * 1_024
-    /// Tags in them that are read; long newsletters have ten thousand.
+    /// The maximum number of HTML tags to read per mail. Long newsletters have about 10,000.
     static let tagsMax = 200_000
-    /// A title, in bytes of UTF-8.
+    /// The maximum size of a title, in UTF-8 bytes.
     package static let titleBytesMax = 1_024
-    /// A name, address or file name, in bytes of UTF-8.
+    /// The maximum size of a name, address or file name, in UTF-8 bytes.
     package static let nameBytesMax = 320
-    /// An external key, in bytes; a header line may have 998.
+    /// The maximum size of an external key. A header line is limited to 998 bytes.
     package static let keyBytesMax = 900
-    /// Ids in References and In-Reply-To. The newest stand last and are kept, and so is the first.
+    /// The maximum number of IDs kept from References and In-Reply-To. The first ID and the newest
+    /// IDs are kept.
     package static let referencesMax = 100
-    /// Recipients that can choose a queue.
+    /// The maximum number of recipients considered when choosing a queue.
     package static let recipientsMax = 100
-    /// Fields of one name that are read for addresses, and bytes of each: some hundred addresses. The MIME library
-    /// walks a broken list again for each of its commas.
+    /// Limits on how many address fields with the same name are read, and on the size of each (a
+    /// few hundred addresses). The MIME library rescans a malformed list for every comma in it.
     static let addressFieldsMax = 4
     static let addressFieldBytesMax = 8 * 1_024
-    /// Colons in an address field that can open a group; further ones are read as white space.
+    /// The maximum number of colons in an address field, since each can open a group. Further
+    /// colons are treated as white space.
     static let addressColonsMax = 64
-    /// Bytes of all fields in a body that the MIME library takes apart: each parameter costs it some hundred bytes.
+    /// The maximum total size of the part headers that the MIME library parses. It uses a few
+    /// hundred bytes per parameter.
     static let partFieldsBytesMax = 512 * 1_024
-    /// The same for a field of a part or of a mail within the mail, where the body is then not
-    /// taken apart; address lists of real mail have a handful.
+    /// The maximum number of colons in a header of a part or attached mail. A body with more is not
+    /// parsed. Real address lists have only a few.
     static let partFieldColonsMax = 200
-    /// Attachments named on a contact.
+    /// The maximum number of attachments listed on a contact.
     package static let attachmentsMax = 256
 
     package static let chatMessagesMax = 2_000
-    /// A field of a chat or call record that names something, in bytes of UTF-8.
+    /// The maximum size of a name field in a chat or call record, in UTF-8 bytes.
     package static let recordNameBytesMax = 320
-    /// A recording's reference, in bytes.
+    /// The maximum size of a recording's or link's URL.
     package static let urlBytesMax = 2_048
-    /// The longest call that is believed: a week, in seconds.
+    /// The longest accepted call duration: one week.
     package static let callSecondsMax: Int64 = 604_800
 
-    /// Quote marks written before a line of converted HTML; deeper quotes look like this deep.
+    /// The maximum number of quote marks before a line of converted HTML. Deeper quotes are shown
+    /// at this depth.
     static let quoteDepthMax = 16
-    /// Lines of a reply in which its quoted history is looked for; a longer text, as a log, is kept whole.
+    /// The maximum number of lines for which quoted history is detected. A longer text, such as a
+    /// log, is kept whole.
     static let replyLinesMax = 20_000
-    /// Lines that one attribution ("On ... wrote:") can be wrapped over.
+    /// The maximum number of lines that an attribution ("On ... wrote:") may span.
     static let attributionLinesMax = 4
-    /// Bytes of a line that can be an mbox separator; RFC 5322 allows 998 in any line.
+    /// The maximum length of an mbox separator line. RFC 5322 limits any line to 998 bytes.
     static let separatorLineBytesMax = 1_024
 }

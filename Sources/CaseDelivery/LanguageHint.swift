@@ -1,13 +1,13 @@
-/// Guesses the language of a contact from what it says of itself, else from the commonest words.
+/// Guesses a contact's language from its language tag or from common words in its text.
 enum LanguageHint {
-    /// Two letters of a tag such as `sv-SE`.
+    /// Returns the two-letter language code of a tag such as `sv-SE`.
     static func code(ofTag tag: String) -> String? {
         let letters = tag.utf8.prefix { ASCII.isLetter($0) }
         guard letters.count == 2 else { return nil }
         return String(decoding: letters.map(ASCII.lowercased), as: UTF8.self)
     }
 
-    /// `sv` or `en`, if the words say so clearly.
+    /// Returns `sv` or `en` if the text is clearly Swedish or English, otherwise nil.
     static func code(ofText text: String) -> String? {
         var swedish = 0
         var english = 0

@@ -1,7 +1,8 @@
-/// Makes a mail fit what a case keeps: the contents of its largest files go, everything else stays.
+/// Shrinks a mail to the size that a case can store, by removing the contents of its largest
+/// attachments.
 enum LargeMail {
-    /// At most `bytesMax` bytes: `mail` itself if it is no larger, else the mail with empty files, else
-    /// its beginning.
+    /// Reduces `mail` to at most `bytesMax` bytes. Empties attachments as needed, largest first,
+    /// and truncates the mail if it is still too large.
     static func reduced(_ mail: [UInt8], bytesMax: Int) -> [UInt8] {
         guard mail.count > bytesMax else { return mail }
         let headers = HeaderBlock(parsing: mail)
@@ -26,7 +27,7 @@ enum LargeMail {
         return Array(output.prefix(bytesMax))
     }
 
-    /// Where the contents of parts stand that are no text.
+    /// Returns the byte ranges of the contents of all non-text parts.
     private static func files(in body: ArraySlice<UInt8>, boundary: [UInt8]) -> [Range<Int>] {
         var found: [Range<Int>] = []
         var lines = PartLines(body, boundary: boundary)

@@ -1,48 +1,51 @@
-/// A mail's structure as values: the MIME library's objects do not leave `MIMEReader`.
+/// A mail's MIME tree as Swift values, so that the MIME library's objects stay inside `MIMEReader`.
 indirect enum MIMENode {
-    /// Content of one type.
+    /// A single part without children.
     case leaf(MIMELeaf)
-    /// A multipart and what it holds. `reportType` only for `multipart/report`.
+    /// A multipart and its children. `reportType` is set only for `multipart/report`.
     case multipart(subtype: String, reportType: String?, [MIMENode])
-    /// A mail within the mail, as its bytes.
+    /// An attached mail, as raw bytes.
     case message(MIMELeaf)
 }
 
-/// A mail's structure, and what of it was not read.
+/// A mail's MIME tree, with a record of any content that was not parsed.
 struct MIMEStructure {
     var root: MIMENode
-    /// Parts beyond the limit on their number.
+    /// The number of parts skipped because of `IntakeLimits.partsMax`.
     var omittedParts = 0
-    /// The body is shown as it stands: taking it apart would cost too much.
+    /// True if the body is shown unparsed, because parsing it would be too expensive.
     var isOpaque = false
 }
 
-/// Content of one type, its transfer encoding undone.
+/// A single MIME part, with its transfer encoding decoded.
 struct MIMELeaf {
-    /// In lower case; `text/plain` where the mail says nothing.
+    /// The lowercase media type. Defaults to `text/plain`.
     var mediaType: String
-    /// As declared, if it is.
+    /// The declared charset, if any.
     var charset: String?
-    /// RFC 3676: lines that end with a space go on in the next.
+    /// True for `format=flowed` (RFC 3676): a line that ends with a space continues on the next
+    /// line.
     var isFlowed: Bool
-    /// RFC 3676: that space is no part of the text.
+    /// True for `delsp=yes` (RFC 3676): the trailing space of a flowed line is not part of the
+    /// text.
     var deletesSpace: Bool
-    /// `attachment`, `inline` or another word, in lower case.
+    /// The lowercase Content-Disposition, such as `attachment` or `inline`.
     var disposition: String?
-    /// As declared, decoded.
+    /// The declared file name, decoded.
     var fileName: String?
-    /// The sender's name for it, for people: Content-Description.
+    /// The human-readable description from Content-Description.
     var title: String?
-    /// Where its sender had it: Content-Location.
+    /// The part's original location, from Content-Location.
     var location: String?
-    /// Whether another part refers to it, such as a picture in HTML.
+    /// Whether the part has a Content-ID by which other parts can refer to it, like an image in
+    /// HTML.
     var hasContentID: Bool
     var content: [UInt8]
 
-    /// Text to be shown as part of the message, not a file.
+    /// Whether the part is message text rather than a file.
     var isBody: Bool { isText && fileName == nil }
 
-    /// Text that isn't marked as a file, though it may have a file's name.
+    /// Whether the part is text and not marked as an attachment. It may still have a file name.
     var isText: Bool {
         guard disposition != "attachment" else { return false }
         return isHTML
@@ -50,7 +53,7 @@ struct MIMELeaf {
                 .contains(mediaType)
     }
 
-    /// Text of which the mail says nothing.
+    /// Creates a plain text part without any metadata.
     static func plain(_ content: [UInt8]) -> MIMELeaf {
         MIMELeaf(
             mediaType: "text/plain",
@@ -66,10 +69,11 @@ struct MIMELeaf {
         )
     }
 
-    /// An invitation or another date (RFC 5545).
+    /// Whether the part is an invitation or another calendar entry (RFC 5545).
     var isCalendar: Bool { mediaType == "text/calendar" || mediaType == "application/ics" }
 
-    /// A message within its signature, or an encrypted one (RFC 8551): the content tells.
+    /// Whether the part is a signed or encrypted S/MIME message (RFC 8551). Only the content shows
+    /// which.
     var isCryptographic: Bool {
         mediaType.hasSuffix("pkcs7-mime")
             || mediaType == "application/octet-stream"

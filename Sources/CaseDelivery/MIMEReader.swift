@@ -1,20 +1,20 @@
 import CGMime
 
-/// GMime's door: bytes in, values out. It parses the MIME structure and undoes transfer encodings.
+/// Wraps GMime to parse the MIME structure into Swift values and decode transfer encodings.
 ///
-/// Safe on any thread: each call has its own stream, parser and objects, and every one is released
-/// before it returns; what GMime shares (its table of character sets) it guards itself. It writes
-/// nothing that this module reads after `initialize` has run once.
+/// Thread-safe: each call creates its own stream, parser and objects, and releases them before it
+/// returns. GMime locks its shared charset table itself. After `initialize`, it writes no shared
+/// state that this module reads.
 enum MIMEReader {
-    /// Once a process, before anything else of GMime. Swift runs it once, whichever thread comes
-    /// first.
+    /// Initialises GMime. Access this before any other GMime call. Swift runs it exactly once per
+    /// process.
     static let initialize: Void = g_mime_init()
 
-    /// Reads the entity whose header fields are `headers` and whose body is `body`.
+    /// Parses the MIME entity that consists of `headers` and `body`.
     ///
-    /// Only the fields that say something about MIME are passed on: a broken field elsewhere can't
-    /// hide the body then, nor can a million fields fill the memory. `charset` is that of names which
-    /// stand there unmarked; nil if nothing suggests one.
+    /// Only MIME-related headers are passed to GMime, so other malformed headers cannot hide the
+    /// body, and a huge number of them cannot exhaust memory. `charset` applies to unlabelled
+    /// names; pass nil if it is unknown.
     static func read(
         headers: HeaderBlock,
         body: ArraySlice<UInt8>,
@@ -30,7 +30,8 @@ enum MIMEReader {
         var entity: [UInt8] = []
         entity.reserveCapacity(body.count + 1_024)
         if let boundary, boundary != Boundary.declared(headers) {
-            // The first one named counts.
+            // Replace the declared boundary with the actual one. If several are declared, only the
+            // first is used.
             let type = headers.first("content-type") ?? []
             entity.append(contentsOf: "content-type: ".utf8)
             entity.append(contentsOf: type.prefix { $0 != UInt8(ascii: ";") })
@@ -82,8 +83,8 @@ enum MIMEReader {
     }
 }
 
-/// Turns GMime's tree into values, within the limits on depth and parts. Owns nothing: the caller
-/// holds the tree's root for as long as it walks.
+/// Converts GMime's tree to Swift values, within the limits on depth and part count. The caller
+/// must keep the tree's root alive during the walk.
 private struct MIMEWalk {
     private let charset: String?
     private var partCount = 0
@@ -109,7 +110,7 @@ private struct MIMEWalk {
                 children.append(node)
             }
             if children.isEmpty, let prologue = g_mime_multipart_get_prologue(multipart) {
-                // No boundary was found: what stands there instead of parts is the text.
+                // No boundary was found, so treat the prologue as the message text.
                 let bytes = UnsafeBufferPointer(start: prologue, count: strlen(prologue))
                 return .leaf(.plain(bytes.map { UInt8(bitPattern: $0) }))
             }
@@ -170,8 +171,9 @@ private struct MIMEWalk {
         string(g_mime_object_get_content_type_parameter(object, name))
     }
 
-    /// The disposition's name before the type's. In encoded words or unmarked 8-bit bytes it is read
-    /// here: GMime loses the second of two words, and doesn't know the mail's charset.
+    /// Returns the file name from Content-Disposition, or otherwise from Content-Type. Encoded
+    /// words and raw 8-bit names are decoded here, because GMime drops the second of two encoded
+    /// words and does not know the mail's charset.
     private func fileName(of object: UnsafeMutablePointer<GMimeObject>) -> String? {
         encodedName("filename", in: "Content-Disposition", of: object)
             ?? string(g_mime_object_get_content_disposition_parameter(object, "filename"))
@@ -216,14 +218,14 @@ private struct MIMEWalk {
         return collect { g_mime_data_wrapper_write_to_stream(wrapper, $0) }
     }
 
-    /// Whether the first line can be what the mail says it is. Only that one: lists append their own
-    /// words in the clear.
+    /// Whether the first line matches the declared encoding. Later lines are not checked, because
+    /// mailing lists append unencoded footers.
     private static func isEncoded(_ content: [UInt8], _ encoding: GMimeContentEncoding) -> Bool {
         var line = content.drop(while: ASCII.isBlank).prefix { $0 != 10 && $0 != 13 }
         while let last = line.last, ASCII.isBlank(last) { line.removeLast() }
         switch encoding {
         case GMIME_CONTENT_ENCODING_BASE64:
-            // One long line may have been broken anywhere.
+            // A long line may be wrapped anywhere, so its length need not be a multiple of 4.
             return (line.count % 4 == 0 || line.count >= 60)
                 && line.allSatisfy {
                     ASCII.isLetter($0) || ASCII.isDigit($0) || "+/=-_".utf8.contains($0)
@@ -239,8 +241,8 @@ private struct MIMEWalk {
         collect { g_mime_object_write_to_stream(object, nil, $0) }
     }
 
-    /// What `write` puts into a memory stream. It can't fail but for memory, and then GLib ends the
-    /// process.
+    /// Returns the bytes that `write` writes to a memory stream. Only allocation can fail, and then
+    /// GLib aborts the process.
     private func collect(_ write: (UnsafeMutablePointer<GMimeStream>) -> Int) -> [UInt8] {
         guard let sink = g_mime_stream_mem_new() else { return [] }
         defer { cgmime_unref(sink) }
@@ -256,10 +258,10 @@ private struct MIMEWalk {
     }
 }
 
-/// The line that parts a multipart body.
+/// Finds the boundary that separates the parts of a multipart body.
 enum Boundary {
-    /// The declared one, if the body has it; else the one that the body uses: gateways fold the declaration
-    /// in the middle, quote it wrongly, or lose it.
+    /// Returns the declared boundary if the body contains it, and otherwise infers one from the
+    /// body. Gateways sometimes fold, misquote or drop the declaration.
     static func inForce(_ headers: HeaderBlock, _ body: ArraySlice<UInt8>) -> [UInt8]? {
         let declared = declared(headers)
         var candidate: ArraySlice<UInt8>?
@@ -276,7 +278,7 @@ enum Boundary {
         return found ?? declared
     }
 
-    /// As the field names it.
+    /// Returns the boundary declared in Content-Type.
     static func declared(_ headers: HeaderBlock) -> [UInt8]? {
         headers.first("content-type").flatMap { EncodedParameter.written("boundary", in: $0) }
     }
@@ -286,10 +288,12 @@ enum Boundary {
     private static let linesSearched = 1_000
 }
 
-/// Finds a parameter whose value is written in encoded words or in 8-bit bytes, which no standard
-/// allows and most mail programs send: `filename="=?UTF-8?B?...?="`, folded over lines.
+/// Finds a parameter whose value uses encoded words or 8-bit bytes, such as
+/// `filename="=?UTF-8?B?...?="`, possibly folded. No standard allows this, but most mail programs
+/// send it.
 enum EncodedParameter {
-    /// Nil if the parameter is not there or is plain ASCII: then the MIME library reads it.
+    /// Returns nil if the parameter is missing or plain ASCII. The MIME library handles those
+    /// cases.
     static func value(of name: String, in field: [UInt8]) -> [UInt8]? {
         guard let value = written(name, in: field),
             value.starts(with: Array("=?".utf8)) || value.contains(where: { $0 >= 0x80 })
@@ -297,7 +301,7 @@ enum EncodedParameter {
         return value
     }
 
-    /// The value as it stands there, without its quotes.
+    /// Returns the parameter's raw value without its quotes.
     static func written(_ name: String, in field: [UInt8]) -> [UInt8]? {
         let lower = field.map(ASCII.lowercased)
         let pattern = Array("\(name)=".utf8)

@@ -1,14 +1,14 @@
 import CGMime
 
-/// Reads address fields, as broken as they come.
+/// Parses address headers, including malformed ones.
 enum MailAddresses {
-    /// A name, if the field gives one, and an address as written.
+    /// An address as written, with its display name if there is one.
     struct Mailbox: Equatable {
         var name: String
         var address: String
     }
 
-    /// The mailboxes of a field, groups opened, at most `IntakeLimits.recipientsMax`.
+    /// Returns at most `IntakeLimits.recipientsMax` mailboxes from a field, with groups expanded.
     static func mailboxes(in field: [UInt8], charset: String? = nil) -> [Mailbox] {
         let field = Array(field.prefix(IntakeLimits.addressFieldBytesMax))
         let prepared = withWordsDecoded(field, charset: charset)
@@ -17,7 +17,8 @@ enum MailAddresses {
         return scan(prepared) ?? parsed
     }
 
-    /// `ann@home@example.com` is nobody's address; the MIME library would make `ann@home` of it, whose answer goes to a stranger.
+    /// Restores an invalid address such as `ann@home@example.com`. The MIME library shortens it to
+    /// `ann@home`, which would send the reply to the wrong person.
     private static func withSecondDomain(_ mailbox: Mailbox, in text: String) -> Mailbox {
         guard mailbox.address.contains("@"),
             let range = text.firstRange(of: mailbox.address + "@")
@@ -26,7 +27,8 @@ enum MailAddresses {
         return Mailbox(name: mailbox.name, address: "\(mailbox.address)@\(rest)")
     }
 
-    /// The mailboxes of all fields of these names (in lower case), in the order of the names.
+    /// Returns the mailboxes from all fields with the given lowercase names, in the order of
+    /// `names`.
     static func mailboxes(
         of names: [String],
         in headers: HeaderBlock,
@@ -36,8 +38,8 @@ enum MailAddresses {
             .flatMap { mailboxes(in: $0, charset: charset) }
     }
 
-    /// The address as a value that equals others: lower case, without white space; nil if it is
-    /// none.
+    /// Lowercases an address and removes white space, for comparison. Returns nil if the address is
+    /// invalid.
     static func normalised(_ address: String, needsDomain: Bool) -> String? {
         let bytes = address.utf8.filter { !ASCII.isBlank($0) && $0 >= 32 && $0 != 127 }
         let value = String(decoding: bytes.map(ASCII.lowercased), as: UTF8.self)
@@ -49,18 +51,18 @@ enum MailAddresses {
         return at > value.startIndex && !domain.isEmpty ? value : nil
     }
 
-    /// The part behind the last `@`; all of a text without one.
+    /// Returns the part after the last `@`, or the whole string if it has no `@`.
     static func domain(of address: String) -> Substring {
         address[(address.lastIndex(of: "@").map(address.index(after:)) ?? address.startIndex)...]
     }
 
-    /// Whether a domain is another one, or stands below it.
+    /// Whether `domain` equals `other` or is a subdomain of it.
     static func isWithin(_ domain: some StringProtocol, _ other: some StringProtocol) -> Bool {
         !other.isEmpty && (domain == other || domain.hasSuffix(".\(other)"))
     }
 
-    /// The field with its encoded words written as quoted UTF-8, so that a comma inside a name
-    /// stays inside it, and raw 8-bit bytes as UTF-8.
+    /// Converts encoded words and raw 8-bit bytes to UTF-8. Decoded words are quoted so that a
+    /// comma in a name does not split the address list.
     static func withWordsDecoded(_ field: [UInt8], charset unmarked: String? = nil) -> String {
         var output = ""
         var isQuoted = false
@@ -88,8 +90,8 @@ enum MailAddresses {
         return found
     }
 
-    /// Without zero bytes, which would end the text, and with few colons: each can open a group
-    /// within the last one, and the MIME library takes a stack frame for each.
+    /// Makes `text` safe for the MIME library. Removes NUL bytes, which would end the C string.
+    /// Limits colons, because each can open a nested group and use a stack frame.
     private static func withoutTraps(_ text: String) -> String {
         var colons = 0
         var bytes: [UInt8] = []
@@ -107,7 +109,7 @@ enum MailAddresses {
         depth: Int,
         into found: inout [Mailbox]
     ) {
-        // Groups don't nest by the standard; the bound is for senders who don't know that.
+        // The standard forbids nested groups, but some senders use them, so limit the depth.
         guard depth < 4 else { return }
         for index in 0..<max(0, internet_address_list_length(list)) {
             guard found.count < IntakeLimits.recipientsMax,
@@ -125,8 +127,8 @@ enum MailAddresses {
         }
     }
 
-    /// Last resort: the first thing with an `@` in it is the address, what stands before it the
-    /// name.
+    /// The fallback parser. Treats the first word with an `@` as the address, and the text before
+    /// it as the name.
     private static func scan(_ text: String) -> [Mailbox]? {
         let bytes = Array(text.utf8)
         guard let at = bytes.firstIndex(of: UInt8(ascii: "@")) else { return nil }

@@ -1,43 +1,44 @@
-/// The centre's own mail, as its admins have described it: without this nobody can tell whom a mail is from.
+/// The help desk's own mail setup, as configured by admins. It is needed to determine a mail's real
+/// sender.
 package struct MailCentre: Equatable, Sendable {
-    /// Names that its mail server gives itself in Authentication-Results.
+    /// The names that the help desk's mail server uses in Authentication-Results.
     let servers: Set<String>
-    /// Its domains. Those below them are its own too.
+    /// The help desk's domains. Their subdomains also match.
     let domains: Set<String>
-    /// Addresses of forms and groups elsewhere that write for others.
+    /// The addresses of external web forms and groups that send mail on behalf of others.
     let forms: Set<String>
 
-    /// All in lower case; empty sets for a centre that has said nothing.
+    /// All values must be lowercase. They are empty if nothing is configured.
     package init(servers: [String] = [], domains: [String] = [], forms: [String] = []) {
         self.servers = Set(servers)
         self.domains = Set(domains)
         self.forms = Set(forms)
     }
 
-    /// Whether mail from this address is written for somebody else, whom Reply-To names.
+    /// Whether `address` sends mail on behalf of another person, who is named in Reply-To.
     func writesForOthers(_ address: String) -> Bool {
         let domain = MailAddresses.domain(of: address)
         return forms.contains(address) || domains.contains { MailAddresses.isWithin(domain, $0) }
     }
 }
 
-/// A mail's account of its writer, and how far to believe it.
+/// A mail's claimed sender, and how well that claim is authenticated.
 package struct MailOrigin: Equatable, Sendable {
-    /// How the centre's own mail server judges From.
+    /// The verdict of the help desk's own mail server on the From address.
     package enum Proof: String, CaseIterable, Sendable {
-        /// The address's own domain has sent it.
+        /// The mail was sent by the address's own domain.
         case proved
-        /// It does not say.
+        /// The server gave no verdict.
         case unknown
-        /// The domain says that it did not send it.
+        /// The mail failed the sender domain's authentication checks.
         case forged
     }
 
-    /// The address in From; empty where From names nobody, or several.
+    /// The From address. Empty if From has no address or more than one.
     package var from: String
-    /// How far `from` is to be believed.
+    /// The authentication result for `from`.
     package var proof: Proof
-    /// Where Reply-To wants the answers, if that is not the sender's address; empty else.
+    /// The Reply-To address if it differs from the sender's address, otherwise empty.
     package var answersTo: String
 
     package init(from: String, proof: Proof = .unknown, answersTo: String = "") {

@@ -1,8 +1,10 @@
-/// Finds the people whom a mail was addressed to beside the centre: an answer goes to them as well.
+/// Finds a mail's other recipients, who also receive the help desk's replies.
 enum MailCopies {
-    /// The addresses in To and Cc, in their order, without the sender's, a list's, and those of the centre's forms and groups.
+    /// Returns the To and Cc addresses in order, except the sender, mailing lists, and the help
+    /// desk's forms and groups.
     ///
-    /// A list would send the answer to people who never asked. It names itself in its own header fields (RFC 2369, RFC 2919).
+    /// A list would forward the reply to people who never asked for it. Lists are recognised by
+    /// their headers (RFC 2369, RFC 2919).
     static func addresses(
         in headers: HeaderBlock,
         sender: String,
@@ -23,7 +25,7 @@ enum MailCopies {
     }
 
     private static func address(_ mailbox: MailAddresses.Mailbox) -> String? {
-        // `<mailto:club@example.org?subject=x>`, as lists name the place for posts.
+        // Lists give their posting address in the form `<mailto:club@example.org?subject=x>`.
         let text = mailbox.address.drop { $0 == "<" }
         let bare = text.lowercased().hasPrefix("mailto:") ? text.dropFirst(7) : text
         return MailAddresses.normalised(String(bare.prefix { $0 != "?" }), needsDomain: true)

@@ -1,18 +1,18 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Reads a raw mail (RFC 5322, and what is sent instead) into a contact.
+/// Parses a raw mail (RFC 5322, including nonconforming mail) into a contact.
 ///
-/// Everything of which a sender can be read becomes a contact: what is broken is read as far as it
-/// goes. A pure function of the bytes; safe on any thread.
+/// Any mail with a readable sender is accepted, and malformed content is parsed as far as possible.
+/// Parsing is pure and thread-safe.
 package enum MailParser {
-    /// Reads one mail.
+    /// Parses one mail.
     ///
     /// - Parameters:
-    ///   - bytes: the mail as it came, at most `IntakeLimits.mailBytesMax`; LF or CRLF.
-    ///   - centre: whose forms write for others, and which mail server to believe.
-    /// - Returns: the contact; equal for equal bytes.
-    /// - Throws: `.tooLarge` and `.noSender`, both final for these bytes.
+    ///   - bytes: the raw mail with LF or CRLF line endings, at most `IntakeLimits.mailBytesMax`.
+    ///   - centre: the trusted mail servers, and the forms that send on behalf of others.
+    /// - Returns: the contact. The same input always gives the same result.
+    /// - Throws: `.tooLarge` or `.noSender`. Retrying the same bytes fails again.
     package static func parse(
         _ bytes: [UInt8],
         centre: MailCentre = MailCentre()
@@ -34,7 +34,7 @@ package enum MailParser {
             body: content,
             returned: returned
         )
-        // Mail systems may write in nobody's name.
+        // A delivery report may have no sender address.
         let sender = SenderReader(headers, charset: charset, centre: centre)
         guard let from = sender ?? report.map({ _ in .mailSystem }) else { throw .noSender }
         let automatic =
@@ -60,7 +60,8 @@ package enum MailParser {
         let reply = ReplyText.newPart(
             of: fullText,
             isReply: isReply,
-            // A form lists its fields as a reply lists those of the mail before.
+            // Treat form mail like a forward, because its list of fields looks like the quoted
+            // headers in a reply.
             isForward: !isReply && from.isOnBehalf
                 || MailWords.isForwardSubject(title, text: fullText)
         )
@@ -101,15 +102,15 @@ package enum MailParser {
         return contact
     }
 
-    /// Reads one mail, and makes it fit what a case keeps of it: a larger one loses the contents of its
-    /// largest files, and the contact's details name them as `left-out`.
+    /// Parses one mail and shrinks it for storage. An oversized mail loses the contents of its
+    /// largest attachments, which the contact's details list as `left-out`.
     ///
     /// - Parameters:
-    ///   - bytes: as for `parse(_:centre:)`.
-    ///   - centre: as for `parse(_:centre:)`.
-    ///   - keptBytesMax: the most bytes of `kept`.
-    /// - Returns: the contact of the whole mail, and the bytes to keep.
-    /// - Throws: as `parse(_:centre:)`.
+    ///   - bytes: see `parse(_:centre:)`.
+    ///   - centre: see `parse(_:centre:)`.
+    ///   - keptBytesMax: the maximum size of `kept`.
+    /// - Returns: the contact parsed from the complete mail, and the bytes to store.
+    /// - Throws: the same errors as `parse(_:centre:)`.
     package static func parse(
         _ bytes: [UInt8],
         centre: MailCentre,
@@ -132,8 +133,8 @@ package enum MailParser {
         return (contact, kept)
     }
 
-    /// The charset that the body names first: the best guess for fields that name none, if ASCII is
-    /// ASCII in it.
+    /// Returns the first ASCII-compatible charset that the body declares. It is the best guess for
+    /// unlabelled header text.
     private static func charset(_ headers: HeaderBlock, _ body: ArraySlice<UInt8>) -> String? {
         let named =
             HTMLText.declaredCharsets(in: headers.first("content-type") ?? [])
@@ -141,8 +142,8 @@ package enum MailParser {
         return named.first(where: CharsetDecoder.tellsOfOtherText)
     }
 
-    /// Where the mail was delivered stands before what its writer addressed: blind copies and
-    /// forwarding show only there.
+    /// Returns the recipients. Delivery headers come before To and Cc, because only they show Bcc
+    /// and forwarded addresses.
     private static func recipients(in headers: HeaderBlock) -> [ContactAddress] {
         var seen: Set<String> = []
         var recipients: [ContactAddress] = []
@@ -157,7 +158,8 @@ package enum MailParser {
         return recipients
     }
 
-    /// What was left out for a limit: the raw mail, kept with the case, has it.
+    /// Describes any content that was skipped because of a limit. The raw mail stored with the case
+    /// still contains it.
     private static func details(
         _ headers: HeaderBlock,
         _ structure: MIMEStructure

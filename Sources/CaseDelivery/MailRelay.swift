@@ -2,29 +2,31 @@ import CCurl
 import ClusterPrimitives
 import Glibc
 
-/// The mail server that takes mail for everybody. libcurl speaks SMTP with it.
+/// The SMTP relay for all outgoing mail, accessed through libcurl.
 ///
-/// With a user, and by `smtps://`, it must offer TLS, with a certificate that the system trusts. By `smtp://` without a user
-/// TLS is used where it is offered, as mail servers do among themselves.
+/// With a user name or `smtps://`, the relay must offer TLS with a certificate that the system
+/// trusts. With `smtp://` and no user name, TLS is used only if offered, as is usual between mail
+/// servers.
 package struct MailRelay: Sendable {
-    /// What became of a mail.
+    /// The result of an attempt to send a mail.
     package enum Outcome: Equatable, Sendable {
-        /// The relay has taken it, and answers for it from now on.
+        /// The relay accepted the mail and is now responsible for delivering it.
         case taken
-        /// It refuses this mail for good: its words.
+        /// The relay rejected this mail permanently, with the given response.
         case refused(String)
-        /// It can't take this mail now: its words. Try again.
+        /// The relay rejected this mail temporarily, with the given response. Retry later.
         case postponed(String)
-        /// It can't be reached, or takes no mail at all now: why. Try again.
+        /// The relay is unreachable or currently accepts no mail, for the given reason. Retry
+        /// later.
         case unavailable(String)
     }
 
-    /// Time for one mail, in seconds, and of that for the connection. A relay that looks a mail through may answer late: who
-    /// has given up by then sends it again. (RFC 5321, 4.5.3.2.6, would wait for ten minutes; as long is a mail held up whose
-    /// node has died.)
+    /// The timeouts for sending one mail and, within that, for connecting. A relay that scans mail
+    /// may respond late, and a timeout then causes a duplicate. RFC 5321, 4.5.3.2.6, suggests ten
+    /// minutes, but a mail whose node crashes would then be delayed just as long.
     package static let secondsMax = 120
     static let connectSecondsMax = 10
-    /// Bytes of the relay's words that are kept.
+    /// The maximum number of bytes kept from the relay's response.
     static let wordsBytesMax = 500
 
     private let url: String
@@ -33,9 +35,9 @@ package struct MailRelay: Sendable {
     private let secret: String
 
     /// - Parameters:
-    ///   - url: `smtp://HOST:PORT`, or `smtps://` where TLS comes first; with `USER@`, or `USER;AUTH=XOAUTH2@`, in front
-    ///     of the host to sign in.
-    ///   - secret: the user's password, or for XOAUTH2 the access token.
+    ///   - url: `smtp://HOST:PORT`, or `smtps://` for implicit TLS. To authenticate, put `USER@` or
+    ///     `USER;AUTH=XOAUTH2@` before the host.
+    ///   - secret: the user's password, or the access token for XOAUTH2.
     package init(url: String, secret: String) {
         let scheme = url.prefix { $0 != "/" } + "//"
         let rest = url.dropFirst(scheme.count)
@@ -50,14 +52,16 @@ package struct MailRelay: Sendable {
         self.secret = secret
     }
 
-    /// Sends a mail, and waits for the relay's answer: `secondsMax` at most. Blocks its thread.
+    /// Sends a mail and blocks the thread until the relay responds, for at most `secondsMax`.
     /// - Parameters:
-    ///   - mail: with CRLF.
-    ///   - sender: where it comes back to if it can't be delivered; empty for nowhere.
-    ///   - substitute: the sender for a relay that takes no mail without one, as Amazon SES; empty for none.
-    ///   - recipient: whom it is for.
-    ///   - domain: as whom to greet the relay. Some refuse the bare name that a container has.
-    /// - Returns: what the relay said.
+    ///   - mail: the raw mail, with CRLF line endings.
+    ///   - sender: the envelope sender, which receives bounces. May be empty.
+    ///   - substitute: the fallback for relays that reject an empty sender, such as Amazon SES.
+    ///     Empty for no fallback.
+    ///   - recipient: the envelope recipient.
+    ///   - domain: the name to send in EHLO. Some relays reject a container's unqualified host
+    ///     name.
+    /// - Returns: the outcome, based on the relay's response.
     package func send(
         _ mail: [UInt8],
         from sender: String,
@@ -113,7 +117,8 @@ package struct MailRelay: Sendable {
 
     private func signIn(_ handle: UnsafeMutableRawPointer) {
         guard let user else {
-            // `smtps://` asks for a server that can prove its name; `smtp://` takes what encryption there is.
+            // `smtps://` verifies the server's certificate. `smtp://` uses TLS if offered, without
+            // verification.
             guard !url.hasPrefix("smtps://") else { return }
             ccurl_set_number(handle, CURLOPT_USE_SSL, Int(CURLUSESSL_TRY.rawValue))
             ccurl_set_number(handle, CURLOPT_SSL_VERIFYPEER, 0)
@@ -127,18 +132,19 @@ package struct MailRelay: Sendable {
         ccurl_set_text(handle, isToken ? CURLOPT_XOAUTH2_BEARER : CURLOPT_PASSWORD, secret)
     }
 
-    /// Only what is said to the recipient or the text is about this mail. A greeting, a login or a sender that is refused
-    /// would be refused for all others too.
+    /// Classifies the result. Errors at RCPT or DATA concern only this mail. A rejected greeting,
+    /// login or sender would affect all mail, so the relay counts as unavailable.
     private static func outcome(_ result: CURLcode, _ exchange: Exchange) -> Outcome {
         guard result != CURLE_OK else { return .taken }
         switch exchange.command {
         case "RCPT", "DATA":
             if exchange.words.hasPrefix("5") { return .refused(exchange.words) }
-            // 421: it closes the connection, whatever the mail.
+            // 421 means that the relay is closing the connection, which is not specific to this
+            // mail.
             if exchange.words.hasPrefix("4"), !exchange.words.hasPrefix("421") {
                 return .postponed(exchange.words)
             }
-        // Servers refuse a mail that is too large at MAIL FROM already.
+        // Servers reject an oversized mail as early as MAIL FROM.
         case "MAIL" where exchange.words.hasPrefix("552"): return .refused(exchange.words)
         default: break
         }
@@ -147,20 +153,20 @@ package struct MailRelay: Sendable {
         return .unavailable(exchange.words.isEmpty ? reason : "\(reason): \(exchange.words)")
     }
 
-    /// libcurl writes a domain with an umlaut as mail servers want it (`xn--…`), if the thread's locale says how it is encoded.
-    /// Threads share it, since nothing changes it once it is made.
+    /// A UTF-8 locale, which libcurl needs to convert non-ASCII domains to Punycode (`xn--…`). It
+    /// never changes, so threads can share it.
     private nonisolated(unsafe) static let unicode = newlocale(1 << LC_CTYPE, "C.UTF-8", nil)
 
-    /// Once a process, before any connection.
+    /// Initialises libcurl once per process, before any connection.
     private static let initialize: Void = { _ = curl_global_init(Int(CURL_GLOBAL_SSL)) }()
 }
 
-/// What goes to the relay, and the last complaint that came back.
+/// The state of one SMTP session: the mail to upload and the relay's error response.
 private final class Exchange {
     private let mail: [UInt8]
     private var given = 0
     private(set) var words = ""
-    /// The last one that was given before it.
+    /// The last SMTP command sent before the error response.
     private(set) var command = ""
 
     init(_ mail: [UInt8]) { self.mail = mail }
@@ -185,7 +191,7 @@ private final class Exchange {
             String(decoding: line, as: UTF8.self),
             bytesMax: MailRelay.wordsBytesMax
         )
-        // After a refusal comes a farewell.
+        // Keep only the first error. The response to QUIT follows it.
         if words.isEmpty, text.hasPrefix("4") || text.hasPrefix("5") { words = text }
     }
 }

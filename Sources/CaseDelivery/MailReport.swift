@@ -1,33 +1,34 @@
-/// A mail system's word on a mail that it was given (RFC 3464), or a provider's on a reader who complains (RFC 5965).
+/// A delivery status notification (RFC 3464) or a provider's spam complaint report (RFC 5965).
 package struct MailReport: Equatable, Sendable {
-    /// The fate of a mail that has left.
+    /// The delivery status of a sent mail.
     package enum Outcome: String, CaseIterable, Sendable {
-        /// It was given up.
+        /// Delivery failed permanently.
         case failed
-        /// It takes longer.
+        /// Delivery is delayed.
         case delayed
-        /// It has arrived, or its reader complains.
+        /// The mail was delivered, or its recipient complained.
         case other
     }
 
-    /// The fate of the mail that it is about.
+    /// The delivery status of the original mail.
     package let outcome: Outcome
-    /// Message-IDs of that mail, without angle brackets: relays give a mail further ones.
+    /// The original mail's Message-IDs, without angle brackets. There can be several, because
+    /// relays assign their own.
     package let mails: [String]
-    /// Message-IDs that the mail refers to.
+    /// The Message-IDs that the original mail refers to.
     package let thread: [String]
-    /// Addresses that the mail was for, in lower case, the surest first.
+    /// The original mail's recipients in lowercase, most reliable first.
     package let recipients: [String]
-    /// The reason as the other side gives it; one line, may be empty.
+    /// The reason given by the remote system, as one line. May be empty.
     package let reason: String
 
-    /// Nil for any other mail.
+    /// Parses a report. Returns nil if the mail is not a report.
     /// - Parameters:
-    ///   - headers: the mail's.
-    ///   - root: its parts.
-    ///   - text: what people read of it.
-    ///   - body: all that stands below its header, as it came.
-    ///   - returned: Message-IDs of the mails whose return address it came to.
+    ///   - headers: the mail's headers.
+    ///   - root: the mail's MIME tree.
+    ///   - text: the mail's human-readable text.
+    ///   - body: the mail's raw body.
+    ///   - returned: the Message-IDs of our mails whose return addresses received this mail.
     init?(
         _ headers: HeaderBlock,
         _ root: MIMENode,
@@ -47,7 +48,7 @@ package struct MailReport: Equatable, Sendable {
         case .mailSystem: break
         case .nobody: guard content.hasEvidence || content.saysFailed else { return nil }
         case .office: guard content.hasEvidence else { return nil }
-        // A complaint in its oldest form: the mail that was complained of, without a word.
+        // The oldest complaint format contains only the offending mail, without any text.
         case .person: guard content.returnsMailOfOurs else { return nil }
         }
         outcome = content.outcome
@@ -73,9 +74,11 @@ package struct MailReport: Equatable, Sendable {
         return list
     }
 
-    /// Names of a kind in one report: it is about one mail.
+    /// The maximum length of each list of IDs or addresses. It is small because a report concerns
+    /// one mail.
     private static let namesMax = 8
-    /// Fields that name a mail: relays may have put another id in the place of the last one.
+    /// The headers that can identify the original mail. Message-ID alone is not enough, because
+    /// relays may replace it.
     private static let namesOfIDs = [
         ASCII.lowercased(OutgoingMail.nameField), "original-message-id", "x-original-message-id",
         "message-id",

@@ -1,17 +1,17 @@
 import ClusterPrimitives
 
-/// The ids that tie mails together, and the case named in a subject.
+/// Extracts the message IDs that link a thread, and the case ID in a subject.
 enum MailThreading {
-    /// What a key that is no Message-ID begins with; a Message-ID that begins so is not believed.
+    /// The prefix of keys for mail without a Message-ID. A Message-ID with this prefix is ignored.
     static let digestPrefix = "sha256:"
 
-    /// The ids of a field, in order: what stands in angle brackets, else the words that have an
-    /// `@`.
+    /// Returns the IDs in angle brackets, in order. If the field has no brackets, returns the words
+    /// that contain `@`.
     static func ids(in field: [UInt8]) -> [String] {
         var ids: [String] = []
         var position = field.startIndex
         while let open = field[position...].firstIndex(of: UInt8(ascii: "<")) {
-            // An id that is never closed ends with the field.
+            // An ID without a closing bracket extends to the end of the field.
             let rest = field[(open + 1)...]
             let close = rest.firstIndex(of: UInt8(ascii: ">")) ?? field.endIndex
             if let id = normalised(field[(open + 1)..<close]) { ids.append(id) }
@@ -23,7 +23,8 @@ enum MailThreading {
             .compactMap(normalised)
     }
 
-    /// A mail's own id: the first of its field, else the whole field if it is one word.
+    /// Parses a Message-ID field. Returns the first ID, or failing that, the whole field if it is
+    /// one word.
     static func messageID(in field: [UInt8]) -> String? {
         if let id = ids(in: field).first { return id }
         let words = field.split(whereSeparator: ASCII.isBlank)
@@ -33,8 +34,9 @@ enum MailThreading {
         return normalised(word)
     }
 
-    /// References, then In-Reply-To, then `further`, oldest first, none twice and not the mail
-    /// itself. Of too many, the first (the thread's root) and the newest are kept.
+    /// Returns the IDs from References, In-Reply-To and `further`, oldest first, without duplicates
+    /// or the mail's own ID. If there are too many, keeps the first (the thread's root) and the
+    /// newest.
     static func references(
         of headers: HeaderBlock,
         further: [String],
@@ -48,8 +50,8 @@ enum MailThreading {
         return Array(ordered.prefix(1) + ordered.suffix(IntakeLimits.referencesMax - 1))
     }
 
-    /// The case in `[Case 0123456789ABC]` or `[Ärende ...]`, anywhere in the subject; the last one
-    /// that checks.
+    /// Returns the last valid case ID in a `[Case 0123456789ABC]` or `[Ärende ...]` tag anywhere in
+    /// the subject.
     static func caseID(in subject: String) -> CaseID? {
         var found: CaseID?
         for piece in subject.split(separator: "[", omittingEmptySubsequences: false).dropFirst() {
@@ -61,13 +63,14 @@ enum MailThreading {
             do {
                 found = try CaseID(parsing: words.dropFirst().joined())
             } catch {
-                continue  // Mistyped or another system's number: no hint, and no harm.
+                continue  // Ignore a mistyped ID or another system's ticket number.
             }
         }
         return found
     }
 
-    /// Visible ASCII only, white space from folding taken out; nil if nothing usable is left.
+    /// Removes folding white space from an ID. Returns nil unless the result is a usable ID in
+    /// printable ASCII.
     private static func normalised(_ bytes: ArraySlice<UInt8>) -> String? {
         let visible = bytes.filter { !ASCII.isBlank($0) }
         guard !visible.isEmpty, visible.count <= IntakeLimits.keyBytesMax,

@@ -1,8 +1,7 @@
-/// The words that mail programs write around answered and forwarded mail, in the languages that they
-/// speak. Facts, collected from what the programs write; one language a line where the order says
-/// nothing else.
+/// The phrases that mail programs put around quoted and forwarded mail, collected from their real
+/// output. Lists have one language per line unless they are ordered otherwise.
 enum MailWords {
-    /// The fields of a header block.
+    /// The fields of a quoted header block.
     enum Field {
         case from
         case date
@@ -11,7 +10,8 @@ enum MailWords {
         case copy
     }
 
-    /// The field of `Från: Support` or `*From:* Support`; nil if the line is none.
+    /// Identifies the field in a line such as `Från: Support` or `*From:* Support`. Returns nil for
+    /// other lines.
     static func field(of line: Substring) -> Field? {
         let start = TextHygiene.trimmed(line).prefix(32)
         guard let colon = start.firstIndex(where: isColon) else { return nil }
@@ -99,7 +99,8 @@ enum MailWords {
         )
     )
 
-    /// `---------- Forwarded message ----------` and `Begin forwarded message:`.
+    /// Translations of the markers `---------- Forwarded message ----------` and `Begin forwarded
+    /// message:`.
     static let forwardedMessage = Set(
         all(
             """
@@ -141,10 +142,11 @@ enum MailWords {
         )
     )
 
-    /// `Re: ...`, as mail programs write it.
+    /// Whether the subject starts with `Re:` or one of its translations.
     static func isReplySubject(_ subject: String) -> Bool { replies.contains(prefix(of: subject)) }
 
-    /// `Fwd: ...`. `VS:` is Norwegian and Danish for it, and Finnish for an answer: the text tells.
+    /// Whether the subject starts with `Fwd:` or one of its translations. `VS:` means "forward" in
+    /// Norwegian and Danish but "reply" in Finnish, so `text` decides.
     static func isForwardSubject(_ subject: String, text: String) -> Bool {
         let prefix = prefix(of: subject)
         guard prefix == "vs" else { return forwards.contains(prefix) }
@@ -152,7 +154,8 @@ enum MailWords {
         return text.contains("fra:") || text.contains("videresendt")
     }
 
-    /// `Slow line` for `Re: SV: Slow line [Case 0123456789ABC]`.
+    /// Removes reply prefixes and case tags: `Re: SV: Slow line [Case 0123456789ABC]` becomes `Slow
+    /// line`.
     static func topic(of subject: String) -> String {
         var rest = TextHygiene.trimmed(subject)
         while replies.contains(prefix(of: String(rest))),
@@ -168,8 +171,8 @@ enum MailWords {
         return String(rest)
     }
 
-    /// The word before the first colon in lower case, behind tags such as `[EXTERN]`; `Re[2]:` counts the
-    /// answers.
+    /// Returns the lowercase word before the first colon. Ignores leading tags such as `[EXTERN]`
+    /// and reply counters as in `Re[2]:`.
     private static func prefix(of subject: String) -> String {
         var rest = TextHygiene.trimmed(subject)
         while rest.first == "[", let end = rest.firstIndex(of: "]") {
@@ -192,16 +195,17 @@ enum MailWords {
     )
     private static let openings = Set(all("on|den|am|le|el|op|il|em|w|dnia|dne|в"))
 
-    /// Whether it has a verb that attributions have.
+    /// Whether `text` contains "wrote" in a known language.
     static func saysWrote(_ text: some StringProtocol) -> Bool {
         let text = text.lowercased()
         return wrote.contains { text.contains($0) }
     }
 
-    /// `In a message dated 3/2/2026 9:30:12 AM, anna@example.com writes:`, without brackets.
+    /// Detects AOL's attribution, whose address has no angle brackets: `In a message dated 3/2/2026
+    /// 9:30:12 AM, anna@example.com writes:`.
     static func isAOL(_ text: String) -> Bool { text.lowercased().contains("in a message dated ") }
 
-    /// Whether an attribution of some language begins like it: with a small word or a number.
+    /// Whether `line` starts like an attribution: with a number, or with "On" in a known language.
     static func opensAttribution(_ line: Substring) -> Bool {
         let word = TextHygiene.trimmed(line).prefix(8).prefix { $0 != " " }
         return word.first?.isNumber == true || openings.contains(word.lowercased())
@@ -209,7 +213,7 @@ enum MailWords {
 
     // MARK: Answers further down
 
-    /// Beginnings of words for an answer, and for looking at one.
+    /// Word stems for "answer" and "see".
     private static let answers = all(
         """
         answer|repl|response|respond|comment|see|svar|se|antwort|siehe|antwoord|zie|répon|commentaire
@@ -218,7 +222,7 @@ enum MailWords {
         απαντ|cevap|yanıt|jawab|إجاب|رد|תשוב|עונה
         """
     )
-    /// Beginnings of words for where it stands: below, in the text, in a colour.
+    /// Word stems that say where to find an answer: "below", "inline" or a colour.
     private static let places = all(
         """
         below|inline|text|red|blue|green|nedan|nedenfor|herunder|röd|rött|rødt|blå|grön|unten
@@ -229,18 +233,18 @@ enum MailWords {
         להלן|אדום
         """
     )
-    /// The same in languages that put no spaces between words.
+    /// The equivalents of `answers` and `places` for languages without spaces between words.
     private static let answersUnspaced = all("답|答|回复|回覆|返信|ตอบ|ดู")
     private static let placesUnspaced = all("아래|빨간|下|赤字|红|紅|青字|ด้านล่าง|สีแดง")
     private static let wordsLookedAt = 200
 
-    /// Whether it sends the reader on to what stands under it: "see my answers below".
+    /// Whether `text` refers to the quote below it, as in "see my answers below".
     static func pointsBelow(_ text: String) -> Bool {
         let words = text.split(maxSplits: wordsLookedAt) { !$0.isLetter }.prefix(wordsLookedAt)
             .map { $0.lowercased() }
         func mentions(_ beginnings: [String], _ unspaced: [String]) -> Bool {
             words.contains { word in
-                // Short ones begin too many other words.
+                // Short stems must match exactly, because too many other words start with them.
                 beginnings.contains { $0.count > 3 ? word.hasPrefix($0) : word == $0 }
                     || unspaced.contains { word.contains($0) }
             }
@@ -252,7 +256,7 @@ enum MailWords {
         "iphone|ipad|android|samsung|galaxy|huawei|xiaomi|pixel|outlook|blackberry|windows phone"
     )
 
-    /// Whether it is but a line such as "Sent from my iPhone".
+    /// Whether `text` is only a device signature such as "Sent from my iPhone".
     static func isDevice(_ text: String) -> Bool {
         guard text.utf8.count <= 100, !text.contains("\n") else { return false }
         let text = text.lowercased()
@@ -261,7 +265,8 @@ enum MailWords {
 
     // MARK: Parts
 
-    /// Also the wide colon of Chinese and Japanese, and behind it marks of the direction of writing.
+    /// Also accepts the full-width colon of Chinese and Japanese, and ignores trailing text
+    /// direction marks.
     static func endsWithColon(_ text: some StringProtocol) -> Bool {
         let end = text.unicodeScalars.last {
             !$0.properties.isWhitespace && $0.properties.generalCategory != .format

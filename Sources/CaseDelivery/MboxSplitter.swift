@@ -1,40 +1,43 @@
-/// Splits an mbox (mboxo, mboxrd) into mails while it is read, in bounded memory.
+/// Splits a streamed mbox file (mboxo or mboxrd) into mails, in bounded memory.
 ///
-/// A mail begins at a line `From ...` that names a time and a year and stands at the beginning or
-/// below an empty line: writers exist that don't escape `From ` in texts, and none that leave out
-/// the date. One `>` is taken off lines `>From `, `>>From ` ..., which is exact for mboxrd, and
-/// right for mboxo except where a text had `>From ` itself. The separator and the empty line above
-/// it belong to no mail, so that a mail has the same bytes, and the same key, by whichever way it
-/// comes in.
+/// A separator is a `From ...` line with a time and a year, at the start of the file or after an
+/// empty line. The date is required because some programs do not escape `From ` in bodies, but all
+/// write a date.
+///
+/// One `>` is removed from lines that start with `>From `, `>>From ` and so on. This is exact for
+/// mboxrd, and correct for mboxo unless the original text contained `>From `. The separator and the
+/// empty line before it are dropped, so a mail has the same bytes and key however it arrives.
 package struct MboxSplitter: Sendable {
-    /// What was found.
+    /// One mail found in the file.
     package enum Item: Equatable, Sendable {
         /// A mail's bytes.
         case message([UInt8])
-        /// A mail that is larger than the limit, both in bytes; its bytes are not kept. `number`
-        /// counts all items from 1.
+        /// A mail that exceeds the limit and was discarded. Both sizes are in bytes. `number` is
+        /// its position among all items, starting at 1.
         case tooLarge(number: Int, bytes: Int, limit: Int)
     }
 
     private let limit: Int
     private var line: [UInt8] = []
-    /// The line is too long for a separator and was handed on in part.
+    /// True if the current line is too long to be a separator and part of it is already in
+    /// `message`.
     private var isLongLine = false
     private var message: [UInt8] = []
     private var messageBytes = 0
     private var hasBegun = false
     private var lastWasEmpty = true
-    /// The empty line just read: it belongs to the mail only if no separator follows.
+    /// The empty line that was just read. It is added to the mail only if no separator follows.
     private var heldLine: [UInt8] = []
     private var itemCount = 0
 
-    /// - Parameter messageBytesMax: larger mails are reported, not kept.
+    /// - Parameter messageBytesMax: the size limit. Larger mails are discarded and reported as
+    ///   `.tooLarge`.
     package init(messageBytesMax: Int = IntakeLimits.mailBytesMax) {
         precondition(messageBytesMax > 0)
         limit = messageBytesMax
     }
 
-    /// Takes the next bytes of the file; gives the mails that they complete, in order.
+    /// Consumes the next chunk of the file and returns the completed mails in order.
     package mutating func append(_ chunk: some Sequence<UInt8>) -> [Item] {
         var items: [Item] = []
         for byte in chunk {
@@ -53,7 +56,7 @@ package struct MboxSplitter: Sendable {
         return items
     }
 
-    /// Takes the end of the file; gives the last mail.
+    /// Signals the end of the file and returns the last mail.
     package mutating func finish() -> [Item] {
         var items: [Item] = []
         if !line.isEmpty { endLine(into: &items) }
@@ -86,7 +89,7 @@ package struct MboxSplitter: Sendable {
     }
 
     private mutating func endMessage(into items: inout [Item]) {
-        // Before the first separator only what is not blank counts as a mail.
+        // Content before the first separator counts as a mail only if it is not blank.
         if hasBegun || !message.allSatisfy(ASCII.isBlank) {
             itemCount += 1
             items.append(
@@ -107,7 +110,7 @@ package struct MboxSplitter: Sendable {
     private mutating func keep(_ bytes: ArraySlice<UInt8>) {
         messageBytes += bytes.count
         if messageBytes > limit {
-            message = []  // From here on it is only counted.
+            message = []  // Discard the oversized mail and only count its bytes.
         } else {
             message.append(contentsOf: bytes)
         }

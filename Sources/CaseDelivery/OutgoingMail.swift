@@ -1,13 +1,13 @@
 import CGMime
 import ClusterPrimitives
 
-/// A mail to a customer: a text, and where it belongs. GMime writes it down.
+/// A mail to a customer, with its threading information. GMime serialises it.
 package struct OutgoingMail: Equatable, Sendable {
-    /// Somebody with a mail address.
+    /// A display name and a mail address.
     package struct Mailbox: Hashable, Sendable {
-        /// May be empty.
+        /// The display name. May be empty.
         package var name: String
-        /// `support@example.com`.
+        /// An address such as `support@example.com`.
         package var address: String
 
         package init(name: String, address: String) {
@@ -16,26 +16,27 @@ package struct OutgoingMail: Equatable, Sendable {
         }
     }
 
-    /// In whose name it goes out.
+    /// The From mailbox.
     package var sender: Mailbox
-    /// Whom it is for.
+    /// The To mailbox.
     package var recipient: Mailbox
-    /// Addresses of those who get the same text, each by a mail of its own.
+    /// The Cc addresses. Each receives the same text in a separate mail.
     package var copies: [String]
-    /// One line.
+    /// The subject, as a single line.
     package var subject: String
-    /// Plain text; `\n` ends a line.
+    /// Plain text with `\n` line endings.
     package var text: String
-    /// Without angle brackets, as all ids here. The same each time that the mail is sent.
+    /// The Message-ID, which stays the same across retries. IDs in this type have no angle
+    /// brackets.
     package var messageID: String
-    /// What it answers, the oldest first; the last one most of all.
+    /// The IDs of earlier mails in the thread, oldest first. The last is also used for In-Reply-To.
     package var references: [String]
-    /// An id that all mails of one matter name first; empty for none. Relays may put ids of their own in the place of ours,
-    /// but leave References alone, and answers repeat them.
+    /// An ID that every mail of the thread lists first in References, or empty. It survives in
+    /// replies: relays may replace our Message-ID, but they leave References unchanged.
     package var thread: String
-    /// When it was written.
+    /// The time at which the mail was written.
     package var date: Timestamp
-    /// A machine wrote it: whoever answers by machine must not answer it (RFC 3834).
+    /// Marks the mail as machine-generated, so that autoresponders do not reply to it (RFC 3834).
     package var isAutomatic: Bool
 
     package init(
@@ -62,7 +63,8 @@ package struct OutgoingMail: Equatable, Sendable {
         self.isAutomatic = isAutomatic
     }
 
-    /// An address as every mail server takes it: `support@xn--bcher-kva.example` for `support@bücher.example`.
+    /// Converts the domain to Punycode, which every mail server accepts: `support@bücher.example`
+    /// becomes `support@xn--bcher-kva.example`.
     package static func ascii(_ address: String) -> String {
         MIMEReader.initialize
         guard !address.utf8.allSatisfy({ $0 < 0x80 }),
@@ -73,15 +75,16 @@ package struct OutgoingMail: Equatable, Sendable {
             .map { String(cString: $0) } ?? address
     }
 
-    /// The subject of an answer to a mail with this one.
+    /// Adds `Re:` to `subject` unless it already has a reply prefix.
     package static func reply(to subject: String) -> String {
         MailWords.isReplySubject(subject) ? subject : "Re: \(subject)"
     }
 
-    /// The field that repeats the Message-ID, for delivery reports on mail whose relay has given it another.
+    /// A header that repeats the Message-ID. It identifies the mail in delivery reports if a relay
+    /// has replaced the Message-ID.
     static let nameField = "X-Case-Mail"
 
-    /// The mail as it goes over the wire, with CRLF.
+    /// The serialised mail, with CRLF line endings.
     package var bytes: [UInt8] {
         MIMEReader.initialize
         guard let message = g_mime_message_new(1), let part = g_mime_text_part_new() else {
@@ -116,7 +119,7 @@ package struct OutgoingMail: Equatable, Sendable {
         g_mime_object_set_header(object, Self.nameField, "<\(Self.line(messageID))>", nil)
         if isAutomatic {
             g_mime_object_set_header(object, "Auto-Submitted", "auto-replied", nil)
-            // All but reports of failure.
+            // Suppress all automatic responses except failure reports.
             let unwanted = "DR, RN, NRN, OOF, AutoReply"
             g_mime_object_set_header(object, "X-Auto-Response-Suppress", unwanted, nil)
         }
@@ -126,7 +129,7 @@ package struct OutgoingMail: Equatable, Sendable {
         return Self.written(object)
     }
 
-    /// A field has one line: nothing that a name or a title holds begins another.
+    /// Reduces `text` to one line, so that a name or title cannot inject another header.
     private static func line(_ text: String) -> String {
         TextHygiene.line(text, bytesMax: IntakeLimits.titleBytesMax)
     }

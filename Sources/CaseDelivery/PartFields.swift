@@ -1,7 +1,7 @@
-/// Puts right the header fields of a mail's parts where gateways broke them, so that the MIME library
-/// finds the fields: a parameter on a line of its own is indented, a blank before a colon goes.
+/// Repairs MIME part headers that gateways have damaged, so that the MIME library can parse them.
+/// Indents a parameter that is on its own line, and removes a space before a colon.
 enum PartFields {
-    /// `body` with the fields below its boundary lines repaired; all else as it was.
+    /// Returns `body` with its part headers repaired and everything else unchanged.
     static func repaired(in body: ArraySlice<UInt8>, boundary: [UInt8]) -> [UInt8] {
         var output: [UInt8] = []
         output.reserveCapacity(body.count + 64)

@@ -1,15 +1,14 @@
-/// Walks over a multipart body line by line and tells fields of parts from their content. Reads the
-/// fields with the tolerance that `HeaderBlock` has for the mail's own.
+/// Iterates over the lines of a multipart body, and distinguishes part headers from content. It is
+/// as lenient as `HeaderBlock`.
 struct PartLines: Sequence, IteratorProtocol {
-    /// The kinds of lines.
     enum Kind {
-        /// Ends the part before it, and begins another one or none.
+        /// A boundary line, which ends the previous part and may start a new one.
         case boundary
         /// The first line of a field.
         case field
-        /// Of a field, indented as it should be.
+        /// A correctly indented continuation line of a field.
         case folded
-        /// A parameter of the field above that is not indented, as it should be.
+        /// A parameter that continues the previous field but lacks the required indentation.
         case unfolded
         /// The empty line between fields and content.
         case endOfFields
@@ -22,7 +21,7 @@ struct PartLines: Sequence, IteratorProtocol {
     private var isInFields = false
     private var previous: ArraySlice<UInt8>
     private var fieldStart: Int
-    /// The current part's Content-Type as it stands there; nil before one came.
+    /// The current part's raw Content-Type, or nil if none has been read yet.
     private(set) var contentType: ArraySlice<UInt8>?
 
     init(_ body: ArraySlice<UInt8>, boundary: [UInt8]) {
@@ -33,7 +32,7 @@ struct PartLines: Sequence, IteratorProtocol {
         previous = body.prefix(0)
     }
 
-    /// The next line with its end, and what it is.
+    /// Returns the next line, including its line ending, and its kind.
     mutating func next() -> (line: ArraySlice<UInt8>, kind: Kind)? {
         guard position < body.endIndex else { return nil }
         let end = body[position...].firstIndex(of: 10).map { $0 + 1 } ?? body.endIndex
@@ -64,7 +63,8 @@ struct PartLines: Sequence, IteratorProtocol {
         return line.first.map(ASCII.isBlank) == true ? .folded : .field
     }
 
-    /// Learns from the field that ends here: parts within the part have a boundary of their own.
+    /// If the completed field is Content-Type, records it and any boundary that it declares for
+    /// nested parts.
     private mutating func endField() {
         let field = body[fieldStart..<position]
         guard field.count <= IntakeLimits.headerFieldBytesMax,

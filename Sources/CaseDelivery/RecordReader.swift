@@ -1,10 +1,9 @@
 import ClusterPrimitives
 import Foundation
 
-/// Reads a JSON record, and says of what is wrong which field it is.
+/// Decodes a JSON record, with errors that name the offending field.
 ///
-/// Fields that the form does not know are passed over: a switchboard that adds one must not stop
-/// the intake.
+/// Unknown fields are ignored, so a phone system that adds one does not break intake.
 enum RecordReader {
     static func decode<Record: Decodable>(
         _ type: Record.Type,
@@ -45,7 +44,7 @@ enum RecordReader {
         }
     }
 
-    /// `messages[3].at`.
+    /// Formats a coding path, such as `messages[3].at`.
     private static func path(_ keys: [any CodingKey]) -> String {
         var path = ""
         for key in keys {
@@ -67,7 +66,7 @@ enum RecordReader {
 
     // MARK: Fields
 
-    /// A field that names something: one line, not blank, of limited size.
+    /// Validates a name field and reduces it to one line. The name must not be blank or too long.
     static func name(_ text: String, path: String) throws(IntakeError) -> String {
         guard text.utf8.count <= IntakeLimits.recordNameBytesMax else {
             throw .invalidField(
@@ -80,14 +79,14 @@ enum RecordReader {
         return line
     }
 
-    /// A name that may be absent; a blank one is an absent one.
+    /// Validates an optional name field. A blank name is treated as absent.
     static func name(ifPresent text: String?, path: String) throws(IntakeError) -> String? {
         guard let text, !TextHygiene.isBlank(text) else { return nil }
         return try name(text, path: path)
     }
 
-    /// An id that becomes a key: visible ASCII without white space, so that no two ways to write it
-    /// exist.
+    /// Validates an ID that is used as a key. Only printable ASCII without white space is allowed,
+    /// so each ID has exactly one spelling.
     static func id(_ text: String, path: String) throws(IntakeError) -> String {
         guard !text.isEmpty, text.utf8.count <= IntakeLimits.recordNameBytesMax,
             text.utf8.allSatisfy({ (33...126).contains($0) })

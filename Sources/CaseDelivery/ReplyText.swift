@@ -1,30 +1,32 @@
-/// Cuts the quoted history off a reply, for readers in a hurry; the full text is kept beside it.
+/// Removes the quoted history from a reply, to make it quicker to read. The full text is stored
+/// too.
 ///
-/// It cuts only where a mail program's own marks stand: quote marks, an attribution line, a header
-/// block, a separator. In doubt text stays: too much is an inconvenience, too little hides what a
-/// customer said.
+/// Text is removed only at markers that mail programs write: quote marks, an attribution line, a
+/// header block or a separator. Ambiguous text is kept, because hiding a customer's words is worse
+/// than showing too much.
 enum ReplyText {
-    /// The new part of `text`.
+    /// Returns `text` without its quoted history.
     ///
     /// - Parameters:
-    ///   - text: a mail's whole text, lines ended by `\n`.
-    ///   - isReply: the mail answers another, so that lines with `>` are quotes even without an
-    ///     attribution.
-    ///   - isForward: what it carries along is its content: nothing is cut.
-    /// - Returns: `text` itself where nothing else would be left, where answers stand between the
-    ///   quotes, and where the new part says that there is more below.
+    ///   - text: the mail's full text, with `\n` line endings.
+    ///   - isReply: true if the mail is a reply. Lines with `>` then count as quotes even without
+    ///     an attribution.
+    ///   - isForward: true if the mail is a forward. Nothing is removed, because the forwarded text
+    ///     is the content.
+    /// - Returns: the new part. Returns all of `text` if nothing would remain, if replies appear
+    ///   between the quotes, or if the new part refers to text below it.
     static func newPart(of text: String, isReply: Bool, isForward: Bool) -> String {
         guard !isForward else { return text }
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
         guard lines.count <= IntakeLimits.replyLinesMax else { return text }
         var kept: [Substring] = []
         var wasCut = false
-        /// Where in `kept` the text behind the last quote begins.
+        /// The index in `kept` of the first line after the last quote.
         var answerStart: Int?
         var index = 0
         while index < lines.count {
             if History.isForwarded(lines[index]) {
-                // A forwarded mail is content, to the end.
+                // A forwarded mail is content, so keep all remaining lines.
                 kept.append(contentsOf: lines[index...])
                 break
             }
@@ -40,7 +42,7 @@ enum ReplyText {
             let end =
                 lines[index...].firstIndex { !isQuoted($0) && !TextHygiene.isBlank($0) }
                 ?? lines.count
-            // Apple Mail passes a mail on as a quote.
+            // Apple Mail formats a forwarded mail as a quote.
             let firstWords = lines[index..<end].lazy.map { $0.drop { $0 == ">" || $0 == " " } }
                 .first { !TextHygiene.isBlank($0) }
             if let firstWords, History.isForwarded(firstWords) {
@@ -49,7 +51,8 @@ enum ReplyText {
             }
             let attribution = Attribution.length(atEndOf: kept[(answerStart ?? 0)...])
             if isReply || attribution > 0 {
-                // New text between two quotes answers the first one, and means little without it.
+                // Text between two quotes is an inline reply. Keep everything, because it needs the
+                // quote as context.
                 if let answerStart,
                     kept[answerStart...].count(where: { !TextHygiene.isBlank($0) }) > attribution
                 {
@@ -71,12 +74,14 @@ enum ReplyText {
             kept.removeLast()
         }
         let reply = TextHygiene.multiline(kept.joined(separator: "\n"))
-        // On a telephone people write into the quote, and all that stands outside is the telephone's name.
+        // Phone users often type inside the quote, which leaves only "Sent from my phone" outside
+        // it.
         let isRest = TextHygiene.isBlank(reply) || MailWords.isDevice(reply)
         return isRest || MailWords.pointsBelow(reply) ? text : reply
     }
 
-    /// Whether `line` is a quote's, and not the end of an address that was wrapped before its `>`.
+    /// Whether the line at `index` is quoted. A leading `>` that closes an address from the
+    /// previous line does not count.
     private static func isQuoted(at index: Int, in lines: [Substring]) -> Bool {
         guard isQuoted(lines[index]) else { return false }
         guard index > 0, !isQuoted(lines[index - 1]), MailWords.endsWithColon(lines[index]),
@@ -89,7 +94,7 @@ enum ReplyText {
         line.first == ">" || line.hasPrefix(" >")
     }
 
-    /// A line of dashes or underscores alone, as it stands above a header block.
+    /// Whether `line` is a horizontal rule of dashes or underscores, as found above a header block.
     static func isRule(_ line: Substring) -> Bool {
         let trimmed = TextHygiene.trimmed(line)
         return trimmed.utf8.count >= 3 && trimmed.allSatisfy { $0 == "_" || $0 == "-" }
@@ -102,7 +107,7 @@ enum ReplyText {
     }
 }
 
-/// Marks after which all the rest is history, without any quote marks.
+/// Detects markers after which all text is history, even without quote marks.
 enum History {
     static func begins(at index: Int, in lines: [Substring]) -> Bool {
         let line = TextHygiene.trimmed(lines[index])
@@ -111,24 +116,27 @@ enum History {
         guard isHeaderBlock(at: index, in: lines) || Attribution.begins(at: index, in: lines) else {
             return false
         }
-        // "This is what the bank wrote:" shows what follows, and does not answer it.
+        // After an introduction such as "This is what the bank wrote:", the pasted mail is content,
+        // not history.
         let lead = lines[..<index].last { !TextHygiene.isBlank($0) }
         return lead.map { MailWords.endsWithColon($0) && $0.split(separator: " ").count > 2 }
             != true
     }
 
-    /// `-----Original Message-----`, also without its dashes.
+    /// Matches `-----Original Message-----`, with or without the dashes.
     static func isSeparator(_ line: Substring) -> Bool {
         MailWords.originalMessage.contains(label(of: line))
     }
 
-    /// `---------- Forwarded message ----------`, `Begin forwarded message:`, also with the sender.
+    /// Matches `---------- Forwarded message ----------` and `Begin forwarded message:`, optionally
+    /// with the sender's name.
     static func isForwarded(_ line: Substring) -> Bool {
         let trimmed = TextHygiene.trimmed(line)
         guard trimmed.utf8.count >= 10,
             trimmed.first.map(isMark) == true || MailWords.endsWithColon(trimmed)
         else { return false }
-        // Some programs write it in two languages: `--- Preposlaná správa --- Forwarded Message ---`.
+        // Some programs write the marker in two languages: `--- Preposlaná správa --- Forwarded
+        // Message ---`.
         return label(of: trimmed).split(separator: "--").contains { piece in
             let words = String(TextHygiene.trimmed(piece.drop { $0 == "-" }))
             return MailWords.forwardedMessage.contains(words)
@@ -139,7 +147,7 @@ enum History {
     /// The words of a separator, without its dashes and colon, in lower case.
     private static func label(of line: Substring) -> String {
         let line = TextHygiene.trimmed(line)
-        // `* Nobody called` is an item of a list.
+        // A line such as `* First item` is a list item, not a separator.
         let isItem = line.first.map(isMark) == true && line.dropFirst().first == " "
         guard line.utf8.count <= 200, !isItem else { return "" }
         var words = line.drop(while: isMark)
@@ -151,9 +159,9 @@ enum History {
         "-_=*: ：\u{A0}\u{2010}\u{2013}\u{2014}".contains(character)
     }
 
-    /// The block that stands above an answered mail: who, and two more of when, to whom and about
-    /// what, in any order. A journey has a from, a to and a date as well, but neither subject nor
-    /// address nor a line above it.
+    /// Whether the headers of a quoted mail start at `index`: From, plus at least two of Date, To
+    /// and Subject, in any order. A travel itinerary also has From, To and Date, so a subject, a
+    /// mail address or a horizontal rule above the block is required too.
     private static func isHeaderBlock(at index: Int, in lines: [Substring]) -> Bool {
         guard MailWords.field(of: lines[index]) != nil else { return false }
         let block = lines[index...].prefix(9)
@@ -169,8 +177,9 @@ enum History {
 /// The line that mail programs write above a quote: `On Mon, 2 Apr 2012 at 18:26, Anna wrote:`,
 /// wrapped over up to `IntakeLimits.attributionLinesMax` lines.
 enum Attribution {
-    /// How many of the last lines of `lines` are one; it stands above quote marks, so any
-    /// language's will do: it ends with a colon and has a date, an address or a known verb.
+    /// Returns the number of trailing lines that form an attribution. A quote is known to follow,
+    /// so the check is lenient and works for any language: the text must end with a colon and
+    /// contain a date, an address or a known verb.
     static func length(atEndOf lines: ArraySlice<Substring>) -> Int {
         guard let last = lines.lastIndex(where: { !TextHygiene.isBlank($0) }),
             lines.endIndex - last <= 3, MailWords.endsWithColon(lines[last])
@@ -193,8 +202,8 @@ enum Attribution {
         return lines[last].contains("@") || MailWords.saysWrote(lines[last]) ? 1 : 0
     }
 
-    /// Whether one begins at `index` and all below it is history, though nothing is marked as a
-    /// quote. Strict: a date, an address, and a verb or a time of day.
+    /// Whether an attribution starts at `index`, followed by history without quote marks. The check
+    /// is strict: it requires a date, an address, and either a known verb or a time of day.
     static func begins(at index: Int, in lines: [Substring]) -> Bool {
         let line = lines[index]
         guard MailWords.opensAttribution(line) || hasMailbox(line) || hasDate(line) else {
@@ -210,18 +219,21 @@ enum Attribution {
                 MailWords.saysWrote(joined) || hasTime(joined[...])
             else { return false }
             let following = lines[(index + offset + 1)...].first { !TextHygiene.isBlank($0) }
-            // With quote marks below it is for `length(atEndOf:)`: an answer may follow them.
+            // If quoted lines follow, leave the attribution to `length(atEndOf:)`, because a reply
+            // may come after them.
             return following?.first != ">" && following?.hasPrefix(" >") != true
         }
         return false
     }
 
-    /// `---- On Mon, 2 Mar 2026 Anna <anna@example.com> wrote ----`, already without the dashes.
+    /// Matches `---- On Mon, 2 Mar 2026 Anna <anna@example.com> wrote ----`. The dashes must
+    /// already be removed from `label`.
     static func isFramed(_ label: String) -> Bool {
         hasMailbox(label[...]) && MailWords.saysWrote(label)
     }
 
-    /// `kl.` and other short words at the end of a wrapped attribution's line are no end.
+    /// Whether `line` ends a sentence. Short abbreviations such as Swedish `kl.` do not count,
+    /// because an attribution may wrap after them.
     private static func endsSentence(_ line: Substring, mayAbbreviate: Bool = true) -> Bool {
         let words = TextHygiene.trimmed(line).split(separator: " ")
         guard let last = words.last, let end = last.last, ".!?".contains(end) else { return false }
@@ -229,7 +241,8 @@ enum Attribution {
         return end != "." || !mayAbbreviate || word.count > 4 || !word.allSatisfy(\.isLetter)
     }
 
-    /// `<anna@example.com>`, also where a wrap took one of the brackets.
+    /// Whether `line` contains an address such as `<anna@example.com>`, even if one bracket wrapped
+    /// to another line.
     private static func hasMailbox(_ line: Substring) -> Bool {
         line.contains("@") && (line.contains("<") || line.contains(">") || line.contains("["))
     }
@@ -239,7 +252,8 @@ enum Attribution {
         return hasYear(line) || numbers(in: line, separatedBy: ["/", ".", "-"])
     }
 
-    /// Arabic, Persian and Indian programs write dates in digits of their own.
+    /// Converts Arabic, Persian and Indic digits to ASCII, because localised mail programs use them
+    /// in dates.
     private static func withWesternDigits(_ line: Substring) -> Substring {
         let own: ClosedRange<UInt32> = 0x0660...0x0E59
         guard line.unicodeScalars.contains(where: { own.contains($0.value) }) else { return line }
@@ -252,7 +266,7 @@ enum Attribution {
         return Substring(String(String.UnicodeScalarView(scalars)))
     }
 
-    /// A number of four digits from 1990 to 2099.
+    /// Whether `line` contains a four-digit number from 1990 to 2099.
     private static func hasYear(_ line: Substring) -> Bool {
         line.utf8.prefix(500).split { !ASCII.isDigit($0) }.contains {
             $0.count == 4 && (1990...2099).contains(Int(String(decoding: $0, as: UTF8.self)) ?? 0)
@@ -268,7 +282,7 @@ enum Attribution {
         }
     }
 
-    /// `04/02/12`: three short numbers in a row.
+    /// Whether `line` contains three short numbers joined by a separator, such as `04/02/12`.
     private static func numbers(in line: Substring, separatedBy separators: [Character]) -> Bool {
         line.prefix(500).split { $0 == " " || $0 == "," }.contains { word in
             separators.contains { separator in

@@ -1,28 +1,31 @@
 import CaseModel
 
-/// The content of a report, wherever its mail system has put it: fields and the returned mail may be parts of their own, or
-/// stand in the text, indented, quoted or wrapped.
+/// Extracts the content of a delivery report. The status fields and the returned mail may be
+/// separate MIME parts, or they may be inline text that is indented, quoted or wrapped.
 struct ReportContent {
-    /// Its fields about the mail, and the headers of mails that it returns.
+    /// The report's status fields and the headers of returned mails.
     private var headers: [HeaderBlock] = []
-    /// Its own words: those above the mail that it returns.
+    /// The lines of the report's own text, above the returned mail.
     private var words: [Substring] = []
-    /// The subject and the words, in lower case.
+    /// The report's subject and text, in lowercase.
     private var lowered = ""
     private var returnsMail = false
     private var isComplaint = false
     private var bytesLeft = 1_024 * 1_024
 
-    /// Bytes of each part that are searched: a mail that is returned begins with its header.
+    /// The number of bytes searched in each part. The start is enough, because a returned mail
+    /// begins with its headers.
     private static let partBytesMax = 128 * 1_024
-    /// Headers that are read: some systems show each copy that they had.
+    /// The maximum number of header blocks to read. Some systems include every copy of the mail
+    /// that they had.
     private static let headersMax = 16
 
     init(_ root: MIMENode, text: String, subject: String, body: ArraySlice<UInt8>) {
         read(text, isText: true)
         lowered = words.joined(separator: "\n").lowercased()
         walk(root)
-        // Some put the returned mail's header where a part's own belongs.
+        // Some systems put the returned mail's headers in place of a part's headers, so search the
+        // raw body too.
         if !returnsMail { read(body) }
         if !TextHygiene.isBlank(lowered) { lowered += "\n\(subject)" }
     }
@@ -49,7 +52,7 @@ struct ReportContent {
     private mutating func returns(_ mail: [UInt8]) {
         returnsMail = true
         keep(Array(mail.prefix(Self.partBytesMax)))
-        // It may be a report itself, which returns the mail that this is about.
+        // The returned mail may itself be a report that contains the original mail.
         if let header = headers.last { read(mail[min(header.bodyStart, mail.count)...]) }
     }
 
@@ -57,10 +60,12 @@ struct ReportContent {
         if headers.count < Self.headersMax { headers.append(HeaderBlock(parsing: header)) }
     }
 
-    /// Blank lines part what it says of the mail from what it says of each recipient.
+    /// Parses all blocks of status fields. Blank lines separate the per-message block from the
+    /// per-recipient blocks.
     private mutating func keepAll(_ fields: [UInt8]) {
         var rest = fields.prefix(Self.partBytesMax)
-        // Blocks without a field count too: a part may consist of nothing else.
+        // Blocks without fields also count toward the limit, because a part may contain nothing
+        // else.
         for _ in 0..<Self.headersMax where !rest.isEmpty && headers.count < Self.headersMax {
             let header = HeaderBlock(parsing: Array(rest))
             rest = rest.dropFirst(max(1, header.bodyStart))
@@ -72,7 +77,7 @@ struct ReportContent {
         guard headers.count < Self.headersMax, bytesLeft > 0 else { return }
         let part = bytes.prefix(min(bytesLeft, Self.partBytesMax))
         bytesLeft -= part.count
-        // To Swift, CR and LF are one character, which is no "\n".
+        // Remove CR, because Swift treats CRLF as a single character that does not equal "\n".
         read(String(decoding: part.filter { $0 != 13 }, as: UTF8.self), isText: false)
     }
 
@@ -97,17 +102,18 @@ struct ReportContent {
                 continue
             }
             if let name, Self.mailFields.contains(name) { (returnsMail, isBelow) = (true, true) }
-            // Some systems wrap long fields without an indentation.
+            // Indent continuation lines, because some systems wrap long fields without indentation.
             header += (name == nil ? [32] : []) + bare + [10]
         }
         if !header.isEmpty { keep(header) }
     }
 
-    /// Fields that no person's mail program shows when it quotes.
+    /// Headers that indicate a returned mail, because mail programs omit them when a person quotes
+    /// a mail.
     private static let mailFields: Set<String> = [
         "received", "return-path", "message-id", "delivered-to", "dkim-signature", "mime-version",
     ]
-    /// Those that a header within a text begins with.
+    /// The fields that can start a header block embedded in text.
     private static let firstFields = mailFields.union([
         "reporting-mta", "final-recipient", "original-recipient", "action", "diagnostic-code",
         "original-message-id", "x-original-message-id", ASCII.lowercased(OutgoingMail.nameField),
@@ -115,20 +121,22 @@ struct ReportContent {
 
     // MARK: Its words
 
-    /// All fields of this name (in lower case).
+    /// Returns the values of all fields called `name`, which must be lowercase.
     func fields(_ name: String) -> [[UInt8]] { headers.flatMap { $0.all(name) } }
 
     private func texts(_ name: String) -> [String] {
         fields(name).map { TextHygiene.line(String(decoding: $0, as: UTF8.self), bytesMax: 1_024) }
     }
 
-    /// Whether it is about a mail at all.
+    /// Whether the content has technical evidence of a report, such as a returned mail or status
+    /// codes.
     var hasEvidence: Bool {
         returnsMail || isComplaint || !fields("action").isEmpty || event != nil
             || words.contains { Self.hasStatus($0) && Self.hasReplyCode($0) }
     }
 
-    /// Whether its words are those of a mail system. Customers use them too: of parcels, and of their own mail.
+    /// Whether the text contains a typical bounce phrase. This is weak evidence, because customers
+    /// use such phrases about parcels and their own mail.
     var saysFailed: Bool { Self.failures.contains { lowered.contains($0) } }
 
     var returnsMailOfOurs: Bool {
@@ -137,7 +145,7 @@ struct ReportContent {
                 .contains { SentMail(messageID: $0) != nil }
     }
 
-    /// Mails of ours that stand in its words.
+    /// The Message-IDs of our own mails that appear in the report's text.
     var mailsOfOurs: [String] {
         tokens.filter { $0.contains("@") && SentMail(messageID: $0) != nil }
     }
@@ -154,9 +162,10 @@ struct ReportContent {
         return Self.warnings.contains { lowered.contains($0) } ? .delayed : .failed
     }
 
-    /// The addresses in its fields, then those in its words, then those of the returned mail.
+    /// Candidate recipient addresses, taken in order from the status fields, the text and the
+    /// returned mail.
     var recipients: [String] {
-        // `rfc822; ann@example.com`
+        // These fields have the form `rfc822; ann@example.com`.
         let named = (texts("final-recipient") + texts("original-recipient"))
             .compactMap { $0.split(separator: ";").last }
         let fields = named.map(String.init) + texts("original-rcpt-to")
@@ -172,13 +181,13 @@ struct ReportContent {
             let place = lines.firstIndex(where: Self.hasStatus)
                 ?? lines.firstIndex(where: { $0.contains("@") }) ?? lines.indices.first
         else { return "" }
-        // Some write whom it was for, a colon, and the reason below.
+        // Some systems write the recipient and a colon, with the reason on the next line.
         let count = lines[place].last == ":" ? 2 : 1
         let reason = lines[place...].prefix(count).joined(separator: " ")
         return TextHygiene.line(reason, bytesMax: IntakeLimits.titleBytesMax)
     }
 
-    /// The kind of an event that Amazon SES tells in JSON; nil for anything else.
+    /// The event type of an Amazon SES JSON notification, or nil for any other report.
     private var event: String? {
         let text = words.joined()
         for name in ["notificationType", "eventType"] {
@@ -192,11 +201,11 @@ struct ReportContent {
 
     private static func tokens(_ text: String) -> [String] {
         text.split { $0.isWhitespace || "<>()[]{},;:\\\"'=|".contains($0) }
-            // An address may end its sentence.
+            // Drop the full stop after an address that ends a sentence.
             .map { $0.last == "." ? String($0.dropLast()) : String($0) }
     }
 
-    /// Whether a line has the status of a mail system (RFC 3463), as 5.1.1.
+    /// Whether `line` contains an enhanced status code (RFC 3463), such as 5.1.1.
     private static func hasStatus(_ line: Substring) -> Bool {
         line.split { !$0.isNumber && $0 != "." }.contains { word in
             let parts = word.split(separator: ".", omittingEmptySubsequences: false)
@@ -205,19 +214,21 @@ struct ReportContent {
         }
     }
 
-    /// Whether a line has a reply of SMTP that refuses, as 550. A date may look like a status.
+    /// Whether `line` contains an SMTP error code, such as 550. A status code alone is not enough,
+    /// because a date can look like one.
     private static func hasReplyCode(_ line: Substring) -> Bool {
         line.split { !$0.isNumber }.contains { $0.count == 3 && "45".contains($0.prefix(1)) }
     }
 
-    /// Words of mail systems that name no status and return no mail. "Can not be reached" is not among them: it stands in
-    /// out-of-office notices.
+    /// Phrases that identify a bounce without a status code or returned mail. "Can not be reached"
+    /// is omitted because out-of-office replies use it.
     private static let failures = [
         "undeliverable", "not be delivered", "unable to deliver", "did not reach", "delivery fail",
         "delivery error", "failure notice", "returned mail", "rejected by", "user unknown",
         "unknown user", "no such user",
     ]
-    /// Words of those that go on trying. Any other report without a field `Action` means that they have given up.
+    /// Phrases that mean delivery is still being retried. A report without these and without an
+    /// `Action` field is a permanent failure.
     private static let warnings = [
         "warning: ", "delayed", "still being retried", "will be retried", "keep trying",
         "will continue", "not yet been delivered",

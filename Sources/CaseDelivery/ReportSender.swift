@@ -1,17 +1,21 @@
-/// The sort of sender that a mail's header and form tell of.
+/// Classifies a mail's sender by headers and structure, to decide whether the mail is a delivery
+/// report.
 enum ReportSender {
-    /// Only mail systems have such an address, or write in such a form.
+    /// The address or format is used only by mail systems.
     case mailSystem
-    /// No person writes so, but other machines do: its words decide.
+    /// The sender is a machine, but not necessarily a mail system. The content decides whether the
+    /// mail is a report.
     case nobody
-    /// A person may write so: only what no person writes makes it a report.
+    /// The sender may be a person, such as a postmaster. The mail is a report only if it contains
+    /// technical evidence.
     case office
     case person
 
-    /// `comesBack`: it went to an address that stands in the return path of a mail of ours alone.
+    /// `comesBack` is true if the mail was sent to an address that appears only in the return path
+    /// of one of our mails.
     init(_ headers: HeaderBlock, _ root: MIMENode, comesBack: Bool) {
         if case .multipart("report", let type, _) = root {
-            // Read receipts are reports as well, about a mail that has arrived at its reader.
+            // Read receipts also use `multipart/report`, but they are not delivery reports.
             let isReport = type == nil || type == "delivery-status" || type == "feedback-report"
             self = isReport ? .mailSystem : .person
             return
@@ -31,16 +35,18 @@ enum ReportSender {
         } else if comesBack || !from.contains("@") || headers.first(Self.event) != nil {
             self = .nobody
         } else {
-            // Out-of-office notices have no return path either. A form says whom it writes for.
+            // An empty return path is inconclusive, because out-of-office replies have one too. A
+            // Reply-To header suggests a web form sending for a person.
             let isUnsure = isNullPath || isOffice
             self = isUnsure && headers.first("reply-to") == nil ? .office : .person
         }
     }
 
     private static let systems = ["mailer-daemon", "maildaemon"]
-    /// The field of Amazon's notices, by which SES tells of mails.
+    /// The header that identifies an Amazon SNS notification, which SES uses for delivery events.
     private static let event = "x-amz-sns-message-id"
-    /// People answer for some of these addresses, and a carrier of parcels may have such a name.
+    /// Sender names that suggest a mail system but do not prove it. People read some of these
+    /// addresses, and a parcel carrier may have such a name.
     private static let offices = [
         "postmaster@", "post_master@", "mail delivery s", "mail.delivery.s",
     ]

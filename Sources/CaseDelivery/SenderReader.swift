@@ -1,14 +1,14 @@
-/// Finds who a mail is from, and for whom a form or a group has sent it.
+/// Determines a mail's author, including when a web form or a group sent the mail on their behalf.
 struct SenderReader {
-    /// The person who wrote.
+    /// The person who wrote the message.
     let sender: ContactSender
-    /// The address in From, and how far to believe it.
+    /// The From address and its authentication result.
     let origin: MailOrigin
 
-    /// A form or a group has sent it for `sender`.
+    /// True if a web form or a group sent the mail on behalf of `sender`.
     var isOnBehalf: Bool { !origin.from.isEmpty && origin.from != sender.address.value }
 
-    /// For a delivery report that names nobody.
+    /// The placeholder for a delivery report without a sender.
     static let mailSystem = SenderReader()
 
     private init() {
@@ -16,21 +16,22 @@ struct SenderReader {
         origin = MailOrigin(from: "")
     }
 
-    /// Nil if no field names anybody. `charset` is that of names which stand there unmarked.
+    /// Returns nil if no header contains a sender. `charset` applies to unlabelled display names.
     init?(_ headers: HeaderBlock, charset: String?, centre: MailCentre) {
         func mailboxes(_ names: [String]) -> [MailAddresses.Mailbox] {
             MailAddresses.mailboxes(of: names, in: headers, charset: charset)
         }
         let authors = mailboxes(["from"])
         let named = authors + mailboxes(["sender", "reply-to", "return-path"])
-        // A domain first; mail systems write `MAILER-DAEMON` alone.
+        // Prefer an address with a domain, but accept a bare name such as `MAILER-DAEMON`.
         let usable =
             named.first { Self.normalised($0, needsDomain: true) != nil }
             ?? named.first { Self.normalised($0, needsDomain: false) != nil }
         guard let writer = usable, let address = Self.normalised(writer, needsDomain: false) else {
             return nil
         }
-        // Mail servers judge one address, and readers see one: of several it may not be the same.
+        // Trust From only if it has one address. With several, the server may have verified a
+        // different one than users see.
         let from = Set(authors.compactMap { Self.normalised($0, needsDomain: true) })
         guard from == [address] else {
             sender = Self.sender(name: writer.name, address: address)
@@ -38,7 +39,8 @@ struct SenderReader {
             return
         }
         let proof = AuthenticationResults.proof(of: address, in: headers, by: centre.servers)
-        // Where it was delivered and addressed to is ours, or a list's; who gets a copy may be anybody.
+        // The delivery and To addresses belong to us or to a list, so they cannot be the author. A
+        // Cc address can be.
         let there = mailboxes(["x-original-to", "delivered-to", "envelope-to", "to"])
             .compactMap { Self.normalised($0, needsDomain: true) }
         func other(of people: [MailAddresses.Mailbox]) -> MailAddresses.Mailbox? {
@@ -56,7 +58,7 @@ struct SenderReader {
         }
         origin = MailOrigin(from: address, proof: proof)
         let nameBeforeVia = Self.nameBeforeVia(writer.name)
-        // Some lists leave the writer a copy alone.
+        // Some lists name the original author only in Cc.
         let copied = mailboxes(["cc"]).filter { !nameBeforeVia.isEmpty && $0.name == nameBeforeVia }
         guard let person = answered ?? other(of: mailboxes(["x-original-from"]) + copied),
             let found = Self.normalised(person, needsDomain: true)
@@ -84,7 +86,8 @@ struct SenderReader {
         MailAddresses.normalised(mailbox.address, needsDomain: needsDomain)
     }
 
-    /// `Karin Ek via Support`, as lists write it where they put their own address; else empty.
+    /// Extracts `Karin Ek` from `Karin Ek via Support`, the form that lists use when they rewrite
+    /// From. Returns an empty string for other names.
     private static func nameBeforeVia(_ name: String) -> String {
         guard let range = name.firstRange(of: " via ") else { return "" }
         return String(TextHygiene.trimmed(name[..<range.lowerBound].filter { $0 != "'" }))

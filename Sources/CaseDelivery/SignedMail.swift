@@ -1,9 +1,10 @@
 import COpenSSL
 
-/// Opens what is only signed: text inside a signature needs no key to be read. Whether the signature
-/// holds is not checked.
+/// Extracts the text of signed, unencrypted mail, which needs no key. The signature is not
+/// verified.
 enum SignedMail {
-    /// The signed content of a CMS message (RFC 5652); nil if it is encrypted, or no such message.
+    /// Returns the signed content of a CMS message (RFC 5652), or nil if `bytes` is encrypted or
+    /// not CMS.
     static func content(of bytes: [UInt8]) -> [UInt8]? {
         bytes.withUnsafeBufferPointer { buffer in
             var next = buffer.baseAddress
@@ -22,7 +23,7 @@ enum SignedMail {
         }
     }
 
-    /// `text` without the armour lines of a message signed in the clear (RFC 9580, 7).
+    /// Removes the armour lines from a PGP cleartext-signed message (RFC 9580, 7).
     static func withoutArmour(_ text: String) -> String {
         let begins = "-----BEGIN PGP SIGNED MESSAGE-----"
         guard text.utf8.count <= 4 * IntakeLimits.textBytesMax,

@@ -1,8 +1,7 @@
-/// Refuses to take apart what would cost the MIME library far more than it has bytes.
+/// Detects bodies that would make the MIME library use far more memory than their size.
 ///
-/// Each boundary becomes an object of some KiB, each header field of a part one of some hundred
-/// bytes, each group within a group of addresses a stack frame. A body that has more of them than
-/// real mail has is shown as it stands; no sender is refused for it.
+/// Each boundary costs a few KiB, each part header a few hundred bytes, and each nested address
+/// group a stack frame. A body that exceeds the limits is still accepted, but is shown unparsed.
 struct StructureGuard {
     /// Whether `body` can be given to the MIME library.
     static func isAffordable(_ body: ArraySlice<UInt8>) -> Bool {
@@ -20,10 +19,11 @@ struct StructureGuard {
     private var boundaryLines = 0
     private var headerLikeLines = 0
     private var interpretedBytes = 0
-    /// Of the field, folded over lines, that is being read; nil outside those that are interpreted.
+    /// The counts for the current field, including its continuation lines. Nil if the field is not
+    /// in `interpreted`.
     private var field: (bytes: Int, colons: Int)?
 
-    /// What the MIME library does not merely keep but takes apart.
+    /// The fields that the MIME library parses instead of only storing.
     private static let interpreted: Set<String> = [
         "from", "sender", "reply-to", "to", "cc", "bcc", "resent-from", "resent-sender",
         "resent-reply-to", "resent-to", "resent-cc", "resent-bcc", "date", "subject",
@@ -67,8 +67,8 @@ struct StructureGuard {
         return (field.bytes + line.count, field.colons + colons)
     }
 
-    /// In lower case; empty for a name too long to be one that is interpreted; nil if it is no
-    /// field.
+    /// Returns the lowercase field name, or nil if `line` is not a field. Returns an empty string
+    /// if the name is too long to be in `interpreted`.
     private static func fieldName(of line: ArraySlice<UInt8>) -> String? {
         var end = line.startIndex
         while end < line.endIndex, line[end] != UInt8(ascii: ":") {

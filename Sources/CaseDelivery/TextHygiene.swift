@@ -1,7 +1,8 @@
-/// Makes text from outside safe to keep and to show, and cuts it to size where a character ends.
+/// Sanitises untrusted text for storage and display, and truncates it at character boundaries.
 enum TextHygiene {
-    /// Text of several lines: `\n` ends a line; other control characters, which no reader shows and
-    /// stores choke on, are dropped; no white space at line ends nor blank lines around the whole.
+    /// Sanitises multi-line text. Normalises line endings to `\n`, and removes trailing white space
+    /// and surrounding blank lines. Also removes control characters, which are invisible and can
+    /// break storage.
     static func multiline(_ text: String) -> String {
         var output: [UInt8] = []
         output.reserveCapacity(text.utf8.count)
@@ -18,15 +19,14 @@ enum TextHygiene {
             previousWasReturn = isReturn
         }
         while let last = output.last, isBlank(last) { output.removeLast() }
-        // The first line keeps its indentation: only the blank lines before it go.
+        // Remove leading blank lines, but keep the first line's indentation.
         let firstText = output.firstIndex { !isBlank($0) } ?? 0
         let start = output[..<firstText].lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? 0
         return String(decoding: output[start...], as: UTF8.self)
     }
 
-    /// One line: white space runs become a space; control characters and marks that turn the
-    /// direction of writing, with which a name can pretend to be another, are dropped; at most
-    /// `limit` bytes.
+    /// Reduces `text` to one line of at most `limit` bytes. Collapses white space, and removes
+    /// control characters and text direction overrides, which can be used to spoof a name.
     static func line(_ text: String, bytesMax limit: Int) -> String {
         precondition(limit > 3)
         var scalars = String.UnicodeScalarView()
@@ -45,14 +45,14 @@ enum TextHygiene {
         return prefix(of: line, bytesMax: limit - 3) + "…"
     }
 
-    /// `text` itself, or its beginning with a notice that there was more; at most `limit` bytes.
+    /// Truncates `text` if needed and appends a notice. The result has at most `limit` bytes.
     static func truncated(_ text: String, bytesMax limit: Int) -> String {
         guard text.utf8.count > limit else { return text }
         let notice = "\n[… the rest is left out; the raw contact has it]"
         return prefix(of: text, bytesMax: limit - notice.utf8.count) + notice
     }
 
-    /// The longest beginning of at most `limit` bytes that ends where a scalar ends.
+    /// Returns the longest prefix of at most `limit` bytes that ends at a Unicode scalar boundary.
     static func prefix(of text: String, bytesMax limit: Int) -> String {
         let bytes = text.utf8
         guard bytes.count > limit else { return text }
@@ -61,12 +61,13 @@ enum TextHygiene {
         return String(text[..<end])
     }
 
-    /// Whether there is nothing to read in it.
+    /// Whether `text` is empty or contains only white space.
     static func isBlank(_ text: some StringProtocol) -> Bool {
         text.unicodeScalars.allSatisfy { isSpace($0) }
     }
 
-    /// Without white space around, also the kinds that mail programs put into dates and quotes.
+    /// Trims white space, including the Unicode spaces that mail programs put into dates and
+    /// quotes.
     static func trimmed(_ text: some StringProtocol) -> Substring {
         let scalars = Substring(text).unicodeScalars
         guard let first = scalars.firstIndex(where: { !isSpace($0) }),

@@ -5,13 +5,12 @@ import Logging
 import RPC
 import ShardRuntime
 
-/// The features of a node: the calls that it answers, and the work that nobody calls for. A feature has a line here
-/// for its calls, one for its work, or both.
+/// Wires up a node's features: their RPCs and their background jobs.
 package final class Features: Sendable {
-    /// Bytes of one request: the longest text, and as many of the longest fields, tags and lines of a channel's
-    /// information as a case may have.
+    /// The maximum request size. It fits the longest text plus the maximum of fields, tags and
+    /// channel information.
     package static let requestBytesMax = 1 << 20
-    /// Bytes of a request that hands in a contact: the largest mail, and room for what stands around it.
+    /// The maximum size of an intake request: the largest mail plus message overhead.
     package static let contactBytesMax = IntakeLimits.mailBytesMax + (64 << 10)
     /// The services that need a token.
     package static let services = [
@@ -28,12 +27,13 @@ package final class Features: Sendable {
     private let absent: AbsentOwners<ShardMachine>
 
     /// - Parameters:
-    ///   - context: the node's groups.
-    ///   - coordinator: gives out places with agents.
-    ///   - cluster: answers about the nodes.
-    ///   - mailSecretPath: the mail relay's password or token; empty for none.
-    ///   - meters: where mails are counted.
-    ///   - logger: hears what whoever runs the node should know.
+    ///   - context: gives access to the node's Raft groups.
+    ///   - coordinator: reserves slots with agents.
+    ///   - cluster: serves the cluster RPCs.
+    ///   - mailSecretPath: the file with the mail relay's password or token. Empty if there is
+    ///     none.
+    ///   - meters: the metrics that count sent mail.
+    ///   - logger: receives messages for the operator.
     package init(
         _ context: ServiceContext,
         coordinator: CoordinatorHost,
@@ -66,13 +66,13 @@ package final class Features: Sendable {
         )
     }
 
-    /// The features that hear of every change of the shards here.
+    /// The features that are notified of every change to a local shard.
     package var listeners: [any ShardListener] { [watch, mail] }
 
-    /// How many watches there are.
+    /// The number of open watch streams.
     package var watchCount: Int { watch.count }
 
-    /// Answers clients' calls from now on; leaves the router with the limit for contacts.
+    /// Registers all client RPCs. Afterwards, the router's message size limit is `contactBytesMax`.
     package func register(in router: inout RPCRouter) {
         router.gate = { [context] call in context.admit(call) }
         router.messageBytesMax = Self.requestBytesMax
@@ -95,8 +95,8 @@ package final class Features: Sendable {
         IntakeService(context: context).register(in: &router)
     }
 
-    /// Does what nobody calls for, until its task is cancelled. Nobody gets a mail twice because a node was stopped: what
-    /// was begun is seen through.
+    /// Runs the background jobs until the task is cancelled. Then waits for mail in flight, so that
+    /// stopping a node causes no duplicates.
     package func work() async {
         mail.start()
         absent.start()
@@ -107,6 +107,6 @@ package final class Features: Sendable {
         await mail.stop()
     }
 
-    /// Ends the watches: their clients go on elsewhere.
+    /// Ends all watch streams. Their clients resume on other nodes.
     package func endWatches() { watch.stop() }
 }

@@ -1,19 +1,19 @@
-// Texts by their bytes. `String`'s own equality and order go by Unicode tables that differ between builds;
-// what is replicated must not.
+// Bytewise string operations for replicated state. `String`'s own equality and ordering depend on
+// Unicode tables, which can differ between builds.
 
 extension String {
-    /// Before the other by bytes, which is the order of Unicode scalars.
+    /// Whether this string sorts before `other` by UTF-8 bytes, which equals Unicode scalar order.
     package func precedesByBytes(_ other: String) -> Bool {
         utf8.lexicographicallyPrecedes(other.utf8)
     }
 
-    /// Nothing but ASCII white space.
+    /// True if the string is empty or contains only ASCII white space.
     var isBlank: Bool {
         utf8.allSatisfy { $0 == 0x20 || (0x09...0x0D).contains($0) }
     }
 }
 
 extension [String] {
-    /// In the order of Unicode scalars.
+    /// Returns the strings sorted in Unicode scalar order.
     func sortedByBytes() -> [String] { sorted { $0.precedesByBytes($1) } }
 }

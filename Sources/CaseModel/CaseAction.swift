@@ -1,7 +1,8 @@
 import ClusterPrimitives
 
 extension CaseAction {
-    /// The action's name in the table, the audit and the protocol. Each name has the number of its action's field.
+    /// The action's name in the transition table, the audit log and the protocol. Its raw value is
+    /// the action's field number.
     package var name: ActionName {
         if case .create(let new) = self, new.asOwner { return .createAsOwner }
         guard let name = ActionName(rawValue: fieldNumber) else {
@@ -12,7 +13,7 @@ extension CaseAction {
 }
 
 extension CaseAction {
-    /// The texts that it carries, by the names that refusals use.
+    /// The action's text fields, with the names that refusals use for them.
     var texts: [(field: TextField, text: String)] {
         switch self {
         case .comment(let message), .automaticReply(let message): [(.text, message.text)]
@@ -36,17 +37,17 @@ extension CaseAction {
         }
     }
 
-    /// This text is there and not blank.
+    /// Whether the action has non-blank text in `field`.
     func carries(_ field: TextField) -> Bool {
         texts.contains { $0.field == field && !$0.text.isBlank }
     }
 
-    /// Why; empty where nobody said.
+    /// The reason given for the action, or an empty string.
     var reason: String { texts.first { $0.field == .reason }?.text ?? "" }
 }
 
 extension Array {
-    /// Without what equals the element before it.
+    /// Returns the array without consecutive duplicates.
     func withoutNeighbours(_ areEqual: (Element, Element) -> Bool) -> [Element] {
         var kept: [Element] = []
         for element in self {
@@ -60,10 +61,10 @@ extension Array {
 extension ActionName {
     private static let labels = Labels<ActionName>()
 
-    /// `propose-solution`, `close-by-timer`, ...
+    /// The name in kebab case, such as `propose-solution` or `close-by-timer`.
     package var label: String { Self.labels[self] }
 
-    /// Reads a label; nil for anything else.
+    /// Parses a label. Returns nil if it is unknown.
     package init?(label: String) { self.init(label, \.label) }
 
 }

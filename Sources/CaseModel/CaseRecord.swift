@@ -1,7 +1,7 @@
 import ClusterPrimitives
 
 extension LastMessage {
-    /// Bytes of text that are kept: a line of a list.
+    /// The maximum size of the preview text, enough for one line in a list.
     package static let textBytesMax = 160
 
     /// Shortens a text to one line.
@@ -12,13 +12,14 @@ extension LastMessage {
         self.at = at
     }
 
-    /// Words that a line may have and still be a greeting: "Dear Mr van Dyk,".
+    /// The maximum number of words in a greeting line, such as "Dear Mr van Dyk,".
     private static let greetingWordsMax = 4
 
-    /// The first line of a text that says more than a greeting, as the title of what has no subject; empty for a blank text.
+    /// Returns the first line that is not just a greeting, for use as a title when there is no
+    /// subject. Empty if `text` is blank.
     package static func firstLine(_ text: String) -> String {
         var greeting = ""
-        // By bytes: a return and a line feed are one character.
+        // Split on bytes, because Swift treats CRLF as a single character.
         for part in text.utf8.split(whereSeparator: { $0 == 10 || $0 == 13 }) {
             let found = line(String(decoding: part, as: UTF8.self))
             let words = found.utf8.count { $0 == 0x20 } + 1
@@ -29,7 +30,8 @@ extension LastMessage {
         return greeting
     }
 
-    /// By scalars and without tables, so that each replica cuts in the same place.
+    /// Collapses white space and truncates at a scalar boundary. Uses no Unicode tables, so all
+    /// replicas get the same result.
     static func line(_ text: String) -> String {
         var text = text
         return text.withUTF8 { bytes in
@@ -61,7 +63,7 @@ extension LastMessage {
 }
 
 extension CaseRecord {
-    /// Puts a new case together, at version 0, before its creation is applied.
+    /// Creates a record at version 0, before the creation is applied.
     package init(id: CaseID, requester: Requester, queue: QueueID, team: TeamID, at: Timestamp) {
         self.init(
             id: id,
@@ -77,17 +79,19 @@ extension CaseRecord {
         )
     }
 
-    /// Where it stands, or stood before it came into the bin: what else is in the record belongs to that.
+    /// The case's status or, for a case in the bin, its status before deletion. The other fields
+    /// correspond to this status.
     var standing: CaseStatus { deletion?.from ?? status }
 
-    /// The customer has had an answer, in text or in a call.
+    /// True if the customer has received a reply, in writing or by phone.
     package var isAnswered: Bool { firstResponseAt != nil || hasSpoken }
 
-    /// It can be solved without a word: the customer has had one, and has not said last that it does not help.
+    /// True if the case can be solved without a message: the customer has received a reply and has
+    /// not just rejected a solution.
     package var needsNoMessage: Bool { isAnswered && !isRejected }
 
-    /// Its customer may want nothing more: they answered a solution, or an AI agent, or didn't answer a question. Only a
-    /// person can tell.
+    /// True if the customer may need nothing more: they replied to a solution, got a reply from an
+    /// AI agent, or did not answer a question. A person must decide.
     package var mayBeOver: Bool {
         let isAnsweredByMachine = ownerRole == .aiAgent && firstResponseAt != nil
         let isFollowUp = firstResponseAt == nil && links.contains { $0.kind == .followUpOf }
@@ -99,15 +103,16 @@ extension CaseRecord {
         }
     }
 
-    /// Nothing is left but who did what when.
+    /// True if the case's contents are erased, leaving only the audit trail of actors, actions and
+    /// times.
     package var isErased: Bool { status == .deleted && deletion == nil }
 
-    /// Which of two waiting cases of the same priority comes first: the one with the greater number.
+    /// Orders waiting cases of the same priority. The higher value is served first.
     package var turn: UInt8 {
         Self.turn(status, returnedFrom: returnedFrom, needsHelp: needsHelpSince != nil)
     }
 
-    /// The same of what is known elsewhere of a case.
+    /// Computes `turn` from individual fields, for callers that have no `CaseRecord`.
     package static func turn(
         _ status: CaseStatus,
         returnedFrom: Role?,
@@ -116,18 +121,19 @@ extension CaseRecord {
         needsHelp ? needsHelpTurn : returnedFrom != nil ? 3 : status == .escalated ? 2 : 1
     }
 
-    /// The turn of what calls for help, in whatever status.
+    /// The `turn` of a case that needs help, regardless of its status.
     package static let needsHelpTurn: UInt8 = 4
 
-    /// People beside its own team may read it.
+    /// True if people outside the case's team may read it.
     package var isShared: Bool { !alsoFor.isEmpty || moved != nil }
 
-    /// A caller or a visitor waits for somebody to pick up: whoever gets it must accept it in time.
+    /// True for a call or chat that has not been picked up yet. The assigned agent must accept it
+    /// in time.
     var waitsForPickUp: Bool { (channel == .call || channel == .chat) && firstWorker == nil }
 
-    /// Rings at its owner just now.
+    /// True while the case is offered to its owner, with a deadline to accept.
     package var isRinging: Bool { status == .assigned && dueAt != nil }
 
-    /// When the bin is emptied of it.
+    /// The time at which a case in the bin is erased.
     package var eraseAt: Timestamp? { deletion.map { $0.at + CaseLimits.binTime } }
 }

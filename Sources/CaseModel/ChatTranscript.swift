@@ -1,18 +1,19 @@
 import ClusterPrimitives
 
-/// A web chat as a case's text: a line for each message, `[12:01:05] Anna (visitor): Hej!`, in UTC.
+/// The text format in which a case stores a web chat. Each message is a line such as `[12:01:05]
+/// Anna (visitor): Hej!`, with the time in UTC.
 ///
-/// Further lines of a message are indented and names have no brackets, so that nothing that a visitor writes looks like the
-/// line of somebody else.
+/// Continuation lines are indented and parentheses are removed from names, so a visitor cannot fake
+/// another speaker's line.
 package enum ChatTranscript {
-    /// Sides of a chat, as transcripts spell them.
+    /// The roles in a chat. The raw values appear in transcripts.
     package enum Speaker: String, CaseIterable, Sendable {
         case visitor, agent, bot
 
         fileprivate var mark: String { " (\(rawValue)): " }
     }
 
-    /// One message.
+    /// One chat message.
     package struct Line: Hashable, Sendable {
         /// Milliseconds since midnight, UTC.
         package var timeOfDay: Int64
@@ -21,7 +22,7 @@ package enum ChatTranscript {
         package var text: String
     }
 
-    /// Writes one message down.
+    /// Formats one message for a transcript.
     package static func line(
         at: Timestamp,
         _ name: String,
@@ -35,7 +36,7 @@ package enum ChatTranscript {
         return "[\(time)] \(name)\(speaker.mark)\(text)"
     }
 
-    /// Reads what `line` has written; what stands before the first message is left out.
+    /// Parses a transcript written by `line`. Text before the first message is ignored.
     package static func lines(of text: String) -> [Line] {
         var lines: [Line] = []
         let newline = UInt8(ascii: "\n")
@@ -50,17 +51,18 @@ package enum ChatTranscript {
         return lines
     }
 
-    /// Whether the visitor says something in it.
+    /// Whether the transcript contains a message from the visitor.
     package static func hasVisitor(in text: String) -> Bool {
         lines(of: text).contains { $0.speaker == .visitor }
     }
 }
 
 extension ChatTranscript.Line {
-    /// Bytes of `[12:01:05] `.
+    /// The length of the `[12:01:05] ` prefix.
     private static let timeBytes = 11
 
-    /// Reads by bytes, not characters: an accent at the beginning of a text would hide the mark before it, and any text may come here.
+    /// Parses a line as bytes. With characters, a combining accent at the start of the untrusted
+    /// text would merge with the separator and hide it.
     fileprivate init?(_ line: [UInt8]) {
         guard line.count > Self.timeBytes, line[0] == UInt8(ascii: "["),
             line[9] == UInt8(ascii: "]"), line[10] == UInt8(ascii: " "),

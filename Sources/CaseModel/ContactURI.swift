@@ -1,10 +1,10 @@
-/// The names of addresses, numbers, widgets and visitors: URIs in one canonical, ASCII form.
+/// Builds canonical ASCII URIs for mail addresses, phone numbers, chat widgets and visitors.
 ///
-/// Letters fold in ASCII only; other bytes are percent-encoded (RFC 6068), because the tables of
-/// Unicode change with the runtime's version and two nodes must name a sender alike.
+/// Only ASCII letters are lowercased; non-ASCII bytes are percent-encoded (RFC 6068). Unicode
+/// tables vary between runtime versions, and all nodes must produce the same URI for a sender.
 package enum ContactURI {
-    /// `mailto:anna@example.com`; nil unless the text has one `@` with something on both sides, no
-    /// spaces, and fits.
+    /// Returns a URI such as `mailto:anna@example.com`. Nil unless `address` has exactly one `@`
+    /// with text on both sides, has no spaces, and fits the length limit.
     package static func mail(_ address: String) -> String? {
         var encoded: [UInt8] = []
         var atCount = 0
@@ -29,20 +29,20 @@ package enum ContactURI {
         return fitted("mailto:", encoded)
     }
 
-    /// `tel:+4681234567`; nil unless `PhoneNumber` reads it as an international number, or a national
-    /// one with its country's code.
+    /// Returns a URI such as `tel:+4681234567`. Nil unless `number` is international, or is
+    /// national and `countryCode` is given.
     package static func phone(_ number: String, countryCode: String? = nil) -> String? {
         PhoneNumber.e164(number, countryCode: countryCode).map { "tel:\($0)" }
     }
 
-    /// `visitor:3f2a…`: somebody whom a chat's own session names.
+    /// Returns a URI such as `visitor:3f2a…` for a person identified only by a chat session.
     package static func visitor(_ id: String) -> String? { opaque("visitor:", id) }
 
-    /// `widget:shop-front`: where a chat was opened.
+    /// Returns a URI such as `widget:shop-front` for the widget in which a chat was opened.
     package static func widget(_ id: String) -> String? { opaque("widget:", id) }
 
-    /// The canonical form of an address with a scheme (`mailto:`, `tel:`, `widget:`, `visitor:`),
-    /// or of a bare mail address or number; nil for anything else.
+    /// Returns the canonical URI for a bare mail address, a phone number, or a `mailto:`, `tel:`,
+    /// `widget:` or `visitor:` URI. Returns nil for other text.
     package static func normalized(_ text: String, countryCode: String? = nil) -> String? {
         if let rest = stripped("mailto:", text) { return mail(unpercented(rest) ?? rest) }
         if let rest = stripped("widget:", text) { return widget(unpercented(rest) ?? rest) }
@@ -50,12 +50,13 @@ package enum ContactURI {
         return mail(text) ?? phone(text, countryCode: countryCode)
     }
 
-    /// The mail address in a `mailto:` URI; nil for another one.
+    /// Returns the mail address in a `mailto:` URI, or nil for any other scheme.
     package static func address(in uri: String) -> String? {
         stripped("mailto:", uri).map { unpercented($0) ?? $0 }
     }
 
-    /// `mailto:billing@example.com` for `mailto:billing+invoice-7@example.com` (RFC 5233); nil for one without a tag.
+    /// Removes the subaddress tag (RFC 5233): `mailto:billing+invoice-7@example.com` becomes
+    /// `mailto:billing@example.com`. Returns nil if there is no tag.
     package static func withoutTag(_ uri: String) -> String? {
         guard let address = stripped("mailto:", uri), let at = address.lastIndex(of: "@"),
             let plus = address[..<at].firstIndex(of: "+"), plus > address.startIndex
@@ -63,8 +64,8 @@ package enum ContactURI {
         return "mailto:" + address[..<plus] + address[at...]
     }
 
-    /// How a recipient reads on a channel: mail addresses on mail, numbers on calls, widgets on
-    /// chat.
+    /// Returns the URI of a recipient. Depending on the channel, `text` is a mail address, a phone
+    /// number or a widget name.
     package static func recipient(_ text: String, on channel: Channel) -> String? {
         switch channel {
         case .email: mail(stripped("mailto:", text).map { unpercented($0) ?? $0 } ?? text)
@@ -95,7 +96,8 @@ package enum ContactURI {
         return [UInt8(ascii: "%"), digits[Int(byte >> 4)], digits[Int(byte & 15)]]
     }
 
-    /// The rest after a scheme in any case; nil without it.
+    /// Removes the `scheme` prefix, ignoring letter case. Returns nil if `text` does not start with
+    /// it.
     private static func stripped(_ scheme: String, _ text: String) -> String? {
         let head = text.utf8.prefix(scheme.utf8.count).map { byte in
             (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte) ? byte | 0x20 : byte

@@ -1,15 +1,17 @@
 import ClusterPrimitives
 
-/// What the shard knows besides the case, read in the same transaction.
+/// The shard state that a decision needs in addition to the case. It is read in the same
+/// transaction.
 package struct ShardFacts: Hashable, Sendable {
-    /// The case's owner was removed from the directory (the shard keeps the list itself).
+    /// True if the case's owner was removed from the directory. The shard keeps its own list of
+    /// removed principals.
     package var ownerIsGone: Bool
-    /// So was who would own it after the command, `CaseCommand.candidate`. The directory that the command was checked
-    /// against may be older than the removal.
+    /// True if the prospective owner (`CaseCommand.candidate`) was removed from the directory. The
+    /// command may have been validated before that removal.
     package var candidateIsGone: Bool
-    /// What customers are promised, by queue; those without a promise are missing.
+    /// The shard's copy of each queue's service levels and team.
     package var service: [QueueID: QueueService]
-    /// The version whose rules hold.
+    /// The cluster version whose rules apply.
     package var version: ClusterVersion
 
     package init(
@@ -28,7 +30,8 @@ package struct ShardFacts: Hashable, Sendable {
 extension CaseRefusal: Error {}
 
 extension CaseRefusal {
-    /// Whether the same command gets the same answer for ever. The others say what was missing for a moment.
+    /// Whether the refusal is stored, so that every retry of the command gets the same result.
+    /// False for transient refusals.
     package var isRemembered: Bool {
         switch self {
         case .queueClosed, .staleEpoch, .needsVersion: false

@@ -1,8 +1,8 @@
-// A raw message may have megabytes, and is read far less often than the entry that it belongs to: a store
-// keeps it apart. Search reads the words alone.
+// A raw message can be several megabytes and is read far less often than its entry, so the store
+// keeps it separately. Search reads only the text.
 
 extension CaseEvent {
-    /// The contact that it carries.
+    /// The mail, chat or call attached to the event, if any.
     package var interaction: Interaction? {
         switch self {
         case .created(let new): new.firstMessage.interaction
@@ -13,7 +13,7 @@ extension CaseEvent {
         }
     }
 
-    /// The raw message that came with it; empty for none.
+    /// The event's raw message. Empty if there is none.
     package var raw: [UInt8] { interaction?.raw ?? [] }
 
     /// The event without its raw message.

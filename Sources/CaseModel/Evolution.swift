@@ -12,8 +12,9 @@ extension CaseRecord {
         )
     }
 
-    /// The case after one accepted command's events. Pure, and total: it trusts `decide` and checks nothing
-    /// but its own invariants. The audit's head is set by `CaseMachine.step`, which has the salt.
+    /// Returns the case after applying the events of one accepted command. Pure and total: it
+    /// trusts `decide` and only asserts invariants. `CaseMachine.step` sets the audit head, because
+    /// that needs the salt.
     package func applying(
         _ events: [CaseEvent],
         by actor: Actor,
@@ -57,9 +58,11 @@ extension CaseRecord {
             hasSpoken = new.channel == .call || new.asOwner && actor.role.isPerson
             senders = new.senders
             setCopies(new.firstMessage.interaction?.copies ?? [], byStaff: false)
-            // Whoever takes a case down for themselves speaks with the customer.
+            // An agent who creates a case as its owner is already talking to the customer, so the
+            // customer is not waiting.
             waitsSince = new.asOwner ? nil : at
-            // Also where staff have written it down: it is the customer's matter, though not in their words.
+            // The first message counts as the customer's even if staff typed it, but then it has no
+            // author.
             let from = actor.role.isStaff ? PrincipalID("") : new.requester.principal
             note(new.firstMessage, from: from, isCustomers: true, at)
         case .statusChanged(let from, let to, _, _):
@@ -71,7 +74,8 @@ extension CaseRecord {
             enter(to, from: from, by: action, at: at)
             backSince = actor.role == .system && to == .open ? at : nil
         case .ownerChanged(_, let to, let role):
-            // A customer whom a machine could not help gets a person.
+            // Record the previous owner's role, so that a case returned by an AI agent goes to a
+            // person.
             if action == .release || action == .rejectSolution { returnedFrom = ownerRole }
             owner = to
             ownerRole = role
@@ -81,7 +85,7 @@ extension CaseRecord {
         case .queueChanged(let from, let to):
             queue = to.id
             team = to.team
-            // Where only the team changes it keeps its place.
+            // If only the team changes, the case keeps its position in the queue.
             if to.id != from {
                 queuedAt = at
                 returnedFrom = nil
@@ -90,7 +94,8 @@ extension CaseRecord {
         case .commentAdded(let message, let byThirdParty):
             isUnanswered = isUnanswered && actor.role == .system
             if !byThirdParty { take(message, by: actor.role, action, at: at) }
-            // The customer's mail says who belongs to it, and so does a person's answer. A machine answers the customer alone.
+            // Mail from the customer or a human agent updates the Cc list. Automatic mail goes only
+            // to the customer and leaves the list unchanged.
             if let mail = message.interaction, mail.channel == .email, !byThirdParty,
                 [.requester, .agent, .supervisor].contains(actor.role)
             {
@@ -102,14 +107,14 @@ extension CaseRecord {
                 hasAskedTwice = hasAskedTwice || answers == 0 && status.isLive
                 isRejected = false
                 isForged = message.interaction?.isForged == true
-                // Thanks beside "It works" wait for no answer.
+                // A message sent with "It works" should be read, but needs no reply.
                 if action == .acceptSolution {
                     isUnread = true
                 } else {
                     waitsSince = waitsSince ?? at
                 }
             }
-            // Not what the centre's machines say by themselves.
+            // The help desk's automatic messages do not update `lastMessage`.
             guard actor.role != .system, actor.role != .intake || byThirdParty else { return }
             note(
                 message,
@@ -166,7 +171,7 @@ extension CaseRecord {
             undelivered -= 1
             if report.failure.isEmpty, report.entry > solutionAfter { lastWordAt = at }
         case .drafted:
-            // The only event of its command.
+            // A draft is the only event of its command, so it gets the next entry number.
             draftEntry = entryCount + 1
         case .interactionAttached(let contact, _):
             hasSpoken = hasSpoken || contact.isConversation && actor.role.isPerson
@@ -175,7 +180,7 @@ extension CaseRecord {
         }
     }
 
-    /// A public text of staff, or one that a timer sends in their name.
+    /// Applies a public message from staff, or one that a timer sends on their behalf.
     private mutating func take(
         _ message: CaseMessage,
         by role: Role,
@@ -214,14 +219,15 @@ extension CaseRecord {
             guard let line = ChatTranscript.lines(of: text).last else { break }
             text = line.text
             if line.speaker != .visitor { from = PrincipalID(line.name) }
-        // The text is a record of what was said.
+        // A call's text is a record of the conversation, so it has no single author.
         case .call: from = PrincipalID("")
         case .email, .api, nil: break
         }
         lastMessage = LastMessage(text, from: from, isCustomers: isCustomers, at: at)
     }
 
-    /// A resolved case waits for the customer from the last word that reached them; while one is on its way, for that.
+    /// Sets when a resolved case closes. The reopen window starts when the last message reaches the
+    /// customer, so there is no close time while a mail is undelivered.
     private mutating func setCloseTime() {
         guard standing == .resolved, let resolvedAt, let reopenWindow else { return }
         let end = max(resolvedAt, lastWordAt ?? resolvedAt) + reopenWindow
@@ -242,8 +248,8 @@ extension CaseRecord {
         alsoFor = new.alsoFor
     }
 
-    /// Leaves what belonged to the old status behind; what belongs to the new one comes by events of its own,
-    /// which follow this one.
+    /// Changes the status and clears the old status's fields. Later events of the same command set
+    /// the new status's fields.
     private mutating func enter(
         _ to: CaseStatus,
         from: CaseStatus,
@@ -251,7 +257,7 @@ extension CaseRecord {
         at: Timestamp
     ) {
         if action == .delete {
-            // Everything else waits for a restore.
+            // Keep all other fields, so that the case can be restored.
             deletion = Deletion(from: from, at: at)
             status = to
             return
@@ -279,16 +285,18 @@ extension CaseRecord {
         if to != .new { alsoFor = [] }
         if to != .new && to != .assigned { returnedFrom = nil }
         let move = moved
-        // An offer that may still be declined is no beginning.
+        // Keep the move undoable until work starts. An offer does not count, because it can still
+        // be declined.
         if to != .new && to != .assigned || action == .takeBack { moved = nil }
-        // An escalation lives on with an offer that may still be declined, and dies when somebody starts.
+        // An escalation is kept during an offer, which may be declined. It ends when work starts.
         if to != .escalated && to != .assigned { escalation = nil }
-        // Its place in the queue: a decline gives it back, and waiting on in another status keeps it. Who lost their owner has
-        // waited since the last word that nobody answered.
+        // A case that loses its owner is queued from the time that the customer began waiting for a
+        // reply. A declined offer, or a change between waiting statuses, keeps the old position.
         if !to.hasOwner && to.isLive && from.hasOwner && action != .decline {
             queuedAt = waitsSince ?? at
         }
-        // Past the end the instant of the resolve stays, for the figures.
+        // Clear the resolution only if the case is active again. Ended cases keep `resolvedAt` for
+        // the statistics.
         if to.isLive {
             if action == .comment, let resolvedAt, let reopenWindow {
                 answeredSolution = AnsweredSolution(
@@ -337,7 +345,8 @@ extension CaseRecord {
         }
     }
 
-    /// What could tell of the person or the matter. Queue, team, times and counts stay for the figures.
+    /// Clears everything that could reveal the customer or the subject. Queue, team, times and
+    /// counts remain for the statistics.
     private mutating func erase() {
         title = ""
         requester = Requester(principal: PrincipalID(""))
@@ -395,7 +404,8 @@ extension CaseRecord {
 }
 
 extension ActionName {
-    /// Says something of the case, and changes nothing that anybody decided on.
+    /// True if the action only annotates the case, so it does not make other users' concurrent
+    /// commands stale.
     var isMark: Bool {
         switch self {
         case .delivered, .deliveryFailed, .serviceLevel, .draft, .remind, .markRead, .callForHelp,
@@ -407,15 +417,15 @@ extension ActionName {
 }
 
 extension Interaction {
-    /// Both sides speak in it.
+    /// True for calls and chats, in which both sides speak.
     var isConversation: Bool { channel == .call || channel == .chat }
 }
 
 extension Role {
-    /// A human who handles cases.
+    /// True for the human roles that handle cases.
     package var isPerson: Bool { self == .agent || self == .supervisor }
 
-    /// Acts for the contact centre towards the requester.
+    /// True for the roles that represent the help desk to the requester, including AI agents.
     package var isStaff: Bool {
         switch self {
         case .agent, .supervisor, .aiAgent: true

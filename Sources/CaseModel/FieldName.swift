@@ -1,20 +1,20 @@
-/// How `CaseEvent.fieldChanged` names the fields. A custom field carries a prefix, so that one called
-/// "title" is not mistaken for the title.
+/// The field names used by `CaseEvent.fieldChanged`. Custom fields have a prefix, so that one
+/// called "title" cannot clash with the built-in title.
 package enum FieldName {
     package static let title = "title"
-    /// The requester's principal: it may read the case and answer.
+    /// The requester's principal, which may read the case and reply.
     package static let requester = "requester"
     /// The requester's name, as they give it.
     package static let requesterName = "requester.name"
-    /// Where to answer by mail.
+    /// The requester's mail address for replies.
     package static let requesterAddress = "requester.address"
-    /// Where to call.
+    /// The requester's phone number.
     package static let requesterPhone = "requester.phone"
-    /// The priority, by its label.
+    /// The priority. Events store its label as the value.
     package static let priority = "priority"
-    /// The customer's last words, until somebody has read them.
+    /// The flag that marks the customer's final message as unread.
     package static let unread = "unread"
-    /// Before a custom field's own name.
+    /// The prefix of custom field names.
     package static let customPrefix = "fields."
 
     /// A custom field's name in an event.

@@ -1,7 +1,8 @@
 import ClusterPrimitives
 
 extension DurationSketch {
-    /// Classes for each doubling, as a power of two: their width is a sixteenth of their values.
+    /// The base-2 logarithm of the number of buckets per doubling. With 16 buckets, each is at most
+    /// 1/16 of its value wide.
     private static let stepsLog2: UInt64 = 4
 
     package init(_ length: TimeSpan) {
@@ -11,7 +12,8 @@ extension DurationSketch {
         classes = [SizeClass(number: Self.number(of: milliseconds), count: 1)]
     }
 
-    /// Integers alone: a logarithm may differ from one machine to the next.
+    /// Returns the bucket number for `value`. Uses only integers, because a floating-point
+    /// logarithm can differ between machines.
     private static func number(of value: UInt64) -> UInt64 {
         let steps = UInt64(1) << stepsLog2
         guard value >= steps else { return value }
@@ -19,7 +21,7 @@ extension DurationSketch {
         return (shift + 1) * steps + (value >> shift) - steps
     }
 
-    /// The middle of a class.
+    /// Returns the midpoint of a bucket.
     private static func value(of number: UInt64) -> UInt64 {
         let steps = UInt64(1) << stepsLog2
         guard number >= steps else { return number }
@@ -27,7 +29,7 @@ extension DurationSketch {
         return (number % steps + steps) << shift + (UInt64(1) << shift) / 2
     }
 
-    /// Adds another sketch's lengths.
+    /// Merges another sketch into this one.
     package mutating func add(_ other: DurationSketch) {
         count += other.count
         sum += other.sum
@@ -41,12 +43,12 @@ extension DurationSketch {
         }
     }
 
-    /// The average; nil without any length.
+    /// The average duration, or nil if the sketch is empty.
     package var average: TimeSpan? {
         count == 0 ? nil : TimeSpan(milliseconds: Int64(sum / count))
     }
 
-    /// The length that `percent` of all do not exceed; nil without any.
+    /// Returns the approximate duration at the given percentile, or nil if the sketch is empty.
     package func percentile(_ percent: UInt64) -> TimeSpan? {
         guard count > 0 else { return nil }
         let rank = max(1, (count * percent + 99) / 100)
@@ -70,7 +72,7 @@ extension Backlog {
         }
     }
 
-    /// Adds another one, or takes it away.
+    /// Adds `other` multiplied by `times`. Pass -1 to subtract.
     package mutating func add(_ other: Backlog, times: Int64 = 1) {
         waiting += other.waiting * times
         open += other.open * times
@@ -96,22 +98,24 @@ extension CaseFigures {
     }
 }
 
-/// For whom and when something is counted.
+/// The key of a statistics row: time interval, queue, team, agent and channel.
 package struct FigureKey: Hashable, Comparable, Sendable {
-    /// Milliseconds of one quarter of an hour: every zone's days begin with one.
+    /// The length of one interval, 15 minutes. Midnight in every time zone falls on such a
+    /// boundary.
     package static let quarterMilliseconds: Int64 = 900_000
-    /// Later than every quarter: where the sum of all changes of the backlog stands.
+    /// A sentinel `quarter` that sorts last. Its row holds the current backlog, which is the sum of
+    /// all backlog changes.
     package static let now = Int64.max
 
-    /// Quarters of an hour since 1970.
+    /// The number of 15-minute intervals since 1970.
     package var quarter: Int64
-    /// Where the case was.
+    /// The case's queue at that time.
     package var queue: QueueID
     /// The queue's team.
     package var team: TeamID
-    /// Who did it, or owned the case; nil where nobody of staff did.
+    /// The staff member who acted or who owned the case, if any.
     package var agent: PrincipalID?
-    /// How the case began.
+    /// The channel through which the case was created.
     package var channel: Channel
 
     package init(
@@ -138,7 +142,7 @@ package struct FigureKey: Hashable, Comparable, Sendable {
         )
     }
 
-    /// By quarter, then by the bytes of the names.
+    /// Orders by quarter, then bytewise by queue, team and agent, then by channel.
     package static func < (left: FigureKey, right: FigureKey) -> Bool {
         guard left.quarter == right.quarter else { return left.quarter < right.quarter }
         for (one, other) in zip(left.names, right.names) where !one.hasSameBytes(as: other) {
@@ -151,9 +155,10 @@ package struct FigureKey: Hashable, Comparable, Sendable {
 }
 
 extension CaseStep {
-    /// What the step adds to the figures, given the case before it.
+    /// Returns this step's contribution to the statistics. `before` is the case before the step.
     package func figures(after before: CaseRecord?, by actor: Actor) -> [FigureKey: CaseFigures] {
-        // Most commands only add words to a case that was answered before, and no promise runs.
+        // Fast path: most commands only add a comment to an already answered case that has no
+        // running deadline.
         if audit.action == .comment, audit.before == nil, events.count == 1, record.answers != 1,
             before?.hasClocks == false
         {
@@ -171,10 +176,12 @@ extension CaseStep {
         }
         let isThanks = audit.action == .thanks
         if isThanks { count(actor.id) { $0.thanks += 1 } }
-        // Nothing is solved or closed anew by coming out of the bin.
+        // Use the status before deletion, so that a restored case is not counted as solved or
+        // closed again.
         let status = before?.standing
         let isEnd = record.status == .resolved || record.status == .closed
-        // Customers' answers to a solution bring no new one, unless staff answered them.
+        // Resolving again after a customer's reply counts as a new solution only if staff responded
+        // to that reply.
         let isSameSolution =
             before?.answeredSolution != nil && record.reopenCount == before?.reopenCount
         let isSolution = isEnd && !isThanks && !isSameSolution && status?.isLive == true
@@ -185,7 +192,7 @@ extension CaseStep {
             }
         }
         if isThanks, record.status == .closed {
-            // It was never a case.
+            // A follow-up that was only a thank-you does not count as a created case.
             let began = FigureKey(record, agent: nil, at: record.createdAt)
             found[began, default: CaseFigures()].created -= 1
         } else if record.status == .closed, status != .closed {
@@ -197,10 +204,10 @@ extension CaseStep {
         if record.reopenCount > before?.reopenCount ?? 0 {
             count(before?.owner) { $0.reopened += 1 }
         }
-        // A machine's answer keeps no promise, and breaks none.
+        // An automatic or AI reply neither meets nor misses a service level.
         let isAnswer = actor.role.isPerson && events.contains(where: \.isPublic)
         for (goal, isKept) in [(ServiceGoal.answer, isAnswer), (.solution, isSolution)] {
-            // A late promise was counted when the case was marked.
+            // A missed deadline was already counted when the case was marked late.
             guard let clock = before?.clock(goal), clock.stage != .late else { continue }
             if isKept {
                 count(actor.role.isStaff ? actor.id : record.owner) {
@@ -247,7 +254,8 @@ extension CaseRecord {
             && team == other?.team
     }
 
-    /// A call that ended its case is an answer; one that did not is how the question came.
+    /// True if the case was solved on first contact. A call counts as the single reply only if no
+    /// written reply followed.
     fileprivate var wasSolvedAtOnce: Bool {
         reopenCount == 0 && !wasHandedOn && !hasAskedTwice
             && (answers == 1 || answers == 0 && hasSpoken)

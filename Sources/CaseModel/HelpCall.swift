@@ -1,7 +1,7 @@
 import ClusterPrimitives
 
 extension HelpReason {
-    /// Of a promise that is broken.
+    /// The reason for a missed service-level deadline.
     package init(late goal: ServiceGoal) {
         switch goal {
         case .answer: self = .answerLate
@@ -11,28 +11,30 @@ extension HelpReason {
 
     private static let labels = Labels<HelpReason>()
 
-    /// `answer-late`, `solution-late`, `urgent`.
+    /// The reason's label: `answer-late`, `solution-late` or `urgent`.
     package var label: String { Self.labels[self] }
 }
 
 extension CaseRecord {
-    /// The calls that nobody has heeded yet, in the order in which they came.
+    /// The help calls that have not been handled yet, oldest first.
     package var openHelpCalls: [HelpCall] { status.isLive ? helpCalls.filter { !$0.isOver } : [] }
 
-    /// Since when it calls for help; nil while it doesn't.
+    /// The time of the oldest open help call, or nil if there is none.
     package var needsHelpSince: Timestamp? { openHelpCalls.map(\.since).min() }
 
-    /// Ends calls: all of them, or those of a reason.
+    /// Ends the help calls with the given reason, or all of them if `reason` is nil.
     mutating func endHelpCalls(_ reason: HelpReason? = nil) {
         for place in helpCalls.indices where reason == nil || helpCalls[place].reason == reason {
             helpCalls[place].isOver = true
         }
     }
 
-    /// Drops calls whose reason is gone: what was promised is done, or the case is urgent no more.
+    /// Removes help calls that no longer apply, because the overdue work is done or the case is no
+    /// longer urgent.
     mutating func dropHelpCalls(under rules: ClusterVersion) {
         guard !helpCalls.isEmpty, status != .deleted else { return }
-        // A solved case remembers that it has called, or a thank-you would alarm the supervisors again. "It does not work" does.
+        // A resolved case keeps its ended urgent call, so that a thank-you does not alert
+        // supervisors again. Rejecting the solution does alert them.
         let remembers = rules >= 2 && status == .resolved && priority == .urgent
         if remembers { endHelpCalls(.urgent) }
         helpCalls.removeAll { call in

@@ -1,23 +1,26 @@
 import ClusterPrimitives
 
 extension Interaction {
-    /// In `info`, once for each: somebody who got the mail, or gets it, beside the customer and the centre.
+    /// The `info` key for a Cc recipient. It appears once for each recipient other than the
+    /// customer and the help desk.
     package static let copy = "cc"
-    /// In `info` of another sender's mail: `yes` if it answers a mail of ours, else `no`.
+    /// The `info` key that records whether a third party's mail replies to one of ours: `yes` or
+    /// `no`.
     package static let answersOurs = "answers-our-mail"
 
-    /// The addresses that it names so.
+    /// The Cc addresses in `info`.
     package var copies: [String] { info.filter { $0.name == Self.copy }.map(\.value) }
 
-    /// In `info`: how far the sender's address is to be believed, where no mail server vouches for it.
+    /// The `info` key for the sender's authentication status. It is set only if the sender is not
+    /// verified.
     package static let sender = "sender"
-    /// A value of `sender`: the centre's mail server calls the address forged.
+    /// The `sender` value for an address that our mail server reports as forged.
     package static let forged = "forged"
 
-    /// A value of `sender`: nobody has said whether it is.
+    /// The `sender` value for an address that is neither verified nor reported as forged.
     package static let notProved = "not-proved"
 
-    /// Whether the centre's mail server calls the sender's address forged.
+    /// Whether our mail server reports the sender's address as forged.
     package var isForged: Bool {
         info.contains { $0.name == Self.sender && $0.value == Self.forged }
     }

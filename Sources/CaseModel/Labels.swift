@@ -1,16 +1,16 @@
-// The spellings that the protocol, the command line, the audit and people read: kebab-case in English,
-// and the words of Swedish contact centres. Stored forms use the raw values, never these.
+// Labels for the protocol, the command line, the audit log and users: English in kebab case, and
+// the terms of Swedish contact centres. Stored data always uses the raw values instead.
 
 extension CaseStatus {
     private static let labels = Labels<CaseStatus>()
 
-    /// `new`, `escalated`, ...
+    /// The status's label, such as `new` or `escalated`.
     package var label: String { Self.labels[self] }
 
-    /// Reads a label; nil for anything else.
+    /// Parses a label. Returns nil if it is unknown.
     package init?(label: String) { self.init(label, \.label) }
 
-    /// As Swedish contact centres say.
+    /// The term used in Swedish contact centres.
     package var swedish: String {
         switch self {
         case .new: "Nytt"
@@ -30,13 +30,13 @@ extension CaseStatus {
 extension Role {
     private static let labels = Labels<Role>()
 
-    /// `requester`, `ai-agent`, ...
+    /// The role's label, such as `requester` or `ai-agent`.
     package var label: String { Self.labels[self] }
 
-    /// Reads a label; nil for anything else.
+    /// Parses a label. Returns nil if it is unknown.
     package init?(label: String) { self.init(label, \.label) }
 
-    /// As Swedish contact centres say.
+    /// The term used in Swedish contact centres.
     package var swedish: String {
         switch self {
         case .requester: "Begärande"
@@ -54,13 +54,13 @@ extension Role {
 extension Priority {
     private static let labels = Labels<Priority>()
 
-    /// `low`, `normal`, `high`, `urgent`.
+    /// The priority's label: `low`, `normal`, `high` or `urgent`.
     package var label: String { Self.labels[self] }
 
-    /// Reads a label; nil for anything else.
+    /// Parses a label. Returns nil if it is unknown.
     package init?(label: String) { self.init(label, \.label) }
 
-    /// As Swedish contact centres say.
+    /// The term used in Swedish contact centres.
     package var swedish: String {
         switch self {
         case .low: "Låg"
@@ -74,13 +74,13 @@ extension Priority {
 extension Channel {
     private static let labels = Labels<Channel>()
 
-    /// `email`, `chat`, `call`, `api`.
+    /// The channel's label: `email`, `chat`, `call` or `api`.
     package var label: String { Self.labels[self] }
 
-    /// Reads a label; nil for anything else.
+    /// Parses a label. Returns nil if it is unknown.
     package init?(label: String) { self.init(label, \.label) }
 
-    /// As Swedish contact centres say.
+    /// The term used in Swedish contact centres.
     package var swedish: String {
         switch self {
         case .email: "E-post"
@@ -94,32 +94,33 @@ extension Channel {
 extension ServicePromise {
     private static let labels = Labels<ServicePromise>()
 
-    /// `first-answer`, `next-answer`, `solution`.
+    /// The service level's label: `first-answer`, `next-answer` or `solution`.
     package var label: String { Self.labels[self] }
 
-    /// Reads a label; nil for anything else.
+    /// Parses a label. Returns nil if it is unknown.
     package init?(label: String) { self.init(label, \.label) }
 }
 
 extension LinkKind {
     private static let labels = Labels<LinkKind>()
 
-    /// `follow-up-of`, `related-to`, `followed-up-by`.
+    /// The link kind's label: `follow-up-of`, `related-to` or `followed-up-by`.
     package var label: String { Self.labels[self] }
 
-    /// Reads a label; nil for anything else.
+    /// Parses a label. Returns nil if it is unknown.
     package init?(label: String) { self.init(label, \.label) }
 }
 
 extension CaseIterable {
-    /// The case whose label this is.
+    /// Finds the enum case with the given label.
     init?(_ label: String, _ labelOf: (Self) -> String) {
         guard let found = Self.allCases.first(where: { labelOf($0) == label }) else { return nil }
         self = found
     }
 }
 
-/// How an enum's cases are spelled. Made once: the names of cases are slow to get, and every answer has some.
+/// Caches the labels of an enum's cases. Getting a case's name by reflection is slow, and every
+/// response needs some.
 struct Labels<Value: CaseIterable & Hashable & Sendable>: Sendable {
     private let texts = Dictionary(
         uniqueKeysWithValues: Value.allCases.map { ($0, kebab("\($0)")) }
@@ -128,7 +129,7 @@ struct Labels<Value: CaseIterable & Hashable & Sendable>: Sendable {
     subscript(_ value: Value) -> String { texts[value] ?? "" }
 }
 
-/// `proposeSolution` to `propose-solution`, and `aiAgent` to `ai-agent`.
+/// Converts camel case to kebab case: `aiAgent` becomes `ai-agent`.
 private func kebab(_ camel: String) -> String {
     var text = ""
     for character in camel {

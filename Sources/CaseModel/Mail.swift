@@ -1,7 +1,7 @@
 import ClusterPrimitives
 
 extension MailFacts {
-    /// The mail that an entry leaves by.
+    /// Builds the metadata of the outgoing mail for a history entry.
     func interaction(
         to address: String,
         copies: [String] = [],
@@ -19,23 +19,25 @@ extension MailFacts {
     }
 }
 
-/// The Message-ID of a mail of ours: case, entry, incarnation, and a mark that nobody can guess.
+/// The Message-ID of an outgoing mail: case, entry, incarnation and an unguessable signature
+/// (`mark`).
 ///
-/// The mark is an HMAC with the cluster's secret, so that no table is needed to check it. Entries keep the id without it:
-/// whoever reads a history learns nothing that would let a forged mail pass for an answer.
+/// The signature is an HMAC with the cluster's secret, so verifying it needs no stored state.
+/// History entries store the ID without the signature, so their readers cannot forge a reply.
 package struct SentMail: Hashable, Sendable {
-    /// Hexadecimal digits of a mark: 80 bits.
+    /// The length of the signature in hexadecimal digits (80 bits).
     private static let markDigits = 20
 
     package let caseID: CaseID
-    /// The entry's number; 0 stands for the case itself, which all of its mails refer to.
+    /// The history entry's number. 0 is used for the thread ID, which all of the case's mails refer
+    /// to.
     package let entry: UInt64
-    /// 0 for the customer's mail, else the place of a copy's address among the entry's, from 1: a report on a copy must not
-    /// pass for one on the answer.
+    /// 0 for the mail to the customer, otherwise the 1-based index of the Cc recipient. This
+    /// distinguishes a bounced copy from a bounced reply.
     package var copy: UInt32
-    /// The cluster's when the entry was written.
+    /// The cluster's incarnation when the entry was written.
     package let incarnation: UInt64
-    /// Empty in an id as entries keep it.
+    /// The signature. Empty for an ID taken from a history entry.
     private let mark: String
 
     package init(caseID: CaseID, entry: UInt64, incarnation: UInt64) {
@@ -46,7 +48,7 @@ package struct SentMail: Hashable, Sendable {
         mark = ""
     }
 
-    /// Nil for another system's Message-ID. Without angle brackets.
+    /// Parses a Message-ID without angle brackets. Returns nil if it is not in our format.
     package init?(messageID: String) {
         let parts = messageID.prefix { $0 != "@" }.split(separator: ".")
         guard parts.count == 3 || parts.count == 4, messageID.contains("@"),
@@ -67,23 +69,25 @@ package struct SentMail: Hashable, Sendable {
         mark = parts.count == 4 ? parts[3].lowercased() : ""
     }
 
-    /// The id as it leaves, in a domain of the centre.
+    /// Returns the signed Message-ID for sending. `domain` is one of the help desk's domains.
     package func messageID(domain: some StringProtocol, secret: [UInt8]) -> String {
         "\(name).\(Self.mark(of: name, secret))@\(domain)"
     }
 
-    /// Bytes before the `@` that mail servers take (RFC 5321, 4.5.3.1.1).
+    /// The maximum length of an address before the `@` (RFC 5321, 4.5.3.1.1).
     private static let localPartBytesMax = 64
 
-    /// The address that a mail comes back to: `support+ID@example.com`, where ID is its Message-ID up to the `@`. So a report
-    /// belongs to its mail whatever it says. `address` itself where that would be too long.
+    /// Returns a bounce address such as `support+ID@example.com`, where ID is the Message-ID up to
+    /// the `@`. This matches a bounce to its mail regardless of its content. Returns `address`
+    /// unchanged if the result would be too long.
     package static func returnAddress(_ address: String, messageID: String) -> String {
         guard let at = address.lastIndex(of: "@") else { return address }
         let local = "\(address[..<at])+\(messageID.prefix { $0 != "@" })"
         return local.utf8.count <= localPartBytesMax ? local + address[at...] : address
     }
 
-    /// The Message-ID of the mail that comes back to this address; nil for any other address.
+    /// Extracts the Message-ID from an address built by `returnAddress`. Returns nil for any other
+    /// address.
     package static func messageID(in returnAddress: String) -> String? {
         guard let at = returnAddress.lastIndex(of: "@"),
             let plus = returnAddress[..<at].lastIndex(of: "+")
@@ -92,7 +96,8 @@ package struct SentMail: Hashable, Sendable {
         return SentMail(messageID: id) == nil ? nil : id
     }
 
-    /// Whether a node of this cluster made the id, so that whoever names it has got the mail.
+    /// Whether the signature is valid, which proves that a sender who quotes this ID received our
+    /// mail.
     package func isGenuine(secret: [UInt8]) -> Bool {
         !secret.isEmpty && mark == Self.mark(of: name, secret)
     }
@@ -102,7 +107,7 @@ package struct SentMail: Hashable, Sendable {
     }
 
     private static func mark(of name: String, _ secret: [UInt8]) -> String {
-        // The secret seals tokens too: the first words keep the two uses apart.
+        // The same secret also encrypts tokens, so the prefix separates the two uses.
         let message = Array("message-id \(name)".utf8)
         let digest = SHA256Digest(authenticating: message, key: secret)
         return Hex.encode(digest.bytes.prefix(markDigits / 2))
@@ -110,12 +115,12 @@ package struct SentMail: Hashable, Sendable {
 }
 
 extension CaseEvent {
-    /// Everybody on the case may read it, its customer first.
+    /// True for a comment that the customer can read.
     var isPublicText: Bool {
         if case .commentAdded(_, byThirdParty: false) = self { true } else { false }
     }
 
-    /// The text and the mail that it leaves by; nil for everything else.
+    /// The text and metadata of the mail that this event sends, or nil if it sends none.
     package var outgoingMail: (text: String, mail: Interaction)? {
         guard case .commentAdded(let message, false) = self, let mail = message.interaction,
             !mail.sentTo.isEmpty
@@ -125,16 +130,17 @@ extension CaseEvent {
 }
 
 extension CaseRecord {
-    /// Where a public text to the customer goes by mail, however they made contact: no other channel takes answers out.
-    /// Nil where no address is known.
+    /// The address for replies to the customer, or nil if none is known. It applies to cases from
+    /// every channel, because replies are sent only by mail.
     package var mailAddress: String? {
         let wanted = channelInfo.first { $0.name == Self.answersTo }?.value
         let address = wanted ?? requester.address
         return ContactURI.mail(address) != nil ? address : nil
     }
 
-    /// Whether the customer can read an answer: in a mail, or on a page that they sign in to. A caller or a chat's visitor whose
-    /// address nobody knows can't. Of a requester with nothing but a name, whoever made the case knows the way.
+    /// Whether a reply can reach the customer, by mail or on a page that they sign in to. False for
+    /// a caller or chat visitor without a known mail address. True for a requester with only a
+    /// name, because the case's creator is assumed to know how to reach them.
     package var reachesCustomer: Bool {
         let principal = requester.principal.rawValue.utf8
         let isStranger =
@@ -143,11 +149,12 @@ extension CaseRecord {
         return !isStranger || mailAddress != nil
     }
 
-    /// The name in `channelInfo` of the address to which the first mail wanted its answers, where it is not its sender's.
+    /// The `channelInfo` key for the first mail's Reply-To address, if it differs from the
+    /// sender's.
     package static let answersTo = "answers-to"
 
-    /// Whether a mail that did not arrive leaves the customer without an answer: what a machine wrote, what went to an
-    /// address that the case no longer has, and what came before the solution does not.
+    /// Whether a failed delivery leaves the customer without a reply. False for automatic mail,
+    /// mail to an outdated address, and mail sent before the solution.
     func misses(_ report: DeliveryReport) -> Bool {
         let isCurrent = report.isAwaited || report.recipient == mailAddress
         return report.isAnswer && isCurrent && report.entry > solutionAfter

@@ -1,7 +1,8 @@
 import ClusterPrimitives
 
 extension OpeningHours {
-    /// Days, and changes of the clocks, that are looked at for one answer: some eight years.
+    /// The maximum number of days and UTC offset changes to scan in one calculation, about eight
+    /// years.
     private static let stepsMax = 3_000
 
     private static let day = TimeSpan.days(1).milliseconds
@@ -12,7 +13,8 @@ extension OpeningHours {
         return fit ? nil : "an opening is no stretch of a day"
     }
 
-    /// When so much opening time will be over; the far end of time where that is years away.
+    /// Adds `span` to `start`, counting only opening hours. Returns `.distantFuture` if the result
+    /// is years away.
     package func adding(_ span: TimeSpan, to start: Timestamp) -> Timestamp {
         guard !week.isEmpty else { return start + span }
         var left = span.milliseconds
@@ -27,8 +29,8 @@ extension OpeningHours {
         return .distantFuture
     }
 
-    /// When so many of the span's whole days have gone by, of those on which people work, and then so much opening time as
-    /// the rest. Never outside opening time.
+    /// Adds the whole days of `span` as working days, and the remainder as opening hours. The
+    /// result is always within opening hours.
     package func addingDays(of span: TimeSpan, to start: Timestamp) -> Timestamp {
         guard !week.isEmpty else { return start + span }
         let local = start.rawValue + ahead(at: start.rawValue)
@@ -42,13 +44,13 @@ extension OpeningHours {
             if !openings(on: number).isEmpty { left -= 1 }
         }
         let end = number * Self.day + local - Self.dayNumber(of: local) * Self.day
-        // As the clocks go then.
+        // Convert to UTC with the offset that applies on the end date.
         let instant = end - ahead(at: end - ahead(at: start.rawValue))
         let rest = TimeSpan(milliseconds: span.milliseconds % Self.day)
         return adding(rest, to: Timestamp(rawValue: instant))
     }
 
-    /// How far local clocks are ahead of UTC, in milliseconds.
+    /// Returns the UTC offset at `time`, in milliseconds.
     private func ahead(at time: Int64) -> Int64 {
         let later = offsets.firstIndex { $0.from.rawValue > time } ?? offsets.count
         return offsets.isEmpty ? 0 : offsets[max(0, later - 1)].ahead.milliseconds
@@ -58,13 +60,13 @@ extension OpeningHours {
         local / day - (local % day < 0 ? 1 : 0)
     }
 
-    /// Of a day since 1970.
+    /// Returns the opening intervals of a day, given as days since 1970.
     private func openings(on number: Int64) -> [Opening] {
-        // Day 0 was a Thursday.
+        // Day 0 (1970-01-01) was a Thursday.
         holidays.contains(number) ? [] : week[Int(((number + 3) % 7 + 7) % 7)].openings
     }
 
-    /// The opening time between two instants.
+    /// Returns the time between two instants, counting only opening hours.
     package func time(from start: Timestamp, to end: Timestamp) -> TimeSpan {
         guard !week.isEmpty else { return end - start }
         var sum: Int64 = 0
@@ -77,7 +79,8 @@ extension OpeningHours {
         return TimeSpan(milliseconds: sum)
     }
 
-    /// The next stretch of opening, cut where the clocks change; nil after too many steps.
+    /// Returns the next opening interval, truncated at any UTC offset change. Returns nil if
+    /// `steps` runs out.
     private func next(after start: Int64, _ steps: inout Int) -> Range<Int64>? {
         var time = start
         while steps > 0 {

@@ -1,11 +1,10 @@
-/// Brings telephone numbers into one form, however people type them, so that a caller is the same
-/// requester every time.
+/// Normalises phone numbers, so that a caller always maps to the same requester.
 package enum PhoneNumber {
-    /// E.164: `+` and 7 to 15 digits.
+    /// Converts a number to E.164 format: `+` and 7 to 15 digits.
     ///
-    /// Reads `+46 (0)70-123 45 67`, `0046701234567`, `tel:+46701234567`, `sip:+46701234567@pbx`, and
-    /// national numbers with a leading 0 where a country code (digits alone, such as `46`) is given.
-    /// Nil for anything else, an extension included.
+    /// Accepts `+46 (0)70-123 45 67`, `0046701234567`, `tel:+46701234567` and
+    /// `sip:+46701234567@pbx`. A national number with a leading 0 requires `countryCode` (digits
+    /// only, such as `46`). Returns nil for anything else, including internal extensions.
     package static func e164(_ text: String, countryCode: String? = nil) -> String? {
         guard let (digits, isInternational) = digits(of: text) else { return nil }
         let number: String
@@ -22,7 +21,8 @@ package enum PhoneNumber {
         return "+" + number
     }
 
-    /// An inner extension: 2 to 7 digits, as dialled; these belong to a switchboard, not to E.164.
+    /// Parses an internal extension of 2 to 7 digits. Extensions are local to a phone system and
+    /// have no E.164 form.
     package static func inner(_ text: String) -> String? {
         guard let (digits, isInternational) = digits(of: text), !isInternational,
             (2...7).contains(digits.utf8.count)
@@ -30,7 +30,8 @@ package enum PhoneNumber {
         return digits
     }
 
-    /// What may stand between digits: also the blanks and dashes that word processors put there.
+    /// The characters allowed between digits, including the Unicode spaces and dashes that word
+    /// processors insert.
     private static let separators: Set<Unicode.Scalar> = [
         " ", "-", "(", ")", ".", "/", "\t", "\u{A0}", "\u{2009}", "\u{202F}", "\u{2010}",
         "\u{2011}",
@@ -38,8 +39,8 @@ package enum PhoneNumber {
     ]
     private static let bytesMax = 96
 
-    /// The digits, and whether a `+` stands before them; nil if anything but usual separators is
-    /// between.
+    /// Returns the digits and whether they follow a `+`. Returns nil if the number contains
+    /// anything but digits and separators.
     private static func digits(of text: String) -> (digits: String, isInternational: Bool)? {
         guard text.utf8.count <= bytesMax else { return nil }
         var scalars = Array(text.unicodeScalars.drop { separators.contains($0) })
@@ -47,13 +48,13 @@ package enum PhoneNumber {
         where scalars.prefix(scheme.count).elementsEqual(scheme.unicodeScalars, by: isSameLetter) {
             scalars.removeFirst(scheme.count)
         }
-        // A switchboard's name and parameters belong to the way, not to the number.
+        // Drop the SIP host and URI parameters, which are not part of the number.
         if let end = scalars.firstIndex(where: { $0 == "@" || $0 == ";" }) {
             scalars.removeSubrange(end...)
         }
         let start = scalars.filter { !separators.contains($0) }
         let isInternational = start.first == "+"
-        // `+46 (0)70`: the 0 is for those who dial from inside the country.
+        // In `+46 (0)70`, the 0 is dialled only inside the country, so it is dropped.
         let hasCountry = isInternational || start.starts(with: ["0", "0"])
         var digits = ""
         var hasPlus = false
@@ -69,7 +70,7 @@ package enum PhoneNumber {
         return digits.isEmpty ? nil : (digits, isInternational)
     }
 
-    /// For ASCII letters; `small` is one.
+    /// Compares ASCII letters, ignoring case. `small` must be lowercase.
     private static func isSameLetter(_ one: Unicode.Scalar, _ small: Unicode.Scalar) -> Bool {
         one == small || one.value | 0x20 == small.value
     }

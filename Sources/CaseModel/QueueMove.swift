@@ -20,10 +20,11 @@ extension QueueMove {
         wasHandedOn = record.wasHandedOn
     }
 
-    /// When it can't be taken back any more.
+    /// The time after which the move can no longer be undone.
     package var standsAt: Timestamp { at + CaseLimits.takeBackTime }
 
-    /// Notes that what the case waited for may have come since: taken back, it is before its owner.
+    /// Records that the awaited reply may have arrived since the move. Undoing the move then makes
+    /// the case open instead of pending or parked.
     mutating func endWait() {
         guard status == .pending || status == .parked else { return }
         status = .open
@@ -35,18 +36,19 @@ extension QueueMove {
 }
 
 extension CaseRecord {
-    /// The same case once nobody can take it back any more.
+    /// Returns the case with its `moved` record cleared if the undo period has ended.
     package func settled(at instant: Timestamp) -> CaseRecord {
         var record = self
         if let moved, moved.standsAt <= instant { record.moved = nil }
         return record
     }
 
-    /// Puts back what belonged to it before it was moved. Owner and queue come by events of their own.
+    /// Restores the fields saved before the move. Separate events restore the owner and the queue.
     mutating func undo(_ move: QueueMove) {
         wasHandedOn = move.wasHandedOn
         queuedAt = move.queuedAt
-        // Its owner has left meanwhile: it waits where they had it.
+        // The status differs if the former owner is gone. The case then only waits in its former
+        // queue.
         guard status == move.status else { return }
         returnedFrom = move.returnedFrom
         alsoFor = move.alsoFor

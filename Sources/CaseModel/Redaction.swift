@@ -1,11 +1,11 @@
-// What a requester may read. The rule: notes, close notes, reasons and hand-over summaries stay inside,
-// and so does whatever staff write for each other (tags, custom fields) or others wrote to staff (a third
-// party's message, a recording's notes). What is known of a call is our side's: the agent's summary, the recording and
-// its address. In doubt an event is hidden: showing too little costs a question, showing too much can't be taken back.
+// Decides which data a requester may read. Hidden are notes, close notes, reasons, escalation
+// summaries, tags, custom fields and third-party messages. A call's summary, recording, recording
+// URL and notes are internal too. When in doubt, hide an event: a customer can ask for missing
+// information, but a leak cannot be undone.
 
 extension CaseEvent {
 
-    /// What of it the requester may read; nil for nothing.
+    /// Returns the part of the event that the requester may read, or nil if it is hidden entirely.
     package func redactedForRequester() -> CaseEvent? {
         switch self {
         case .noteAdded, .drafted, .escalated, .parked, .declined, .assignedFrom, .tagChanged,
@@ -24,7 +24,8 @@ extension CaseEvent {
         case .waiting(.external, _):
             return .waiting(.external(party: "", reason: ""))
         case .fieldChanged(let name, _, _):
-            // Whose case it was before staff corrected that is not for who has it now.
+            // Hide requester changes, so that the current requester cannot see the previous
+            // requester's details.
             let isInside =
                 name.hasPrefix(FieldName.customPrefix) || name.hasPrefix(FieldName.requester)
                 || name == FieldName.unread
@@ -43,7 +44,7 @@ extension CaseEvent {
 }
 
 extension NewCase {
-    /// Without what staff may have added for each other.
+    /// Removes the fields that are only for staff.
     fileprivate func redactedForRequester() -> NewCase {
         var shown = customerFields
         shown.links.removeAll { $0.kind == .relatedTo }
@@ -54,7 +55,7 @@ extension NewCase {
 }
 
 extension CaseMessage {
-    /// What was said in a call is known by what staff noted of it.
+    /// Removes a call's text and internal details, because they are the staff's notes.
     fileprivate func redactedForRequester() -> CaseMessage {
         guard let interaction, interaction.channel == .call else { return self }
         var shown = self
@@ -72,7 +73,8 @@ extension CaseMessage {
 }
 
 extension [NamedValue] {
-    /// Of a call's details those that the caller knows: named one by one, so that a new one is hidden at first.
+    /// The call details that the caller already knows. This is an allowlist, so new details are
+    /// hidden by default.
     fileprivate var ofCallForRequester: [NamedValue] {
         let known: Set<String> = [
             "from", "to", "direction", "startedAt", "endedAt", "durationSeconds",
@@ -87,15 +89,15 @@ extension CaseRecord {
         var shown = customerFields
         shown.links.removeAll { $0.kind == .relatedTo }
         if channel == .call { shown.channelInfo = channelInfo.ofCallForRequester }
-        // Only the end of the reopen window concerns the customer.
+        // The only due time that the customer sees is the end of the reopen window.
         if status != .resolved { shown.dueAt = nil }
         return shown
     }
 }
 
 extension CaseEvent {
-    /// Whether the raw message is the requester's to read: of what was said to them or by them, and of no call, whose
-    /// record is our side's.
+    /// Whether the requester may read the raw message. True for messages to or from them, except
+    /// call records, which are internal.
     var showsRawToRequester: Bool {
         switch self {
         case .created(let new): new.firstMessage.interaction?.channel != .call

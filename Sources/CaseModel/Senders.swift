@@ -1,8 +1,8 @@
 import ClusterPrimitives
 
-/// People and machines that write to a case beside its customer.
+/// Manages the senders on a case other than its customer.
 extension CaseRecord {
-    /// The part that staff have given a mail address in this case.
+    /// Returns how staff have classified `address` on this case.
     package func kind(ofSender address: String) -> SenderKind {
         senders.first { $0.address.isSameAddress(as: address) }?.kind ?? .other
     }
@@ -34,19 +34,20 @@ extension CaseRecord {
         setCopies(copies, byStaff: false)
     }
 
-    /// Drops all marks: they said how senders stand to a customer whom the case no longer has.
+    /// Clears all sender classifications, because they referred to the case's previous customer.
     mutating func forgetSenders() {
         for sender in senders { mark(Sender(address: sender.address, kind: .other)) }
     }
 
-    /// The customer of a case that begins with this message. Only a mail that is not forged counts as its address's.
+    /// Returns the requester for a new case split off from `message`. The sender's address is
+    /// trusted only for mail that is not forged.
     fileprivate func author(of message: CaseMessage) -> Requester {
         func info(_ name: String) -> String? {
             message.interaction?.info.first { $0.name == name }?.value
         }
         guard !message.from.isEmpty else { return requester }
         let isBelieved = message.interaction.map { $0.channel == .email && !$0.isForged } ?? false
-        // A form or a group writes for the person whom it names.
+        // If a form or group relayed the mail, use the address of the person that it names.
         let address = info("through") == nil ? message.from : info("from") ?? message.from
         if isBelieved, info("through") == nil, kind(ofSender: address) == .customer {
             return requester
@@ -59,7 +60,8 @@ extension CaseRecord {
         )
     }
 
-    /// Takes the people in copy from a mail. Participants stay in when the customer leaves them out, until staff do.
+    /// Sets the Cc list from a mail. Only staff can remove a marked participant; a customer's mail
+    /// that omits one does not.
     mutating func setCopies(_ addresses: [String], byStaff: Bool) {
         copies = addresses
         guard !senders.isEmpty else { return }
@@ -75,19 +77,22 @@ extension CaseRecord {
 }
 
 extension CaseCommand {
-    /// The second half of a split: makes a case of a message. Its first line is the title: the subject is the old matter's.
+    /// Builds the second step of a split: the command that creates a case from a message. The title
+    /// is the message's first line, because its subject belongs to the old case.
     /// - Parameters:
-    ///   - message: from outside, with its raw message; `from` is empty if the customer wrote it.
-    ///   - record: the case that has the message.
-    ///   - queue: takes the new case.
-    /// - Returns: a create by the message's channel. The new case names nothing of the old one but its id, for staff.
+    ///   - message: an incoming message with its raw bytes. `from` is empty if the customer wrote
+    ///     it.
+    ///   - record: the case that contains the message.
+    ///   - queue: the queue for the new case.
+    /// - Returns: a create command whose actor is the message's channel. The new case refers to the
+    ///   old one only through a staff-only link.
     package func creation(
         from message: CaseMessage,
         of record: CaseRecord,
         in queue: QueueFacts
     ) -> CaseCommand {
         var first = CaseMessage(text: message.text, interaction: message.interaction)
-        // Those in copy belong to the old matter.
+        // The Cc recipients belong to the old case.
         first.interaction?.info.removeAll {
             [Interaction.copy, Interaction.answersOurs].contains($0.name)
         }
@@ -106,7 +111,8 @@ extension CaseCommand {
                 origin: "split by \(actor.id)"
             ),
             action: .create(new),
-            // Another salt, or the new case would keep the old one's after its erasure.
+            // Derive a different salt, so that the old case's salt does not survive in the new case
+            // after an erasure.
             salt: Array(SHA256Digest(hashing: salt).bytes.prefix(CaseLimits.saltBytes))
         )
     }

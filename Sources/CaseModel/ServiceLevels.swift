@@ -1,7 +1,7 @@
 import ClusterPrimitives
 
 extension QueueService {
-    /// How soon something is promised for a priority; nil for no promise.
+    /// Returns the service level's time limit for a priority, or nil if none is configured.
     package func time(for promise: ServicePromise, _ priority: Priority) -> TimeSpan? {
         let fitting = levels.filter { $0.promise == promise }
         let level =
@@ -11,10 +11,10 @@ extension QueueService {
 }
 
 extension ServiceClock {
-    /// The stage that the next mark sets.
+    /// The stage that the clock advances to next.
     var nextStage: Stage { stage == .running && nearAt < dueAt ? .near : .late }
 
-    /// When it is to be marked next; nil once it is late, and while it stands.
+    /// The time at which the clock advances to `nextStage`. Nil if it is paused or already late.
     package var nextAt: Timestamp? {
         let at = nextStage == .near ? nearAt : dueAt
         return stage == .late || at == .distantFuture ? nil : at
@@ -22,12 +22,13 @@ extension ServiceClock {
 }
 
 extension ServiceClock.Stage: Comparable {
-    /// By how much is over.
+    /// Orders stages by elapsed time: running, near, late.
     package static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 
 extension CaseRecord {
-    /// What was promised there; nil where nobody waits, or nothing was.
+    /// Returns the service-level clock for `goal`. Nil if the customer is not waiting or no service
+    /// level applies.
     package func clock(_ goal: ServiceGoal) -> ServiceClock? {
         switch goal {
         case .answer: answerClock
@@ -35,19 +36,19 @@ extension CaseRecord {
         }
     }
 
-    /// When a promise is broken; nil while its clock stands, as in the bin.
+    /// Returns the deadline for `goal`. Nil while its clock is paused or the case is in the bin.
     package func promisedAt(_ goal: ServiceGoal) -> Timestamp? {
         guard status != .deleted else { return nil }
         return clock(goal).flatMap { $0.dueAt == .distantFuture ? nil : $0.dueAt }
     }
 
-    /// When the first promise is broken.
+    /// The earliest service-level deadline.
     package var promisedAt: Timestamp? {
         guard let answer = promisedAt(.answer) else { return promisedAt(.solution) }
         return min(answer, promisedAt(.solution) ?? answer)
     }
 
-    /// Marks a clock whose next time has come.
+    /// Advances the clock for `goal` to its next stage.
     mutating func mark(_ goal: ServiceGoal) {
         guard let stage = clock(goal)?.nextStage else { return }
         switch goal {
@@ -56,7 +57,7 @@ extension CaseRecord {
         }
     }
 
-    /// The same case with the times that its queue sets now.
+    /// Returns the case with its deadlines recomputed from the queue's current settings.
     package func renewed(_ service: QueueService?, at: Timestamp) -> CaseRecord {
         var record = self
         record.setClocks(service, at: at)
@@ -64,9 +65,10 @@ extension CaseRecord {
         return record
     }
 
-    /// What is promised as the case stands now. New levels and hours hold from a case's next change on.
+    /// Recomputes the service-level clocks. New service levels and opening hours take effect at a
+    /// case's next change.
     mutating func setClocks(_ service: QueueService?, at: Timestamp) {
-        // In the bin they stand as they were.
+        // The clocks are frozen while the case is in the bin.
         guard status != .deleted else { return }
         if !status.isLive { waitsSince = nil }
         let isWorkedOn = status.isLive && status != .parked && status != .pending
@@ -116,7 +118,8 @@ extension CaseRecord {
         return ServiceClock(
             nearAt: end(of: near),
             dueAt: end(of: within.milliseconds),
-            // A late promise was counted, so it stays late. A warning stays as long as it is true, also over a pause.
+            // A late clock stays late, because the miss was already counted. A warning stays as
+            // long as it applies, even across a pause.
             stage: before?.stage == .late ? .late : min(before?.stage ?? .running, reached)
         )
     }

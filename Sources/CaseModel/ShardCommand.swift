@@ -8,13 +8,15 @@ extension Epoch: Comparable {
 }
 
 extension IdempotencyScope {
-    /// What the principals of channels begin with: `channel:email`.
+    /// The prefix of channel principals, as in `channel:email`.
     package static let channelPrefix = "channel:"
 
-    /// The key is a contact's own (a Message-ID, a chat's or call's id), and its channel the principal.
+    /// True if the principal is a channel. The key is then a contact's Message-ID, chat ID or call
+    /// ID.
     package var isContact: Bool { principal.rawValue.hasPrefix(Self.channelPrefix) }
 
-    /// The table's key: SHA-256 over the three parts, each with its length. Its first 8 bytes choose a create's shard.
+    /// The key in the idempotency table: SHA-256 over the length-prefixed principal, method and
+    /// key. Its first 8 bytes select the shard for a new case.
     package var digest: SHA256Digest {
         var writer = ByteWriter(reserving: 256)
         writer.write(principal.rawValue)
@@ -35,7 +37,7 @@ extension QueueServices {
 }
 
 extension ShardCommand {
-    /// The cluster version that the command tells its shard of, if any.
+    /// The cluster version that the command carries to its shard, if any.
     package var clusterVersion: ClusterVersion? {
         switch self {
         case .onCase(let command, _): command.clusterVersion

@@ -1,8 +1,9 @@
 import ClusterPrimitives
 
 extension CaseRecord {
-    /// When the customer is reminded, and when nobody waits any longer: from the arrival of the last word of staff, else from
-    /// when the wait began. Computed anew with each change, so that new settings hold from a case's next change on.
+    /// Sets the reminder time and the time at which waiting ends. Both count from the delivery of
+    /// the last staff message, or otherwise from the start of the wait. They are recomputed on
+    /// every change, so new settings take effect at a case's next change.
     mutating func setSilenceTimes(_ service: QueueService?) {
         guard let silence, status != .deleted else { return }
         let isAsked = pendingReason == .requester

@@ -1,33 +1,34 @@
 import ClusterPrimitives
 
-/// An instant at which the coordinator has something to do about a case.
+/// A time at which the coordinator must act on a case.
 package struct CaseTimer: Hashable, Sendable {
-    /// What is to be done. The raw values are stored; never renumber.
+    /// The action to take. The raw values are stored, so never renumber them.
     package enum Kind: UInt8, CaseIterable, Sendable {
-        /// Close what was resolved, and not answered.
+        /// Closes a resolved case that got no reply.
         case close = 1
-        /// Take up what was parked until now.
+        /// Resumes a parked case.
         case resume = 2
-        /// Take back an offer that was not accepted.
+        /// Withdraws an offer that was not accepted in time.
         case decline = 3
-        /// Mark a case whose customer waits for an answer: nearly too long, or too long.
+        /// Marks the reply deadline as near or missed.
         case answer = 4
-        /// The same for a solution.
+        /// Marks the solution deadline as near or missed.
         case solution = 5
-        /// Have an urgent case call for help.
+        /// Raises a help call for an urgent case.
         case urgent = 6
-        /// Empty the bin of it.
+        /// Erases a case whose time in the bin has expired.
         case erase = 7
-        /// Take the names of an erased case's people out of the feed.
+        /// Removes an erased case's customer names from the feed.
         case forget = 8
-        /// Remind a customer who has not answered.
+        /// Reminds a customer who has not replied.
         case remind = 9
-        /// Wait no longer for what did not come.
+        /// Stops waiting for a reply that never arrived.
         case silence = 10
-        /// End the time in which a move to another queue can be taken back.
+        /// Ends the period in which a move to another queue can be undone.
         case settle = 11
 
-        /// Its queue says when it is due, and may say something else by then.
+        /// True if the due time depends on the queue's settings, which may change before the timer
+        /// fires.
         package var isByQueue: Bool {
             switch self {
             case .answer, .solution, .remind, .silence: true
@@ -36,7 +37,7 @@ package struct CaseTimer: Hashable, Sendable {
         }
     }
 
-    /// When.
+    /// The due time.
     package var at: Timestamp
     package var kind: Kind
 
@@ -45,8 +46,8 @@ package struct CaseTimer: Hashable, Sendable {
         self.kind = kind
     }
 
-    /// The action that a sweep carries out on the case when this timer is due; nil where it changes nothing that
-    /// anybody did.
+    /// The action that a sweep performs when this timer is due. Nil for timers that only do
+    /// internal cleanup.
     package func action(on record: CaseRecord, asOf sweep: Timestamp) -> CaseAction? {
         switch kind {
         case .close: .closeByTimer(asOf: sweep)
@@ -64,10 +65,10 @@ package struct CaseTimer: Hashable, Sendable {
 }
 
 extension CaseRecord {
-    /// All timers of the case: nothing else says when something is due.
+    /// All timers of the case. This is the only source of due times.
     package var timers: [CaseTimer] {
         if status == .deleted {
-            // Nothing changes an erased case any more: its last change is the erasure.
+            // An erased case never changes again, so `updatedAt` is the time of the erasure.
             return [
                 eraseAt.map { CaseTimer(at: $0, kind: .erase) }
                     ?? CaseTimer(at: updatedAt + CaseLimits.farewellTime, kind: .forget)

@@ -1,10 +1,10 @@
 import ClusterPrimitives
 
 extension CaseStatus {
-    /// Somebody may still have to act: before resolved.
+    /// True for the statuses before `resolved`, in which the case may still need work.
     package var isLive: Bool { rawValue <= CaseStatus.pending.rawValue }
 
-    /// Exactly one owner in these, none in new and escalated.
+    /// True for the statuses that require exactly one owner. New and escalated cases have none.
     package var hasOwner: Bool {
         switch self {
         case .assigned, .open, .parked, .pending, .resolved: true
@@ -13,8 +13,8 @@ extension CaseStatus {
     }
 }
 
-/// A name that is compared by its bytes. `String`'s own comparison folds composed letters by the Unicode tables of the build,
-/// so two nodes of different builds, and SQLite beside them, could disagree.
+/// A name that is compared bytewise. `String` comparison normalises text with the build's Unicode
+/// tables, so different builds could disagree with each other and with SQLite.
 package protocol ByteName: Hashable, Comparable, Sendable, CustomStringConvertible, ProtoWrapper
 where RawValue == String {
     /// Wraps at most `CaseLimits.nameBytesMax` bytes of UTF-8.
@@ -34,7 +34,7 @@ extension ByteName {
     }
 }
 
-/// An actor's name: a directory entry's, or an address as a URI (`mailto:`, `tel:`).
+/// An actor's ID: the name of a directory entry, or a `mailto:` or `tel:` URI.
 package struct PrincipalID: ByteName {
     package let rawValue: String
     package init(_ rawValue: String) { self.rawValue = rawValue }
@@ -52,48 +52,56 @@ package struct QueueID: ByteName {
     package init(_ rawValue: String) { self.rawValue = rawValue }
 }
 
-/// The limits of what a case takes. Each is checked before anything is proposed and again in `decide`.
+/// The limits on a case's contents. Each is checked before a command is proposed, and again in
+/// `decide`.
 package enum CaseLimits {
-    /// Bytes of a principal's, team's, queue's, tag's or field's name: room for any mail address (RFC 5321: 254).
+    /// The maximum size of a principal, team, queue, tag or field name. Any mail address fits (RFC
+    /// 5321 allows 254 bytes).
     package static let nameBytesMax = 320
-    /// Bytes of a title: a subject of three folded lines.
+    /// The maximum size of a title, enough for a subject folded over three lines.
     package static let titleBytesMax = 1_024
-    /// Bytes of a comment, note, reason or message: a long mail's text; longer ones are cut by intake.
+    /// The maximum size of a comment, note, reason or message, enough for a long mail. Intake
+    /// truncates longer text.
     package static let textBytesMax = 256 * 1_024
-    /// Bytes of a raw message kept with a case.
+    /// The maximum size of a raw message stored with a case.
     package static let rawBytesMax = 4 * 1_024 * 1_024
-    /// Tags on one case.
+    /// The maximum number of tags per case.
     package static let tagsMax = 64
-    /// Custom fields on one case.
+    /// The maximum number of custom fields per case.
     package static let fieldsMax = 64
-    /// Bytes of a custom field's value.
+    /// The maximum size of a custom field's value.
     package static let fieldValueBytesMax = 4_096
-    /// Further queues that a new case is shown in.
+    /// The maximum number of additional queues in which a new case is shown.
     package static let alsoForMax = 8
-    /// Links of one case; a follow-up's link back still fits when this is reached.
+    /// The maximum number of links per case. Links to follow-ups are counted separately.
     package static let linksMax = 256
-    /// People who get an answer in copy: beyond so many it is a newsletter.
+    /// The maximum number of Cc recipients. More would amount to a mass mailing.
     package static let copiesMax = 20
-    /// Marked senders on one case: everybody in copy, and as many again.
+    /// The maximum number of classified senders per case: all Cc recipients plus as many others.
     package static let sendersMax = 2 * copiesMax
-    /// Attachments described with one message.
+    /// The maximum number of attachments listed for one message.
     package static let attachmentsMax = 256
-    /// Bytes of an idempotency key: the longest legal Message-ID line (RFC 5322: 998).
+    /// The maximum size of an idempotency key. The longest legal Message-ID line fits (RFC 5322
+    /// allows 998 bytes).
     package static let keyBytesMax = 1_000
-    /// Bytes of the salt that a content's hash is taken with.
+    /// The size of the salt for content digests.
     package static let saltBytes = 16
-    /// How long a case stays in the bin before it is erased: a mistake shows within a month.
+    /// How long a case stays in the bin before it is erased. A month is enough to notice a mistake.
     package static let binTime = TimeSpan.days(30)
-    /// A solved case waits at least so long after a thank-you: whoever has just written may still have forgotten something.
+    /// The minimum time before a resolved case closes after a thank-you, in case the customer has
+    /// more to add.
     package static let thankYouTime = TimeSpan.days(1)
-    /// How long whoever moved a case to another queue can take it back: a wrong click is noticed within minutes.
+    /// How long an agent can undo moving a case to another queue. A wrong click is noticed within
+    /// minutes.
     package static let takeBackTime = TimeSpan.seconds(600)
-    /// After an erasure the feed says for so long whose case it was: customers who watch it learn that it is gone.
+    /// How long the feed keeps an erased case's requester, so that their open watches learn that
+    /// the case is gone.
     package static let farewellTime = TimeSpan.seconds(10)
 }
 
 extension PrincipalID {
-    /// The principal for a name that nobody can prove. Cut by scalars, which every replica counts alike.
+    /// Returns the principal for an unverified name. Truncates by Unicode scalars, so all replicas
+    /// get the same result.
     package static func unverified(_ name: String) -> PrincipalID {
         let prefix = "unverified:"
         var kept = name

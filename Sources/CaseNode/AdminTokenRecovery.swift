@@ -7,25 +7,26 @@ import Glibc
 import ReplicaDriver
 import ShardRuntime
 
-/// A new admin token where the last one is lost: whoever owns a node's disk owns the cluster.
+/// Issues a new admin token when the last one is lost. Access to a node's disk counts as proof of
+/// owning the cluster.
 ///
-/// In two steps, since nobody can be asked while all admins are locked out. The command leaves the token in the data
-/// directory of a node that is stopped; when the node starts, it has the cluster take the token, as any other change of the
-/// directory. Until then the file has a name of its own, so that a start that is cut short takes it up again.
+/// Recovery has two steps, because no admin can make a call. First, the command writes a token to
+/// the data directory of a stopped node. Then, at start-up, the node proposes the token as a normal
+/// directory change. The file has a temporary name until then, so an interrupted start retries.
 package enum AdminTokenRecovery {
-    /// How long a node waits before it asks the cluster again, in milliseconds.
+    /// The delay between attempts to propose the token.
     private static let pauseMilliseconds: Int64 = 500
 
-    /// Leaves a new token in a node's data directory.
-    /// - Returns: the file that it is in, as soon as the node has started.
-    /// - Throws: where the directory is no node's, or is in use.
+    /// Writes a new token to a node's data directory.
+    /// - Returns: the path at which the token will be once the node has started.
+    /// - Throws: if `path` is not a node's data directory, or is in use.
     package static func prepare(dataDirectory path: String) throws -> String {
         let directory = try DataDirectory.existing(at: path)
         defer { directory.release() }
         let secret = TokenSecret.make()
         let prepared = directory.newAdminTokenPath
         try DataDirectory.writeDurably(Array((secret.text + "\n").utf8), to: prepared, mode: 0o600)
-        // Run by root, it makes a file that the node has to read.
+        // If root runs this command, the node's user must still be able to read the file.
         var owner = stat()
         guard stat(path + "/identity", &owner) == 0,
             chown(prepared, owner.st_uid, owner.st_gid) == 0
@@ -35,7 +36,8 @@ package enum AdminTokenRecovery {
         return directory.adminTokenPath
     }
 
-    /// Has the cluster take a token that was left for it. Returns when it has, or there is none.
+    /// Registers the token that `prepare` wrote, if there is one, and waits until the cluster
+    /// accepts it.
     static func finish(_ parts: NodeAssembly, _ system: GroupRoute<SystemMachine>) async {
         let directory = parts.directory
         guard access(directory.newAdminTokenPath, F_OK) == 0 else { return }
@@ -52,7 +54,7 @@ package enum AdminTokenRecovery {
                 metadata: ["file": "\(directory.adminTokenPath)", "admin": "\(admin)"]
             )
         } catch is CancellationError {
-            // The node stops: its next start goes on.
+            // The node is stopping. The next start retries.
         } catch {
             parts.logger.error(
                 "the new admin token can't be taken",
@@ -61,14 +63,15 @@ package enum AdminTokenRecovery {
         }
     }
 
-    /// - Returns: whose it is. The directory's evidence names them, and the node's disk as the place that it came from.
+    /// - Returns: the admin who owns the token. The directory's audit log records that admin, with
+    ///   the node's disk as the origin.
     private static func issue(
         _ secret: TokenSecret,
         to system: GroupRoute<SystemMachine>,
         by node: NodeID
     ) async throws -> PrincipalID {
         while true {
-            // There always is one: the last admin can't be removed.
+            // An admin always exists, because the last one cannot be removed.
             let admins = system.machine.state.principals.filter { $0.role == .admin }.map(\.id)
             if let admin = admins.first(where: { $0 == ClusterBootstrap.admin }) ?? admins.first {
                 let token = NewToken(
@@ -90,10 +93,11 @@ package enum AdminTokenRecovery {
                 switch outcome {
                 case .success(.accepted): return admin
                 case .success(.refused(let refusal)): throw refusal
-                case .failure: break  // Sent again, it is the same token.
+                // Retrying is safe, because the token and its ID stay the same.
+                case .failure: break
                 }
             }
-            // Until the node leads the system group: nothing tells of that from outside.
+            // Poll, because there is no notification when the system group can accept the proposal.
             try await Task.sleep(for: .milliseconds(pauseMilliseconds))
         }
     }

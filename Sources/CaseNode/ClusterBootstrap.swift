@@ -8,25 +8,26 @@ import RaftCore
 import ReplicaDriver
 import ShardRuntime
 
-/// The first start: founds the cluster with an admin, whose token the founding node leaves in its data
-/// directory.
+/// Bootstraps the cluster at first start. Creates the first admin and writes their token to the
+/// bootstrapping node's data directory.
 ///
-/// Of several nodes whichever leads the system group founds; the group takes one founding and refuses others.
+/// With several nodes, the system group's leader bootstraps. The group accepts only one bootstrap
+/// command.
 struct ClusterBootstrap {
-    /// How long a node that does not lead waits before it looks again, in milliseconds.
+    /// The polling interval of a node that waits for the bootstrap.
     static let pauseMilliseconds: Int64 = 50
     /// The first admin's name in the directory.
     static let admin = PrincipalID("admin")
 
     let parts: NodeAssembly
     let system: ReplicaHost<SystemMachine>
-    /// Where others would reach a node that founds alone; nil where they can't.
+    /// The peer address of a node that bootstraps alone. Nil if other nodes cannot connect to it.
     let ownPeerAddress: String?
 
     private var isFounded: Bool { system.machine.state.cluster != nil }
 
-    /// Returns when the cluster is founded, as far as this node knows; a first start that was cut short is
-    /// taken up again.
+    /// Returns once this node knows that the cluster is bootstrapped. Resumes an interrupted first
+    /// start.
     func run() async throws {
         guard !parts.directory.isJoiner else { return try await beTakenIn() }
         let isFirst = !isFounded
@@ -37,8 +38,9 @@ struct ClusterBootstrap {
                 metadata: ["nodes": "\(others.map { "\($0.id)" }.joined(separator: " "))"]
             )
         }
-        // Alone, the log may hold a founding that the store has not applied yet: a linearizable read waits
-        // for it. With others, the store's own word is enough to go on: the rest comes from them.
+        // A single node's log may hold a bootstrap entry that is not applied yet, so wait for it
+        // with a linearizable read. A node with peers can rely on its store, because the peers send
+        // it the rest.
         while !isFounded || others.isEmpty && parts.knownMembers.count <= 1 {
             guard try await leads() else {
                 try await Task.sleep(for: .milliseconds(Self.pauseMilliseconds))
@@ -51,7 +53,8 @@ struct ClusterBootstrap {
         try markFounded()
     }
 
-    /// A node that joins waits until the cluster has sent it the system group's state, which names it.
+    /// Waits until this joining node has received the system group's state, which lists it as a
+    /// member.
     private func beTakenIn() async throws {
         if !isFounded {
             parts.logger.notice(
@@ -63,13 +66,13 @@ struct ClusterBootstrap {
         try markFounded()
     }
 
-    /// From now on the log must be there.
+    /// Writes the marker file that makes a missing log an error at later starts.
     private func markFounded() throws {
         guard access(parts.directory.foundedPath, F_OK) != 0 else { return }
         try DataDirectory.writeDurably([], to: parts.directory.foundedPath, mode: 0o644)
     }
 
-    /// Whether this node leads the system group now, after an election if there is one.
+    /// Whether this node leads the system group. Waits for any election in progress.
     private func leads() async throws -> Bool {
         let failure = await withCheckedContinuation {
             (waiter: CheckedContinuation<ReplicaFailure?, Never>) in
@@ -110,13 +113,15 @@ struct ClusterBootstrap {
             )
         case .success(.refused(.alreadyInitialized)): break
         case .success(.refused(let refusal)): throw refusal
-        // Another leads by now, who has the founding in its log or makes one.
+        // Leadership changed. The new leader either has the bootstrap entry in its log or proposes
+        // its own.
         case .failure(.notLeader), .failure(.outcomeUnknown): break
         case .failure(let failure): throw failure
         }
     }
 
-    /// The founders. Each tells by itself where clients reach it; until then the others' addresses stand there.
+    /// The initial members. Other nodes' peer addresses are placeholders until each reports its own
+    /// client address.
     private var members: [Member] {
         let (configuration, node) = (parts.configuration, parts.directory.nodeID)
         let address = parts.clientAddress
@@ -140,7 +145,8 @@ struct ClusterBootstrap {
         }
     }
 
-    /// The token is durable before the cluster knows it, so that a cut start never locks the admin out.
+    /// Reads or creates the admin token. It is synced to disk before it is proposed, so a crash
+    /// cannot lock the admin out.
     private func adminSecret() throws -> TokenSecret {
         let path = parts.adminTokenPath
         if access(path, F_OK) == 0 {
@@ -155,7 +161,8 @@ struct ClusterBootstrap {
         return secret
     }
 
-    /// Another node's founding won: a token of this one's making opens nothing.
+    /// Deletes this node's admin token if it is invalid because another node bootstrapped the
+    /// cluster.
     private func dropUnusedToken() throws {
         let path = parts.directory.adminTokenPath
         guard parts.configuration.adminTokenPath.isEmpty, access(path, F_OK) == 0 else { return }

@@ -4,7 +4,8 @@ import Logging
 import ShardRuntime
 
 extension ServiceContext {
-    /// Begins to give away all that this node leads: its clock is wrong.
+    /// Starts to transfer leadership of all groups that this node leads. Called when the node's
+    /// clock is wrong.
     @Sendable
     func handOver() {
         for shard in shards where shard.leader == node { shard.local?.handOver() }
@@ -12,13 +13,14 @@ extension ServiceContext {
     }
 }
 
-/// The first step of a stop: has other nodes take over every group that this one leads, the coordinator's among
-/// them, and waits until that has come about. Calls are served meanwhile.
+/// The first step of a graceful shutdown. Transfers leadership of all groups, including the system
+/// group (and so the coordinator), to other nodes and waits for the transfers. The node keeps
+/// serving calls meanwhile.
 struct LeadershipDrain {
-    /// How long it may take, in milliseconds: several tries of an election timeout each. Whoever is not rid of a
-    /// group by then leaves it to the others' election, as a killed node would.
+    /// The timeout in milliseconds. It allows several attempts of one election timeout each. Groups
+    /// that are not transferred by then hold an election, as they would after a crash.
     static let millisecondsMax: Int64 = 3_000
-    /// How often is looked whether it has come about, in milliseconds: a fraction of what it takes.
+    /// The polling interval in milliseconds, a fraction of a transfer's duration.
     static let lookMilliseconds: Int64 = 5
 
     let context: ServiceContext
@@ -31,7 +33,7 @@ struct LeadershipDrain {
             do {
                 try await Task.sleep(for: .milliseconds(Self.lookMilliseconds))
             } catch {
-                break  // Whoever waits for the stop has lost patience.
+                break  // The shutdown task was cancelled.
             }
         }
         let left = ledHere
@@ -45,7 +47,7 @@ struct LeadershipDrain {
         }
     }
 
-    /// Every group has a leader that this node knows, which is another one: so that its callers can be told.
+    /// True once every group has a known leader on another node, so that callers can be redirected.
     private var isOver: Bool {
         let leaders = context.shards.compactMap { $0.local?.leadership.leader }
         let known = context.shards.count { $0.local != nil }

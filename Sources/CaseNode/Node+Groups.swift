@@ -5,9 +5,9 @@ import RPC
 import RaftCore
 import ShardRuntime
 
-/// A node's groups, as it starts.
+/// Creates the node's Raft groups at startup.
 extension Node {
-    /// Makes the system group's replica, which founds the cluster or catches up with it.
+    /// Creates the system group's replica, which bootstraps the cluster or catches up with it.
     static func system(
         _ factory: ReplicaFactory,
         _ network: PeerNetwork?
@@ -38,7 +38,7 @@ extension Node {
         }
     }
 
-    /// The way to the system group, wherever it is led.
+    /// Creates the route that sends requests to the system group's current leader.
     static func route(
         _ system: ReplicaHost<SystemMachine>,
         _ node: NodeID,
@@ -53,7 +53,7 @@ extension Node {
         ) { system.machine.state.activeMembers.map(\.id) }
     }
 
-    /// Makes the replicas of the shards that this node holds; the system group says which.
+    /// Creates replicas of the shards that the system group assigns to this node.
     static func replicaManager(
         _ factory: ReplicaFactory,
         _ network: PeerNetwork?,
@@ -62,7 +62,7 @@ extension Node {
         do {
             let count = system.machine.state.shardCount
             let asked = factory.parts.configuration.shardCount
-            // The default asks for nothing.
+            // The default value counts as "not specified", so it is accepted for any cluster.
             guard asked == count || asked == NodeConfiguration().shardCount else {
                 throw ConfigurationError(
                     option: "shards",

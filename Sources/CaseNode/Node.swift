@@ -17,31 +17,33 @@ import ServiceLifecycle
 import ShardRuntime
 import Synchronization
 
-/// One node: the data directory, the log, the replicas, the services, the coordinator.
+/// A cluster node, with its data directory, log, replicas, services and coordinator.
 ///
-/// Promises: what a client was told is accepted is in the log on stable storage; a failed sync or a failed
-/// apply ends the process (`NodeExit.storage`) before anything else is answered.
+/// Every write acknowledged to a client is in the log on stable storage. If a sync or an apply
+/// fails, the process exits (`NodeExit.storage`) before it sends another response.
 package final class Node: Service, Sendable {
-    /// How long calls may go on after a stop was asked for, in seconds.
+    /// How long calls may continue after a shutdown is requested, in seconds.
     static let drainSeconds: Int64 = 10
-    /// Bytes of a request that nobody needs a token for: the name of a service, or of a message.
+    /// The size limit in bytes for requests that need no token. They contain only a service name or
+    /// a message name.
     static let openRequestBytesMax = 4 << 10
-    /// Bytes that clients' connections may hold together; see `MemoryBudget`. Ten of the largest contacts at once.
+    /// The memory limit in bytes for all client connections together; see `MemoryBudget`. It allows
+    /// ten concurrent contacts of maximum size.
     static let connectionBytesMax = 256 << 20
 
-    /// The address that clients reach it at.
+    /// The address on which the node listens for clients.
     package let address: String
-    /// The time that it stamps, which need not be what its machine's clock shows.
+    /// The time that the node uses for timestamps. It can differ from the machine's clock.
     package var time: Timestamp { context.clock.now() }
-    /// What clients are told to connect to.
+    /// The address advertised to clients.
     package let clientAddress: String
-    /// Its certificate and key as PEM files; nil without TLS.
+    /// The paths of the node's certificate and key (PEM), or nil without TLS.
     package let certificate: (path: String, key: String)?
-    /// Where its first admin token stands.
+    /// The path of the file with the initial admin token.
     package let adminTokenPath: String
-    /// Where probes and metrics are served; nil for nowhere.
+    /// The address that serves health probes and metrics, or nil if they are not served.
     package let operationsAddress: String?
-    /// The places that the desk's listener has for connections.
+    /// The connection slots of the desk's listener.
     package var deskConnections: ConnectionTable { parts.places.desk }
 
     private let parts: NodeAssembly
@@ -60,13 +62,15 @@ package final class Node: Service, Sendable {
     private let health: HealthService
     private let operations: Operations
 
-    /// Opens or makes the data directory, recovers, founds a new cluster, and listens.
+    /// Opens or creates the data directory, recovers its state or bootstraps a new cluster, and
+    /// starts listening.
     /// - Parameters:
-    ///   - configuration: what this process is told.
-    ///   - logFiles: the replication log's files; another file system is for tests.
-    ///   - logger: where it reports; ids only, never a case's content.
-    /// - Returns: the node, listening.
-    /// - Throws: typed errors that say what to do; nothing was changed where the directory is foreign or newer.
+    ///   - configuration: the node's options.
+    ///   - logFiles: the file system for the replication log. Tests can replace it.
+    ///   - logger: the node's logger. It receives only ids, never case content.
+    /// - Returns: the listening node.
+    /// - Throws: typed errors that say what to do. A directory that belongs to another node or
+    ///   cluster, or has a newer format, is left unchanged.
     package static func start(
         _ configuration: NodeConfiguration,
         logFiles: any LogFileSystem = POSIXFileSystem(),
@@ -76,7 +80,7 @@ package final class Node: Service, Sendable {
         if configuration.listenPort == 0 {
             configuration.listenPort = try await freePort(configuration.listenHost)
         }
-        // Found out before anything is made or founded.
+        // Check the port before creating files or bootstrapping a cluster.
         try await requireFree(configuration.listenHost, configuration.listenPort)
         let directory = try openDirectory(configuration)
         let operations: Operations
@@ -127,7 +131,8 @@ package final class Node: Service, Sendable {
                 .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
                 .bind(host: host, port: port).get().close()
         } catch {
-            // Not the configuration's fault: whoever has the port may be about to end.
+            // This is not a configuration error, because the process that holds the port may be
+            // about to exit.
             throw RPCStatus(
                 .unavailable,
                 "can't listen on \(host):\(port): \(TransportError.systemWords(error))"
@@ -135,8 +140,9 @@ package final class Node: Service, Sendable {
         }
     }
 
-    /// A port that nobody has now. Chosen before anything else, since a founding cluster records its members'
-    /// addresses; should another process take it meanwhile, the start fails and says so.
+    /// Returns a port that is currently free. The port is chosen first because bootstrapping
+    /// records the members' addresses. If another process binds it meanwhile, startup fails with an
+    /// error.
     private static func freePort(_ host: String) async throws -> Int {
         let channel = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .bind(host: host, port: 0).get()
@@ -209,7 +215,7 @@ package final class Node: Service, Sendable {
         replicaManager.start()
         var router = RPCRouter()
         features.register(in: &router)
-        // Probes and tools that look around have no token.
+        // Health probes and reflection clients have no token.
         router.gate = nil
         router.messageBytesMax = Self.openRequestBytesMax
         health = HealthService()
@@ -280,19 +286,20 @@ package final class Node: Service, Sendable {
         operations.watch(livenessCheck)
     }
 
-    /// Whether a token opens anything: the first admin's may have been revoked.
+    /// Returns whether a token is valid. Even the initial admin token may have been revoked.
     package func knows(token text: String) -> Bool {
         let hash = TokenSecret(text: text).hash
         return context.system.machine.state.authenticate(tokenHash: hash, at: context.clock.now())
             != nil
     }
 
-    /// Takes renewed certificates for these too, and warns before they expire.
+    /// Watches the certificates of additional TLS contexts: reloads them when they are renewed, and
+    /// warns before they expire.
     package func watchCertificates(_ contexts: [TLSContext]) {
         for context in contexts { parts.certificates.add(context) }
     }
 
-    /// Serves until a graceful shutdown is asked for, then stops cleanly.
+    /// Serves until a graceful shutdown is requested, then stops cleanly.
     package func run() async throws {
         let (log, clock, logger) = (parts.log, context.clock, parts.logger)
         let steps = ClockStepReport(parts)
@@ -316,7 +323,8 @@ package final class Node: Service, Sendable {
             try await removal.orGracefulShutdown()
         } catch {
             marking.cancel()
-            // Removed: it leads nothing, and nobody speaks to it.
+            // A removed node leads no group and its peers ignore it, so there is no leadership to
+            // transfer.
             await stop(handsOver: false)
             throw error
         }
@@ -335,7 +343,8 @@ package final class Node: Service, Sendable {
         registration?.cancel()
         recovery.cancel()
         work.cancel()
-        // Others take over first, while every call is still served: who leads nothing can go unnoticed.
+        // Transfer leadership first, while still serving calls. A node that leads no group can stop
+        // without disruption.
         if handsOver { await LeadershipDrain(context: context).run(parts.logger) }
         await work.value
         clocks?.stop()
@@ -361,13 +370,13 @@ package final class Node: Service, Sendable {
 package enum NodeExit {
     /// The configuration or the data directory can't be used.
     package static let configuration: Int32 = 78
-    /// A disk failed while the node ran: what it was doing has no answer.
+    /// A disk failed while the node was running. Requests in flight got no response.
     package static let storage: Int32 = 74
-    /// The log or a store is damaged: nothing was started.
+    /// The node did not start because the log or a store is corrupt.
     package static let damaged: Int32 = 65
-    /// The node was a member, and was removed: nothing of it is needed any more.
+    /// The node was removed from the cluster. Its data is no longer needed.
     package static let removed: Int32 = 77
-    /// Anything else.
+    /// Any other failure.
     package static let failure: Int32 = 1
 }
 

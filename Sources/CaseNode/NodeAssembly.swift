@@ -14,7 +14,7 @@ import ReplicationLog
 import ShardRuntime
 import Synchronization
 
-/// The parts of a node, opened and recovered: what its replicas and services run on.
+/// The opened and recovered components that a node's replicas and services share.
 final class NodeAssembly: Sendable {
     let configuration: NodeConfiguration
     let directory: DataDirectory
@@ -37,7 +37,7 @@ final class NodeAssembly: Sendable {
     let recovery: ReplicaRecovery
     private let systemStore: SystemStore
     let systemMachine: SystemMachine
-    /// The address that clients are told.
+    /// The address advertised to clients.
     let clientAddress: String
     let onFailure: @Sendable (any Error) -> Void
 
@@ -77,7 +77,7 @@ final class NodeAssembly: Sendable {
             )
         }
         let onFailure: @Sendable (any Error) -> Void = { error in
-            // Nothing may be answered after a failed write: leave at once, without unwinding.
+            // No response may be sent after a failed write, so exit immediately without cleanup.
             logger.critical(
                 "the disk failed: the node stops so that nothing unsafe is acknowledged",
                 metadata: ["error": "\(error)"]
@@ -131,7 +131,8 @@ final class NodeAssembly: Sendable {
         readers.start()
     }
 
-    /// As this start is told, else as the cluster knows it, else this machine's own.
+    /// Returns the configured client address. If there is none, uses the host recorded in the
+    /// cluster, or loopback as a last resort.
     private static func clientAddress(
         _ configuration: NodeConfiguration,
         _ members: SystemState,
@@ -143,7 +144,8 @@ final class NodeAssembly: Sendable {
         return RPCTarget(host: host, port: configuration.listenPort).description
     }
 
-    /// By what clients may call this node, as far as it knows: for a certificate of its own making.
+    /// The known host names by which clients may reach this node. They go into the certificate that
+    /// the node generates.
     var hosts: [String] {
         let told = RPCTarget(clientAddress)?.host
         return Set([configuration.listenHost] + [told].compactMap { $0 })
@@ -153,13 +155,14 @@ final class NodeAssembly: Sendable {
     /// The members on record when the node starts; none in a new cluster.
     var knownMembers: [Member] { systemMachine.state.activeMembers }
 
-    /// Where the first admin's token stands, on the node that founds the cluster.
+    /// The path of the initial admin token on the node that bootstraps the cluster.
     var adminTokenPath: String {
         configuration.adminTokenPath.isEmpty
             ? directory.adminTokenPath : configuration.adminTokenPath
     }
 
-    /// Closes everything; `last` closes the stores, when lanes, log and readers have ended.
+    /// Closes all components. `last` must close the stores; it runs after the worker threads, the
+    /// log and the readers have stopped.
     func close(_ last: () throws -> Void) async {
         do {
             for lane in lanes { lane.close() }

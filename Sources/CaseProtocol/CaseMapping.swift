@@ -2,16 +2,17 @@ import CaseModel
 import ClusterPrimitives
 
 extension PBCase {
-    /// The case as a reader may see it: a requester gets what `redactedForRequester` leaves.
+    /// Converts a case for a reader. Unless `forStaff` is true, `redactedForRequester` is applied
+    /// first.
     package init(_ record: CaseRecord, forStaff: Bool) {
-        // Redacts here too, so that no caller can forget it.
+        // Redact here too, so that no caller can forget to.
         self.init(forStaff ? record : record.redactedForRequester())
         guard forStaff else {
             queuedAt = 0
             return
         }
         if record.status == .deleted { dueAt = record.eraseAt?.rawValue ?? 0 }
-        // Only the answer to Get has them.
+        // Only the response to `Get` includes `copies`.
         copies = []
         noAnswer = record.isUnanswered
         silenceSolves = record.silence?.solvedFor != nil
@@ -33,7 +34,8 @@ extension PBCase {
 }
 
 extension PBCase {
-    /// Another team's case, as far as an agent who serves its customer may know it.
+    /// Creates the outline of another team's case: the fields visible to an agent who serves the
+    /// same customer.
     package init(outline record: CaseRecord) {
         self.init()
         isOutline = true
@@ -46,7 +48,6 @@ extension PBCase {
 }
 
 extension PBCaseLink {
-    /// The same link.
     package init(_ link: CaseLink) {
         self.init()
         kind = PBLinkKind(link.kind)
@@ -54,7 +55,7 @@ extension PBCaseLink {
         entry = link.entry
     }
 
-    /// Refuses a bad kind or id.
+    /// Converts the link to the model type. Throws if its kind or id is invalid.
     package func model(_ field: String) throws(RequestFault) -> CaseLink {
         CaseLink(
             kind: try kind.required("\(field).kind"),
@@ -65,7 +66,7 @@ extension PBCaseLink {
 
 extension PBEscalationTarget {
 
-    /// Refuses an absent target.
+    /// Converts the target to the model type. Throws if no target is set.
     package func model(_ field: String) throws(RequestFault) -> EscalationTarget {
         switch target {
         case .queue(let name):
@@ -84,7 +85,7 @@ extension PBEscalationTarget {
 }
 
 extension PBReceipt {
-    /// What an accepted command answers.
+    /// Creates the response to an accepted command.
     package init(_ receipt: CaseReceipt, key: String) {
         self.init(receipt)
         caseID = receipt.id.description
@@ -93,7 +94,7 @@ extension PBReceipt {
 }
 
 extension CaseID {
-    /// Reads an id from a request's field, and names that field if it can't.
+    /// Parses an id from a request field. The error names the field.
     package init(field: String, _ text: String) throws(RequestFault) {
         guard !text.isEmpty else { throw RequestFault(field, "is required") }
         do {

@@ -1,23 +1,25 @@
 import CaseModel
 import ClusterPrimitives
 
-/// What the directory knows when a request is turned into a command.
+/// The directory lookups needed to turn a request into a command.
 package protocol DirectoryLookup {
     /// The queue of this name; the default queue for an empty name; nil if there is none.
     func queueFacts(named name: String) -> QueueFacts?
     /// The agent, supervisor or AI agent of this name.
     func agentFacts(named name: String) -> AgentFacts?
     func hasTeam(named name: String) -> Bool
-    /// Who a requester with this address and number is; nil if neither says anything.
+    /// Returns the requester identified by this mail address or phone number, or nil if neither
+    /// identifies one.
     func requesterPrincipal(address: String, phone: String) -> PrincipalID?
-    /// What the directory knows of a requester: a name for people, and the first mail address; empty where it knows none.
+    /// Returns a requester's display name and first mail address from the directory. Unknown values
+    /// are empty.
     func details(of requester: PrincipalID) -> (name: String, address: String)
-    /// The country whose national telephone numbers are understood; empty for none.
+    /// The country code assumed for national phone numbers, or empty if none is set.
     var countryCode: String { get }
 }
 
 extension PBCreateRequest {
-    /// The case to be, checked field by field.
+    /// Validates each field and returns the case to create.
     package func newCase(
         by actor: Actor,
         directory: some DirectoryLookup
@@ -49,7 +51,7 @@ extension PBCreateRequest {
         )
     }
 
-    /// What staff sort cases by is not the requester's to say.
+    /// Throws if a requester has set a field that only staff may set.
     private func requireNothingForStaff() throws(RequestFault) {
         let given: [(field: String, isGiven: Bool)] = [
             ("queue", !queue.isEmpty), ("priority", priority != .unspecified),
@@ -61,7 +63,8 @@ extension PBCreateRequest {
         }
     }
 
-    /// A requester's own token speaks for itself; anybody else says for whom.
+    /// Determines the case's requester. A caller with the requester role is the requester; other
+    /// callers must name one.
     private func requesterModel(
         by actor: Actor,
         directory: some DirectoryLookup
@@ -104,7 +107,7 @@ extension PBCreateRequest {
         guard let known = [name, address, phone].first(where: { !$0.isEmpty }) else {
             throw RequestFault("requester", "needs a principal, an address, a phone or a name")
         }
-        // Nobody can prove to be a bare name, so nobody sees the case as its requester.
+        // No caller can authenticate as an unverified principal, so no customer can read this case.
         return Requester(principal: .unverified(known), name: name, address: address, phone: phone)
     }
 }
@@ -198,7 +201,8 @@ extension PBUpdateAction {
 }
 
 extension String {
-    /// A telephone number in the one form that all spellings have; what is none is kept as typed, for people.
+    /// Normalizes a phone number to E.164. Text that is not a valid number is kept as typed, for
+    /// display.
     func number(
         _ field: String,
         _ directory: some DirectoryLookup

@@ -1,21 +1,21 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Where and when an event happened, beside the event itself.
+/// The metadata of an event in a case's history.
 package struct EntryContext: Sendable {
-    /// Its number within the case, from 1.
+    /// The entry's number within the case, starting at 1.
     package var number: UInt64
-    /// The case's version that it belongs to.
+    /// The case version that the event belongs to.
     package var version: UInt64
-    /// When, by the shard's time.
+    /// The shard's time when the event happened.
     package var at: Timestamp
     package var actor: PrincipalID
     package var role: Role
-    /// Through the link in a mail.
+    /// True if the actor signed in through the link in a mail.
     package var isByLink: Bool
-    /// Only staff may read it.
+    /// True if only staff may read the entry.
     package var isStaffOnly: Bool
-    /// A raw message stands behind it.
+    /// True if the original message is stored with the entry.
     package var hasRaw: Bool
 
     package init(
@@ -40,7 +40,8 @@ package struct EntryContext: Sendable {
 }
 
 extension PBEntry {
-    /// An event as one item of a history. The caller has redacted it for who reads.
+    /// Converts an event to a history entry. The caller must already have redacted the event for
+    /// the reader.
     package init(_ event: CaseEvent, _ context: EntryContext) {
         self.init()
         number = context.number
@@ -146,7 +147,8 @@ extension PBEntry {
         if let found = message.interaction { set(found) }
     }
 
-    /// The lines of a chat. Their times of day follow its beginning, also past midnight.
+    /// Parses the text as a chat transcript. Lines carry only a time of day, so the date comes from
+    /// `begunAt` and advances at midnight.
     private mutating func setChat(begunAt: Timestamp) {
         let day: Int64 = 86_400_000
         var last = begunAt.rawValue
@@ -186,7 +188,7 @@ extension PBEntry {
 }
 
 extension EscalationTarget {
-    /// `queue:billing`, `team:second-line` or `supervisor`.
+    /// The target as text, such as `queue:billing`, `team:second-line` or `supervisor`.
     var label: String {
         switch self {
         case .queue(let id): "queue:\(id)"

@@ -1,10 +1,11 @@
 import SwiftProtobuf
 
-/// An enumeration that clients and nodes share. The nodes' type has the same numbers, without "unspecified".
+/// A protocol enum with a matching model enum. The model enum has the same numbers, but no
+/// "unspecified" case.
 package protocol SharedEnumeration: SwiftProtobuf.Enum {}
 
 extension SharedEnumeration {
-    /// The nodes' value; nil if unset. An unknown number is refused, never guessed.
+    /// Returns the model's value, or nil if the field is unset. Throws on an unknown number.
     package func optional<Value: RawRepresentable<UInt8>>(
         _ field: String
     ) throws(RequestFault) -> Value? {
@@ -15,7 +16,7 @@ extension SharedEnumeration {
         return value
     }
 
-    /// The same for a field that must be set.
+    /// Returns the model's value. Throws if the field is unset or has an unknown number.
     package func required<Value: RawRepresentable<UInt8>>(
         _ field: String
     ) throws(RequestFault) -> Value {

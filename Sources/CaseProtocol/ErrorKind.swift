@@ -1,6 +1,7 @@
-/// Causes of errors, as stable words for programs. The desk has words of its own for each (`Phrases.words`), and does not compile without them.
+/// Stable, machine-readable error identifiers. Each needs a user-facing text in the desk
+/// (`Phrases.words`); the compiler enforces this.
 package enum ErrorKind: String, CaseIterable, Sendable {
-    // A rule says no.
+    // Refusals by a business rule.
     case alreadyDone = "already-done"
     case draftsOnly = "drafts-only"
     case needsSupervisor = "needs-supervisor"
@@ -19,7 +20,7 @@ package enum ErrorKind: String, CaseIterable, Sendable {
     case wrongStatus = "wrong-status"
     case wrongTeam = "wrong-team"
 
-    // A field of the request can't be used.
+    // Errors in a request field.
     case exists
     case invalid
     case invalidRequest = "invalid-request"
@@ -28,7 +29,7 @@ package enum ErrorKind: String, CaseIterable, Sendable {
     case tooLong = "too-long"
     case tooMany = "too-many"
 
-    // The directory, settings and nodes.
+    // Errors that concern the directory, settings and nodes.
     case directoryChanged = "directory-changed"
     case idUsed = "id-used"
     case inUse = "in-use"
@@ -41,7 +42,7 @@ package enum ErrorKind: String, CaseIterable, Sendable {
     case version
     case wrongNight = "wrong-night"
 
-    // Calls.
+    // Errors of the call itself.
     case cancelled
     case directoryOld = "directory-old"
     case diskFull = "disk-full"

@@ -1,13 +1,14 @@
 import CaseModel
 import ClusterPrimitives
 
-/// A refusal in the protocol's words: a gRPC status code, a message for people, the detail for programs.
+/// An error as sent to clients: a gRPC status code, a human-readable message and machine-readable
+/// details.
 package struct WireError: Error, Sendable {
-    /// gRPC's number, as `google.rpc.Code` has it.
+    /// The gRPC status code, as defined by `google.rpc.Code`.
     package let code: Int
-    /// Names the cause; carries no content of a case.
+    /// Describes the cause. Never contains case content.
     package let message: String
-    /// Goes into the trailer `casecluster-error-bin`.
+    /// The details, which are sent in the trailer `casecluster-error-bin`.
     package let detail: PBErrorDetail
 
     package init(code: Int, message: String, detail: PBErrorDetail) {
@@ -16,7 +17,7 @@ package struct WireError: Error, Sendable {
         self.detail = detail
     }
 
-    /// An error with a kind and at most a field.
+    /// Creates an error of the given kind, optionally naming a request field.
     package init(
         code: Int,
         kind: ErrorKind,
@@ -35,34 +36,35 @@ package struct WireError: Error, Sendable {
         }
     }
 
-    /// The trailer's name.
+    /// The name of the gRPC trailer that carries `detail`.
     package static let trailer = "casecluster-error-bin"
 
-    /// gRPC's numbers that this product uses.
+    /// The gRPC status codes that CaseCluster uses.
     package enum Code {
-        /// The request is wrong whatever the state.
+        /// The request is invalid regardless of the current state.
         package static let invalidArgument = 3
         /// The deadline passed; the outcome of a command is unknown.
         package static let deadlineExceeded = 4
-        /// No such case, or not for this caller.
+        /// The case does not exist, or the caller may not see it.
         package static let notFound = 5
-        /// The key is taken by other content.
+        /// The idempotency key was already used with different content.
         package static let alreadyExists = 6
-        /// The caller's role may not.
+        /// The caller's role does not permit the operation.
         package static let permissionDenied = 7
-        /// Over a limit; wait.
+        /// A limit was exceeded. The caller should retry later.
         package static let resourceExhausted = 8
-        /// The case's state does not allow it.
+        /// The case's state does not allow the operation.
         package static let failedPrecondition = 9
-        /// Decided on an older version.
+        /// The request was based on an outdated version.
         package static let aborted = 10
-        /// A feed position that is too old.
+        /// The requested feed position is too old.
         package static let outOfRange = 11
-        /// Our fault.
+        /// An internal server error occurred.
         package static let `internal` = 13
-        /// Nobody to answer just now; retry with the same key.
+        /// The cluster can't serve the request right now. The caller should retry with the same
+        /// idempotency key.
         package static let unavailable = 14
-        /// No token, or a wrong one.
+        /// The token is missing or invalid.
         package static let unauthenticated = 16
     }
 }
@@ -77,12 +79,13 @@ extension WireError {
         )
     }
 
-    /// A field of the request is wrong.
+    /// Creates the error for an invalid request field.
     package static func invalid(_ field: String, _ reason: String) -> WireError {
         WireError(RequestFault(field, reason))
     }
 
-    /// A rule's refusal: committed and remembered.
+    /// Converts a refusal by a business rule. Most refusals are stored under the idempotency key;
+    /// the others get a retry delay.
     package init(_ refusal: CaseRefusal) {
         let (code, kind, field, message) = Self.describe(refusal)
         self.code = code

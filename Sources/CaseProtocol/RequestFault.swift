@@ -1,8 +1,9 @@
-/// Why a request can't even be proposed. Nothing happened and nothing is remembered; mend the request.
+/// A validation error found before the request is proposed. The request had no effect and its
+/// idempotency key is not recorded. The caller must fix the request.
 package struct RequestFault: Error, Equatable, Sendable, CustomStringConvertible {
     /// The field, as the .proto spells it: `requester.address`.
     package let field: String
-    /// What is wrong with it.
+    /// The reason why the field is invalid.
     package let reason: String
 
     package init(_ field: String, _ reason: String) {
@@ -10,11 +11,10 @@ package struct RequestFault: Error, Equatable, Sendable, CustomStringConvertible
         self.reason = reason
     }
 
-    /// For people.
     package var description: String { "\(field): \(reason)" }
 }
 
-/// Checks that name the field they fail on.
+/// Validation helpers whose errors name the invalid field.
 enum Check {
     static func name(_ text: String, _ field: String, bytesMax: Int) throws(RequestFault) -> String
     {

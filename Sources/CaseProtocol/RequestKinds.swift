@@ -1,15 +1,16 @@
 import SwiftProtobuf
 
-/// A request that is carried out once under its key.
+/// A request that is executed at most once per idempotency key.
 package protocol KeyedRequest: Message {
     var idempotencyKey: String { get set }
 }
 
-/// A request that puts an entry of the directory in place of what there is.
+/// A request that creates or replaces a directory entry.
 package protocol PutRequest: KeyedRequest {
-    /// Only if there is none of that name.
+    /// If true, the request fails when an entry with that name exists.
     var onlyNew: Bool { get set }
-    /// Only if the directory still has this version; 0 for any.
+    /// The expected directory version. The request fails if the version differs; 0 disables the
+    /// check.
     var directoryVersion: UInt64 { get set }
 }
 

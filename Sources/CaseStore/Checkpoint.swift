@@ -2,35 +2,38 @@ import ClusterPrimitives
 import GRDB
 import GRDBSQLite
 
-/// How far a checkpoint came.
+/// The result of a checkpoint.
 package struct CheckpointOutcome: Hashable, Sendable {
-    /// Every frame of the write-ahead log is in the file and synced. Only then may the replicated log be cut.
+    /// True if every WAL frame was copied to the database file and synced. Only then may the
+    /// replicated log be compacted.
     package let isComplete: Bool
-    /// What was erased may still stand in the write-ahead log: the next one tries again.
+    /// True if erased content may remain in the WAL. The next checkpoint tries again to remove it.
     package let leavesErased: Bool
-    /// The applied index that was committed before the checkpoint began: durable if it is complete.
+    /// The applied index committed before the checkpoint began. It is durable if `isComplete` is
+    /// true.
     package let durableIndex: LogIndex
     /// Frames (pages) that the write-ahead log held when the checkpoint began.
     package let walFrames: Int
-    /// Frames of them that are in the file.
+    /// The number of WAL frames copied to the database file.
     package let copiedFrames: Int
 }
 
 extension DatabaseFile {
-    /// Copies the write-ahead log into the file and syncs both.
+    /// Copies the write-ahead log (WAL) into the database file and syncs both.
     ///
-    /// Two steps. PASSIVE does the work and waits for nobody, neither writer nor readers. It can't make
-    /// the log start anew while commands keep coming, so a log that has grown over `walBytesMax`, or may
-    /// hold what was erased, then gets TRUNCATE, which holds the write lock for what came in since, and
-    /// waits for readers no longer than 100 ms; if they don't leave, the next checkpoint tries again.
+    /// A PASSIVE checkpoint does most of the work without waiting for the writer or readers, but it
+    /// can't reset the WAL under continuous writes. So a TRUNCATE checkpoint follows if the WAL
+    /// exceeds `walBytesMax` or may hold erased content. TRUNCATE holds the write lock while it
+    /// copies the newest frames, and waits at most 100 ms for readers. If it times out, the next
+    /// checkpoint tries again.
     ///
-    /// `durableIndex` is what was committed before this call.
+    /// `durableIndex` is the applied index committed before this call.
     func checkpoint(durableIndex: LogIndex) throws(StoreError) -> CheckpointOutcome {
         let walBytesMax = configuration.walBytesMax
         let frameBytes = 4_096 + 24
         return try onCheckpointer { db throws(StoreError) in
             guard let passive = try Self.checkpoint(db, SQLITE_CHECKPOINT_PASSIVE) else {
-                // Somebody else checkpoints: nothing can be said.
+                // Another connection is running a checkpoint, so the progress is unknown.
                 return CheckpointOutcome(
                     isComplete: false,
                     leavesErased: wantsEmptyLog.withLock { $0 },
@@ -52,9 +55,10 @@ extension DatabaseFile {
         }
     }
 
-    /// Copies the rest and cuts the log to nothing; false if readers or a writer didn't leave in time.
+    /// Copies the remaining frames and truncates the WAL. Returns false if readers or the writer
+    /// did not finish in time.
     private func emptyLog(_ db: Database) throws(StoreError) -> Bool {
-        // Cleared before: what is erased from here on asks again.
+        // Clear the flag first, so that a concurrent erasure can set it again.
         let wasWanted = wantsEmptyLog.withLock { wanted in
             defer { wanted = false }
             return wanted
@@ -68,7 +72,7 @@ extension DatabaseFile {
         return wasEmptied
     }
 
-    /// Nil if the lock was taken by somebody else.
+    /// Runs one SQLite checkpoint. Returns nil if another connection holds the lock.
     private static func checkpoint(
         _ db: Database,
         _ mode: Int32
@@ -84,7 +88,8 @@ extension DatabaseFile {
         )
         switch code & 0xFF {
         case SQLITE_OK, SQLITE_BUSY:
-            // BUSY with counts: copied what readers allow. Without: the lock was not to be had.
+            // BUSY with frame counts means that readers allowed only a partial copy. BUSY without
+            // counts means that the lock was not acquired.
             guard walFrames >= 0, copiedFrames >= 0 else { return nil }
             return (Int(walFrames), Int(copiedFrames))
         default:

@@ -4,21 +4,21 @@ import GRDB
 import GRDBSQLite
 import Synchronization
 
-/// What a kind of file is: how it is recognised and what is in it.
+/// The identification and schema of one kind of database file.
 struct FileFormat: Sendable {
     /// `PRAGMA application_id`.
     let applicationID: Int64
     /// `PRAGMA user_version`: the one schema that this program knows.
     let version: Int64
-    /// Makes the tables of that version in an empty file.
+    /// The SQL that creates the tables in an empty file.
     let schema: String
 }
 
-/// One SQLite file: a writer, readers and a connection for checkpoints, with the settings that the
-/// store's promises rest on. What is in the file is others' business.
+/// The connections to one SQLite file: a writer, readers and a checkpoint connection. Applies the
+/// settings that the store's guarantees depend on, and knows nothing about the tables.
 ///
-/// Invariants: WAL mode, `synchronous = NORMAL` and no automatic checkpoints, read back after opening;
-/// after a fatal failure nothing is written any more.
+/// Invariants: the file uses WAL mode, `synchronous = NORMAL` and no automatic checkpoints, all
+/// verified after opening. Nothing is written after a fatal failure.
 final class DatabaseFile: Sendable {
     let location: StoreLocation
     let configuration: StoreConfiguration
@@ -26,14 +26,14 @@ final class DatabaseFile: Sendable {
     private let checkpointer: Mutex<DatabaseQueue?>
     private let failed = Mutex(false)
     private let gate = UseGate()
-    /// Erased content may still stand in the write-ahead log: the next checkpoint cuts it to nothing. True at
-    /// first, since nobody knows what an earlier run left there.
+    /// True if the WAL may hold erased content, so the next checkpoint must truncate it. Initially
+    /// true, because an earlier run may have left such content.
     let wantsEmptyLog = Mutex(true)
-    /// A checkpoint wants the write lock for a moment.
+    /// True while a checkpoint needs the write lock.
     let wantsTurn = Atomic(false)
 
-    /// Opens the file, or makes it.
-    /// - Throws: `.foreignFile`, `.otherFormat`: nothing was touched; input and output errors.
+    /// Opens or creates the file.
+    /// - Throws: `.foreignFile` or `.otherFormat`, leaving the file unchanged, or an I/O error.
     init(
         _ location: StoreLocation,
         format: FileFormat,
@@ -54,13 +54,14 @@ final class DatabaseFile: Sendable {
         }
     }
 
-    /// Once for the whole process, before SQLite is used; false where somebody has used it before, and it goes on
-    /// counting. A comment made 26 allocations in it, on each replica.
+    /// Configures SQLite once per process, before its first use. Turns off memory statistics, which
+    /// lock a mutex on every allocation (26 per case comment on each replica). False if SQLite was
+    /// already in use; the statistics then stay on.
     private static let libraryIsPrepared =
         casecluster_sqlite_without_memory_count() == SQLITE_OK
         && casecluster_sqlite_waits_for_descriptors() == SQLITE_OK
 
-    /// What every connection gets before its first use.
+    /// Returns the settings applied to every connection before its first use.
     private static func settings(
         _ location: StoreLocation,
         _ format: FileFormat,
@@ -74,12 +75,13 @@ final class DatabaseFile: Sendable {
         // `extend` leaves a transaction open, for the next batch.
         settings.allowsUnsafeTransactions = true
         settings.prepareDatabase { db in
-            // First of all, so that a file of somebody else is not even switched to WAL.
+            // Check the format first, so that another application's file is not switched to WAL
+            // mode.
             try Self.checkFormat(db, format, path: location.path)
             let cacheKiB =
                 db.configuration.readonly
                 ? configuration.readerCacheKiB : configuration.writerCacheKiB
-            // mmap off: a failing disk would be a SIGBUS instead of a typed error.
+            // Disable mmap: with it, a disk failure would raise SIGBUS instead of a typed error.
             try db.execute(
                 sql: """
                     PRAGMA page_size = 4096;
@@ -99,7 +101,7 @@ final class DatabaseFile: Sendable {
         return settings
     }
 
-    /// Fails unless the file is empty or of this format.
+    /// Throws unless the file is empty or has the given format.
     static func checkFormat(_ db: Database, _ format: FileFormat, path: String) throws {
         let application = try pragma(db, "application_id")
         let version = try pragma(db, "user_version")
@@ -109,7 +111,7 @@ final class DatabaseFile: Sendable {
                 tables.reset()
                 throw StoreError.foreignFile(path: path)
             }
-            return  // Empty: ours to fill.
+            return  // The file is empty and can be initialized.
         }
         guard application == format.applicationID else {
             throw StoreError.foreignFile(path: path)
@@ -119,7 +121,8 @@ final class DatabaseFile: Sendable {
         }
     }
 
-    /// Fills an empty file, then asserts by reading back what GRDB may have set after us.
+    /// Verifies the connection's settings, which GRDB may have overridden. Creates the schema if
+    /// the file is empty.
     private static func prepareWriter(_ db: Database, _ format: FileFormat) throws {
         try db.execute(sql: "PRAGMA synchronous = NORMAL")
         guard try pragma(db, "synchronous") == 1,
@@ -130,7 +133,8 @@ final class DatabaseFile: Sendable {
             throw StoreError.sqlite(code: SQLITE_MISUSE, message: "a setting did not hold")
         }
         guard try pragma(db, "application_id") == 0 else { return }
-        // One transaction with its marks: a crash leaves an empty file or a whole one.
+        // Write the schema and its version in one transaction, so that a crash leaves the file
+        // either empty or complete.
         try db.inTransaction(.immediate) {
             try db.execute(sql: format.schema)
             try db.execute(sql: "PRAGMA application_id = \(format.applicationID)")
@@ -145,9 +149,8 @@ final class DatabaseFile: Sendable {
         return try statement.step() ? statement.integer(0) : 0
     }
 
-    /// Runs `body` in one immediate transaction on the writer: all of it or nothing is kept.
-    /// Never retries; a fatal failure closes the store to further writes. `undo` runs, still on the writer,
-    /// when nothing was kept.
+    /// Runs `body` in one immediate transaction on the writer connection, without retries. After a
+    /// rollback, `undo` runs on the writer's queue. A fatal failure blocks all further writes.
     func write<Value>(
         undo: () -> Void = {},
         _ body: (Database) throws(StoreError) -> Value
@@ -176,8 +179,9 @@ final class DatabaseFile: Sendable {
         }
     }
 
-    /// Runs `body` in the transaction that is open on the writer, which begins where none is and stays open until
-    /// `commit`. A failure undoes all of it, what earlier calls did too; then `undo` runs, still on the writer.
+    /// Runs `body` in the writer's open transaction, and begins one if needed. The transaction
+    /// stays open until `commit`. A failure rolls back the whole transaction, including earlier
+    /// calls, and runs `undo` on the writer's queue.
     func extend<Value>(
         undo: () -> Void,
         _ body: (Database) throws(StoreError) -> Value
@@ -189,7 +193,8 @@ final class DatabaseFile: Sendable {
         }
     }
 
-    /// Keeps what `extend` did, if anything; a failure undoes all of it, and then `undo` runs.
+    /// Runs `body`, then commits the transaction opened by `extend`, if any. A failure rolls it
+    /// back and runs `undo`.
     func commit<Value>(
         undo: () -> Void,
         _ body: (Database) throws(StoreError) -> Value
@@ -213,7 +218,7 @@ final class DatabaseFile: Sendable {
                         return try body(db)
                     } catch {
                         undo()
-                        // A full disk may have undone it already.
+                        // If the disk is full, SQLite may have rolled back already.
                         if db.isInsideTransaction { try db.rollback() }
                         throw error
                     }
@@ -232,30 +237,32 @@ final class DatabaseFile: Sendable {
         try using { try pool.writeWithoutTransaction { db in try body(db) } }
     }
 
-    /// Writes the whole file anew, if it is no larger than `bytesMax`: when SQLite splits or joins pages, copies of rows stay
-    /// in their unused parts, where no deletion finds them. On the lane that applies; no transaction may be open.
+    /// Runs VACUUM if the file is at most `bytesMax` bytes. When SQLite splits or merges pages, it
+    /// leaves copies of rows in unused space, which DELETE does not overwrite. Call this on the
+    /// apply thread with no transaction open.
     func rewrite(bytesMax: Int64) throws(StoreError) {
         do {
             try onWriter { db throws(StoreError) in
                 let bytes = try Self.pragma(db, "page_count") * Self.pragma(db, "page_size")
                 guard bytes <= bytesMax else { return }
-                // The copy that it makes stays in memory: see `temp_store` above.
+                // VACUUM's temporary copy stays in memory: see `temp_store` above.
                 try translating { try db.execute(sql: "VACUUM") }
             }
         } catch .diskFull, .busy {
-            // Nothing has changed; the next erasure does it.
+            // The file is unchanged. The next erasure retries the VACUUM.
         } catch {
             noteFailure(error)
             throw error
         }
     }
 
-    /// Everything that asks for a connection, once it is open: see `UseGate`.
+    /// Keeps the connections from being closed while `body` runs. All access after opening must go
+    /// through here: see `UseGate`.
     private func using<Value>(_ body: () throws -> Value) throws(StoreError) -> Value {
         try gate.use { () throws(StoreError) in try translating(body) }
     }
 
-    /// Runs `body` on one snapshot of the file, ended when it is older than `ageMax`.
+    /// Runs `body` in one read transaction, and interrupts it after `ageMax`.
     func read<Value>(
         ageMax: Duration? = nil,
         _ body: (Database) throws(StoreError) -> Value
@@ -296,7 +303,8 @@ final class DatabaseFile: Sendable {
         settings.foreignKeysEnabled = false
         settings.label = "CaseStore.checkpoint"
         settings.prepareDatabase { db in
-            // NORMAL makes a checkpoint sync the WAL before it copies, and the file after.
+            // With NORMAL, a checkpoint syncs the WAL before copying and the database file
+            // afterwards.
             try db.execute(
                 sql: """
                     PRAGMA synchronous = NORMAL; PRAGMA mmap_size = 0;
@@ -325,8 +333,8 @@ final class DatabaseFile: Sendable {
         return queue
     }
 
-    /// Copies the whole file, as one snapshot of it, into a new file that stands by itself.
-    /// What `inspect` reads there is returned.
+    /// Copies a consistent snapshot of the database to a new, self-contained file. Returns the
+    /// result of running `inspect` on the copy.
     func copy<Value>(
         to destination: StoreLocation,
         inspect: (Database) throws(StoreError) -> Value
@@ -337,9 +345,10 @@ final class DatabaseFile: Sendable {
         let uri = destination.uri
         return try using {
             let target = try DatabaseQueue(path: uri, configuration: settings)
-            // Synchronous FULL is SQLite's default here: the copy is durable when it is done.
+            // The target uses SQLite's default `synchronous = FULL`, so the copy is durable when
+            // the backup returns.
             try pool.backup(to: target)
-            // No WAL beside it: the copy is one file.
+            // Leave WAL mode so that the copy is a single file.
             let value = try target.writeWithoutTransaction { db in
                 let mode = try PreparedStatement.firstText(db, "PRAGMA journal_mode = DELETE")
                 guard mode == "delete" else { throw StoreError.busy }
@@ -350,8 +359,8 @@ final class DatabaseFile: Sendable {
         }
     }
 
-    /// Closes every connection, when whoever is at work has ended: what comes from now on throws `.stopped`. Statements
-    /// that others hold must be gone.
+    /// Waits for running operations, then closes all connections. Later calls throw `.stopped`. The
+    /// caller must release all prepared statements first.
     func close() throws(StoreError) {
         failed.withLock { $0 = true }
         gate.close()
@@ -370,14 +379,14 @@ final class DatabaseFile: Sendable {
         guard !failed.withLock({ $0 }) else { throw .stopped }
     }
 
-    /// Closes the store to further writes where the failure puts its state in doubt.
+    /// Blocks further writes if the error leaves the file's state uncertain.
     func noteFailure(_ error: StoreError) {
         if error.isFatal { failed.withLock { $0 = true } }
     }
 }
 
 extension PreparedStatement {
-    /// The first column of the first row as text; empty without one.
+    /// Returns the first column of the first row as text, or an empty string if there is no row.
     static func firstText(_ db: Database, _ sql: String) throws(StoreError) -> String {
         let statement = try PreparedStatement(uncached: sql, in: db)
         defer { statement.reset() }
@@ -385,18 +394,19 @@ extension PreparedStatement {
     }
 }
 
-/// Ends a read that has lasted too long, from SQLite's progress callback.
+/// Interrupts a read that takes too long, using SQLite's progress handler.
 ///
-/// Why: an open snapshot keeps the WAL from being started anew, so one forgotten reader would let it
-/// grow until the disk is full.
+/// An open read transaction prevents the WAL from being reset, so one stuck reader could let the
+/// WAL fill the disk.
 private final class ReadDeadline: Sendable {
     private let end: ContinuousClock.Instant
-    /// Steps of SQLite's machine between two looks at the clock: some 10 µs, so that small reads in a loop count.
+    /// The number of SQLite VM steps between clock checks (about 10 µs). It is low so that a loop
+    /// of small reads is checked too.
     private static let stepsPerLook: Int32 = 200
 
     init(after age: Duration) { end = ContinuousClock.now + age }
 
-    /// The deadline must live until `release`.
+    /// Installs the progress handler. The caller must keep this object alive until `release`.
     func watch(_ db: Database) {
         sqlite3_progress_handler(
             db.sqliteConnection,

@@ -3,7 +3,7 @@ import ClusterPrimitives
 
 extension CaseOutline {
 
-    /// Whether an actor sees the case where it stands so.
+    /// Returns whether the actor may see a case with this outline.
     package func isVisible(to actor: Actor, as id: CaseID) -> Bool {
         CaseMachine.maySee(
             actor,
@@ -22,7 +22,7 @@ extension CaseOutline {
 }
 
 extension FeedItem {
-    /// Reads the item from a row's head and names.
+    /// Creates the item from the `head` and `names` columns of a row in `changes`.
     init(_ head: AuditEntry, _ names: CustomerNames, position: UInt64) {
         self.init(
             position: position,
@@ -43,7 +43,7 @@ extension FeedItem {
         after.requester = names.requester
     }
 
-    /// What an actor learns of it.
+    /// Returns how this item appears to the actor.
     package func view(for actor: Actor) -> FeedView {
         if after.isVisible(to: actor, as: caseID) {
             return actor.role == .requester && publicEntryCount == 0 ? .hidden : .changed
@@ -53,12 +53,12 @@ extension FeedItem {
     }
 }
 
-/// What an actor learns of a feed item.
+/// The way a feed item appears to an actor.
 package enum FeedView: Hashable, Sendable {
-    /// The case changed, and the actor sees it.
+    /// The case changed and is visible to the actor.
     case changed
-    /// The case left what the actor sees: forget it.
+    /// The actor can no longer see the case, so the client should drop it.
     case gone
-    /// Nothing.
+    /// The item is not sent to the actor.
     case hidden
 }

@@ -3,26 +3,28 @@ import ClusterPrimitives
 
 /// One item of a case's history: one event of one accepted command, read from that command's row.
 package struct HistoryEntry: Hashable, Sendable {
-    /// Counts a case's entries, public and for staff alike, from 1.
+    /// The entry's number within the case, starting at 1. Public and staff-only entries share one
+    /// sequence.
     package var number: UInt64
     /// The case's version after the command.
     package var version: UInt64
-    /// The shard's time.
+    /// The shard's time when the command was applied.
     package var at: Timestamp
     package var by: PrincipalID
     package var role: Role
-    /// Written through the link in a mail to the address that `by` names.
+    /// True if the author signed in through a link that was mailed to the address in `by`.
     package var isByLink: Bool
-    /// The customer may read nothing of it.
+    /// True if the entry is hidden from the customer.
     package var isStaffOnly: Bool
     /// The event without its raw message.
     package var event: CaseEvent
-    /// Names the raw message, if the reader may have one.
+    /// The digest of the raw message. Nil if there is none or the reader may not see it.
     var rawDigest: SHA256Digest?
 
     package var hasRaw: Bool { rawDigest != nil }
 
-    /// The entries of one row. An event in the staff's contents replaces its abridged form in the public ones.
+    /// Returns the entries of one row. If an event has both a full version for staff and an
+    /// abridged public version, the full version is used.
     static func all(
         _ head: AuditEntry,
         _ names: CustomerNames,

@@ -2,12 +2,14 @@ import ClusterPrimitives
 import GRDB
 import GRDBSQLite
 
-/// One prepared statement of one connection, driven directly.
+/// A prepared statement that is executed directly through SQLite's C API.
 ///
-/// Why not GRDB's own execution: it wraps each argument and each column in a `DatabaseValue`, which costs
-/// more than the statement does (notes, Speed). GRDB still compiles, caches and finalises.
-/// Used only inside the access of the connection that it belongs to; reset after every use, since an
-/// open statement would keep a read snapshot.
+/// GRDB's execution wraps each argument and column in a `DatabaseValue`, which costs more than the
+/// statement itself (see "Speed" in the module's documentation). GRDB still compiles, caches and
+/// finalises the statement.
+///
+/// Use a statement only on its connection's queue. Reset it after every use, because an unfinished
+/// statement keeps a read transaction open.
 struct PreparedStatement {
     private let statement: Statement
     private let handle: OpaquePointer
@@ -18,7 +20,7 @@ struct PreparedStatement {
         handle = statement.sqliteStatement
     }
 
-    /// Compiles `sql` without keeping it: for texts that vary.
+    /// Compiles `sql` without caching it. Use this for SQL that varies.
     init(uncached sql: String, in db: Database) throws(StoreError) {
         statement = try translating { try db.makeStatement(sql: sql) }
         handle = statement.sqliteStatement
@@ -37,16 +39,16 @@ struct PreparedStatement {
         assert(code == SQLITE_OK, "no parameter \(position)")
     }
 
-    /// Binds a number below 2^63, or any 64 bits by their pattern.
+    /// Binds the bit pattern as a signed integer. Values below 2^63 keep their numeric value.
     func bind(_ position: Int32, _ value: UInt64) { bind(position, Int64(bitPattern: value)) }
 
-    /// Binds an instant; nil is NULL.
+    /// Binds a timestamp, or NULL for nil.
     func bind(_ position: Int32, _ value: Timestamp?) { bind(position, value?.rawValue) }
 
     /// Binds a case's id.
     func bind(_ position: Int32, _ value: CaseID) { bind(position, value.rawValue) }
 
-    /// Binds bytes; none are an empty blob, not NULL.
+    /// Binds a blob. An empty array binds an empty blob, not NULL.
     func bind(_ position: Int32, _ value: [UInt8]) {
         let code = value.withUnsafeBytes { bytes in
             bytes.isEmpty
@@ -68,10 +70,11 @@ struct PreparedStatement {
         bind(position, value)
     }
 
-    /// Binds a text with its length, so that a NUL within doesn't cut it; nil is NULL.
+    /// Binds a string, or NULL for nil. Passes the length so that an embedded NUL does not truncate
+    /// the string.
     func bind(_ position: Int32, _ value: String?) {
         guard var value else { return bind(position, Int64?.none) }
-        // A literal, since an empty text's pointer may be nil, and that would bind NULL.
+        // Bind a literal, because an empty string's pointer may be nil, which would bind NULL.
         guard !value.isEmpty else {
             sqlite3_bind_text(handle, position, "", 0, Self.transient)
             return
@@ -90,7 +93,7 @@ struct PreparedStatement {
         assert(code == SQLITE_OK, "no parameter \(position)")
     }
 
-    /// Moves to the next row; false at the end, and the statement is reset.
+    /// Advances to the next row. After the last row, resets the statement and returns false.
     func step() throws(StoreError) -> Bool {
         switch sqlite3_step(handle) {
         case SQLITE_ROW: return true
@@ -106,46 +109,46 @@ struct PreparedStatement {
         }
     }
 
-    /// Runs a statement that gives no rows.
+    /// Runs a statement that returns no rows.
     func run() throws(StoreError) {
         let hasRow = try step()
         assert(!hasRow, "a writing statement gave a row")
         if hasRow { reset() }
     }
 
-    /// Makes it ready for other parameters. Its last error, if any, was thrown by `step`.
+    /// Resets the statement for reuse. The result code is ignored, because `step` has already
+    /// thrown any error.
     func reset() { sqlite3_reset(handle) }
 
-    /// How many columns a row has.
     var columnCount: Int32 { sqlite3_column_count(handle) }
 
-    /// The column's storage class, as SQLite numbers it.
+    /// Returns the column's SQLite type code, such as `SQLITE_INTEGER`.
     func type(_ column: Int32) -> Int32 { sqlite3_column_type(handle, column) }
 
     /// The column's integer. Positions count from 0.
     func integer(_ column: Int32) -> Int64 { sqlite3_column_int64(handle, column) }
 
-    /// The column's 64 bits, by their pattern.
+    /// Returns the column's integer, reinterpreted as unsigned.
     func bits(_ column: Int32) -> UInt64 { UInt64(bitPattern: integer(column)) }
 
-    /// The column's instant.
+    /// Returns the column as a timestamp.
     func instant(_ column: Int32) -> Timestamp { Timestamp(rawValue: integer(column)) }
 
     func isNull(_ column: Int32) -> Bool {
         sqlite3_column_type(handle, column) == SQLITE_NULL
     }
 
-    /// The column's bytes; NULL gives none.
+    /// Returns the column's bytes, or an empty array for NULL.
     func bytes(_ column: Int32) -> [UInt8] {
         guard let start = sqlite3_column_blob(handle, column) else { return [] }
         let count = Int(sqlite3_column_bytes(handle, column))
         return [UInt8](UnsafeRawBufferPointer(start: start, count: count))
     }
 
-    /// The length of the column's bytes.
+    /// Returns the column's size in bytes.
     func byteCount(_ column: Int32) -> Int { Int(sqlite3_column_bytes(handle, column)) }
 
-    /// The column's text; NULL gives an empty one.
+    /// Returns the column's text, or an empty string for NULL.
     func text(_ column: Int32) -> String { String(decoding: bytes(column), as: UTF8.self) }
 
     /// The column's case id.
@@ -156,7 +159,7 @@ struct PreparedStatement {
         return id
     }
 
-    /// The column's value in canonical form.
+    /// Decodes the column as a canonical Protobuf message.
     func value<Value: ProtoMessage>(
         _ column: Int32,
         as type: Value.Type = Value.self

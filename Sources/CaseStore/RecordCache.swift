@@ -1,13 +1,13 @@
 import CaseModel
 import ClusterPrimitives
 
-/// The cases that were written last, so that a busy one is not read and decoded for every command.
+/// Caches recently written cases, so that a busy case is not read and decoded for every command.
 ///
-/// Two generations: when the younger is full it becomes the older, and the older is forgotten. What is in
-/// here equals its row, or what waits to be written there (`UnwrittenCases`); after a failed transaction everything is
-/// forgotten.
+/// The cache has two generations. When the young one is full, it replaces the old one. Each entry
+/// equals the case's row or its deferred write (`UnwrittenCases`). A failed transaction clears the
+/// cache.
 struct RecordCache {
-    /// Cases in one generation: some 500 KB.
+    /// The maximum number of cases per generation (about 500 KB).
     static let generationMax = 256
     private var young: [CaseID: StoredCase] = [:]
     private var old: [CaseID: StoredCase] = [:]

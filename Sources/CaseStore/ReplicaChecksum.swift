@@ -2,11 +2,11 @@ import ClusterPrimitives
 import GRDB
 import GRDBSQLite
 
-/// SHA-256 over all rows of all tables in the order of their keys: equal on replicas that applied the same
-/// log, however SQLite laid out the pages, and whatever batches, restarts and snapshots came in between.
+/// A SHA-256 checksum of all rows of all tables in key order. Replicas that applied the same log
+/// have the same checksum, regardless of page layout, batching, restarts and snapshots.
 ///
-/// Blocks of rows are hashed one after the other, each together with the digest before it, so that memory
-/// stays bounded. Where a block ends depends on the rows alone.
+/// To bound memory, rows are hashed in blocks, each chained to the previous digest. Block
+/// boundaries depend only on the rows.
 struct ReplicaChecksum {
     private static let blockBytes = 64 * 1_024
     private var digest = SHA256Digest.zero
@@ -39,7 +39,8 @@ struct ReplicaChecksum {
         }
     }
 
-    /// The type, then the value, so that NULL, an empty text and an empty blob differ.
+    /// Adds the column's type before its value, so that NULL, an empty string and an empty blob
+    /// hash differently.
     private mutating func add(_ select: PreparedStatement, _ column: Int32) {
         let type = select.type(column)
         block.write(byte: UInt8(truncatingIfNeeded: type))

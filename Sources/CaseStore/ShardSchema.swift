@@ -2,10 +2,9 @@ import ClusterPrimitives
 
 /// The tables of a shard's file. `Protocol/store.md` explains each.
 ///
-/// Why integers in the order of arrival as keys: rows are appended at a tree's end instead of being
-/// spread over it, and only small index entries land in the middle. Why no foreign keys, triggers or
-/// generated columns: apply writes each row itself, and nothing that SQLite does by itself may differ
-/// between two versions of it.
+/// Keys are increasing integers, so rows are appended to the end of the B-tree and only small index
+/// entries are inserted in the middle. There are no foreign keys, triggers or generated columns:
+/// `apply` writes every row explicitly, so that the result does not depend on the SQLite version.
 enum ShardSchema {
     /// "CaSh" in ASCII.
     static let applicationID: Int64 = 0x4361_5368
@@ -34,10 +33,12 @@ enum ShardSchema {
         record BLOB NOT NULL
         """
 
-    /// The statements that each version adds. They run at the log entry that raises a shard's version, never when a file is
-    /// opened: that would close the way back, and replicas would differ. Additive, and never changed once released.
+    /// The schema changes of each cluster version. They run when the log entry that raises the
+    /// shard's version is applied. Running them when the file is opened would prevent downgrades
+    /// and make replicas differ. Migrations only add, and never change after release.
     static let migrations: [(version: ClusterVersion, sql: String)] = [
-        // Moving a queue to another team read all of a shard's cases for each page.
+        // Without this index, moving a queue to another team scans all of the shard's cases for
+        // each page.
         (
             2,
             """

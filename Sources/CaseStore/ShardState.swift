@@ -2,57 +2,62 @@ import CaseModel
 import ClusterPrimitives
 import GRDB
 
-/// What a shard knows of itself: one row, written in the transaction of every batch.
+/// A shard's metadata. It is stored in one row, in the same transaction as each batch.
 ///
-/// Invariants: the applied index, the time, the epoch, the last id and the feed's position never fall;
-/// the counts add up to the cases there are.
+/// Invariants: the applied index, the time, the epoch, the last id and the feed position never
+/// decrease. The counts add up to the total number of cases.
 package struct ShardState: Hashable, Sendable {
-    /// The last log entry that is in the tables.
+    /// The index of the last log entry applied to the tables.
     package internal(set) var appliedIndex = LogIndex.zero
-    /// That entry's term.
+    /// The term of the last applied entry.
     package internal(set) var appliedTerm = Term.zero
     /// The shard's replicated time.
     package internal(set) var shardTime = Timestamp.zero
-    /// The last id given.
+    /// The most recently assigned case id.
     package internal(set) var lastCaseID: CaseID?
-    /// The highest coordinator's epoch heard of.
+    /// The highest coordinator epoch that the shard has seen.
     package internal(set) var epoch = Epoch(incarnation: 0, term: .zero)
-    /// No reservation of that epoch up to this number may be used any more.
+    /// Reservations of the current epoch up to and including this number are void.
     package internal(set) var reservationsEnded: UInt64 = 0
-    /// The last night that began; 0 before the first.
+    /// The number of the last nightly run that began, or 0 before the first.
     package internal(set) var night: UInt64 = 0
-    /// That night's boundary.
+    /// The cutoff time of the last nightly run, which archives cases closed before this time.
     package internal(set) var nightBoundary = Timestamp.zero
     /// The version of formats and rules that the shard follows.
     package internal(set) var version = ClusterVersion.first
-    /// The feed's last position; the first item has 1.
+    /// The position of the newest feed item. Positions start at 1.
     package internal(set) var feedPosition: UInt64 = 0
-    /// The feed's last position that is no longer kept; 0 while all are.
+    /// The position of the newest expired feed item, or 0 if none has expired.
     package internal(set) var feedFloor: UInt64 = 0
-    /// Cases by status: `counts[status.rawValue]`, archived and deleted ones too.
+    /// The number of cases per status, including archived and deleted, indexed by
+    /// `status.rawValue`.
     package internal(set) var counts = [UInt64](
         repeating: 0,
         count: CaseStatus.allCases.count + 1
     )
-    /// How long keys and the feed are kept, as the last command on a case said; nil before the first.
+    /// How long idempotency keys and feed items are kept. Each case command carries this setting,
+    /// so it is nil before the first one.
     package internal(set) var retention: Retention?
-    /// Queues that take no case in, each until an instant. By the order in which they were closed.
+    /// The queues that temporarily accept no cases, in the order in which they were closed.
     package internal(set) var closedQueues: [ClosedQueue] = []
-    /// When the next mail to a customer is to be tried; nil while none is on its way. Its rows say so: this is not stored.
+    /// The time of the next mail delivery attempt, or nil if no mail is waiting. Derived from the
+    /// `deliveries` table, not stored.
     package internal(set) var nextDeliveryAt: Timestamp?
     /// The group's membership as of the applied index, as the replica encodes it; empty before the first change.
     package internal(set) var configuration: [UInt8] = []
-    /// The last entry that took what was erased out of the store. The log has to let go of everything up to there.
+    /// The index of the last entry that removed erased data from the store. The log must be
+    /// compacted up to here, because it still holds that data.
     package internal(set) var erasedIndex = LogIndex.zero
-    /// What customers are promised, as the directory had it in `serviceVersion`. In a table of its own.
+    /// The service targets of each queue, copied from the directory at `serviceVersion`. Stored in
+    /// a separate table.
     package internal(set) var service: [QueueID: QueueService] = [:]
-    /// The directory's version that it comes from.
+    /// The directory version from which `service` was copied.
     package internal(set) var serviceVersion: UInt64 = 0
 
-    /// How many cases stand in a status.
+    /// Returns the number of cases with the given status.
     package func count(_ status: CaseStatus) -> UInt64 { counts[Int(status.rawValue)] }
 
-    /// Moves one case from a status to another; nil before it was made.
+    /// Updates the counts for a status change. `old` is nil for a new case.
     mutating func recount(from old: CaseStatus?, to new: CaseStatus) {
         if let old {
             assert(counts[Int(old.rawValue)] > 0, "a case left a status that had none")
@@ -105,7 +110,7 @@ struct StateTable {
         try replace.run()
     }
 
-    /// Nil in a file that was just made.
+    /// Loads the state. Returns nil if the file was just created.
     static func load(_ db: Database) throws(StoreError) -> (shard: ShardID, state: ShardState)? {
         let select = try PreparedStatement(db, selectSQL)
         defer { select.reset() }
@@ -138,7 +143,7 @@ struct StateTable {
     }
 }
 
-/// Reads and writes the row of what customers are promised.
+/// Reads and writes the row that holds the queues' service targets.
 struct ServiceTable {
     private let replace: PreparedStatement
 

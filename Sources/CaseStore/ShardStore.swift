@@ -4,14 +4,14 @@ import GRDB
 import RaftCore
 import Synchronization
 
-/// One shard's state: an SQLite file that a replicated log is applied to.
+/// One shard's state: an SQLite file to which a replicated log is applied.
 ///
-/// Promises: a batch is one transaction, and the applied index is in it; the same log leaves the same rows
-/// on every replica; what was applied is not applied again. The file may lag behind the log after a crash,
-/// never lead it, and it is brought up by applying the log from `appliedIndex` on.
+/// A batch and its applied index are written in one transaction. The same log produces the same
+/// rows on every replica, and no entry is applied twice. After a crash the file may be behind the
+/// log, but never ahead; it catches up by replaying the log after `appliedIndex`.
 ///
-/// Threads: `apply` from one lane at a time; everything else from any thread, at any time. All of it blocks
-/// on files: never call it on an event loop.
+/// Call `apply` from one thread at a time. All other methods are safe on any thread. They block on
+/// file I/O, so never call them on an event loop.
 package final class ShardStore: Sendable {
     package let shard: ShardID
     let file: DatabaseFile
@@ -19,8 +19,9 @@ package final class ShardStore: Sendable {
     private let writer: WriterBox
     private let retention: StoreRetention
 
-    /// Opens the shard's file, or makes it.
-    /// - Throws: `.foreignFile`, `.wrongShard`, `.otherFormat`: the file was left alone; input and output errors.
+    /// Opens or creates the shard's file.
+    /// - Throws: `.foreignFile`, `.wrongShard` or `.otherFormat`, leaving the file unchanged, or an
+    ///   I/O error.
     package convenience init(
         at location: StoreLocation,
         shard: ShardID,
@@ -78,10 +79,10 @@ package final class ShardStore: Sendable {
         }
     }
 
-    /// Where its file is.
     package var location: StoreLocation { file.location }
 
-    /// Opens the file that stands in this one's place, with the same settings. This one is closed.
+    /// Opens a new store at the same location with the same settings. This store must already be
+    /// closed.
     package func reopened() throws(StoreError) -> ShardStore {
         try ShardStore(
             at: location,
@@ -91,36 +92,38 @@ package final class ShardStore: Sendable {
         )
     }
 
-    /// What the shard knows of itself, after the last batch that was committed.
+    /// The shard's metadata as of the last committed batch.
     package var state: ShardState { published.withLock { $0 } }
-    /// The last log entry that is in the tables.
+    /// The index of the last log entry applied to the tables.
     package var appliedIndex: LogIndex { published.withLock { $0.appliedIndex } }
-    /// That entry's term.
+    /// The term of the last applied entry.
     package var appliedTerm: Term { published.withLock { $0.appliedTerm } }
-    /// The shard's replicated time: a leader stamps no command before it.
+    /// The shard's replicated time. A leader never gives a command an earlier timestamp.
     package var shardTime: Timestamp { published.withLock { $0.shardTime } }
-    /// The last id given.
+    /// The most recently assigned case id.
     package var lastCaseID: CaseID? { published.withLock { $0.lastCaseID } }
 
     /// Applies a batch in one transaction.
     ///
-    /// - Parameter batch: committed and locally durable entries in order. What is at or below `appliedIndex` is
-    ///   passed over; the rest must follow on without a gap.
-    /// - Returns: one result an entry, in order. A refusal is a result.
-    /// - Throws: `.diskFull`: nothing changed, free space and call again. Anything else: stop the replica.
+    /// - Parameter batch: committed and locally durable entries, in order. Entries at or below
+    ///   `appliedIndex` are skipped; the rest must follow without a gap.
+    /// - Returns: one result per entry, in order. A refusal is a result, not an error.
+    /// - Throws: `.diskFull` if the disk is full; nothing changed, so free space and retry. After
+    ///   any other error, stop the replica.
     package func apply(_ batch: [Entry]) throws(StoreError) -> [AppliedResult] {
         let results = try extend(batch)
         try commit()
         return results
     }
 
-    /// Applies a batch in a transaction that stays open for more of them until `commit`: pages that several batches
-    /// change are written once. Nobody sees its rows before, nor does `state`; its results hold all the same, for
-    /// after a crash the log leads to them again.
+    /// Applies a batch in a transaction that stays open until `commit`, so that pages changed by
+    /// several batches are written once. Readers and `state` see the changes only after the commit.
+    /// The results are already final, because replaying the log after a crash reproduces them.
     ///
-    /// - Parameter batch: as for `apply`, behind what is in the open transaction.
-    /// - Returns: as `apply`.
-    /// - Throws: as `apply`; the whole open transaction is undone, and its batches have to be given again.
+    /// - Parameter batch: the entries that follow those in the open transaction; see `apply`.
+    /// - Returns: one result per entry, in order.
+    /// - Throws: the same errors as `apply`. The whole transaction is rolled back, and the caller
+    ///   must apply all its batches again.
     package func extend(_ batch: [Entry]) throws(StoreError) -> [AppliedResult] {
         guard !batch.isEmpty else { return [] }
         return try file.extend {
@@ -135,9 +138,10 @@ package final class ShardStore: Sendable {
         }
     }
 
-    /// Commits what `extend` has applied, if anything.
-    /// - Returns: whether something was erased: what was read before of the feed may name who is in it no longer.
-    /// - Throws: as `extend`.
+    /// Commits the batches applied by `extend`, if any.
+    /// - Returns: true if data was erased. Feed items read earlier may then contain erased customer
+    ///   names.
+    /// - Throws: the same errors as `extend`.
     @discardableResult
     package func commit() throws(StoreError) -> Bool {
         let memory = try file.commit {
@@ -150,7 +154,8 @@ package final class ShardStore: Sendable {
         }
         guard let memory else { return false }
         writer.before = nil
-        // Before anybody can take a checkpoint for one that covers it.
+        // Rewrite the file before publishing the state, so that no earlier checkpoint is assumed to
+        // cover the erasure.
         if memory.state.erasedIndex > state.erasedIndex {
             try file.rewrite(bytesMax: StoreLimits.rewriteBytesMax)
         }
@@ -159,21 +164,24 @@ package final class ShardStore: Sendable {
         return memory.hasErased
     }
 
-    /// A checkpoint waits for the writer to leave the file alone for a moment: an open transaction should end.
+    /// True if a checkpoint is waiting for the write lock. The caller should commit its open
+    /// transaction.
     package var isCommitWanted: Bool { file.wantsTurn.load(ordering: .relaxed) }
 
-    /// Runs reads on one snapshot of the file. `body` must not wait for anything: an open snapshot keeps the
-    /// write-ahead log from being reused, so a read is ended at the configured age.
+    /// Runs reads on one snapshot of the file. `body` must not block. An open snapshot prevents
+    /// reuse of the WAL, so the read is interrupted after the configured timeout.
     package func read<Value>(
         _ body: (ShardReader) throws(StoreError) -> Value
     ) throws(StoreError) -> Value {
         try file.read { db throws(StoreError) in try body(ShardReader(db: db)) }
     }
 
-    /// Makes what is applied durable in the file itself, so that the log may be cut. Doesn't hold up `apply`.
-    /// - Throws: any error means: stop the node; a failed sync is never tried again.
+    /// Makes the applied entries durable in the database file, so that the replicated log can be
+    /// compacted. Does not block `apply`.
+    /// - Throws: errors after which the node must stop. A failed sync is never retried.
     package func checkpoint() throws(StoreError) -> CheckpointOutcome {
-        // Read before it begins: only what was committed by now is surely among the copied frames.
+        // Read the index first: only transactions committed before the checkpoint are certain to be
+        // copied.
         try file.checkpoint(durableIndex: appliedIndex)
     }
 
@@ -189,22 +197,24 @@ package final class ShardStore: Sendable {
         do {
             try commit()
         } catch {
-            // Undone: it is in the replicated log, and whoever opens the file applies it again.
+            // The transaction was rolled back. Its entries are replayed from the log when the file
+            // is next opened.
         }
         try file.onWriter { _ throws(StoreError) in writer.writer = nil }
         try file.close()
     }
 }
 
-/// Holds the writer, whose statements belong to the writer's connection.
+/// Holds the writer, whose statements belong to the writer connection.
 ///
-/// `@unchecked Sendable`: touched only by the lane that applies, and by `close` after it.
+/// `@unchecked Sendable` is safe because only the apply thread uses it, followed by `close`.
 private final class WriterBox: @unchecked Sendable {
     var writer: ShardWriter?
-    /// What the writer remembered when the open transaction began; nil without one.
+    /// The writer's in-memory state at the start of the open transaction. Nil if no transaction is
+    /// open.
     var before: ShardWriter.Memory?
 
-    /// The rows are as before; what the writer remembers follows them.
+    /// Restores the writer's in-memory state after a rollback.
     func undo() {
         if let before { writer?.restore(before) }
         before = nil

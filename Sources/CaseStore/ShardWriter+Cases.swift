@@ -1,16 +1,18 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Commands on cases, exactly once by their keys, and contacts' claims.
+/// Applies case commands, exactly once per idempotency key, and claims of contact keys.
 extension ShardWriter {
-    /// Carries a command out, or answers as it was answered the first time. Refusals are remembered too.
+    /// Executes a command, or returns the stored result if its idempotency key is known. Refusals
+    /// are stored too.
     func once(
         _ command: CaseCommand,
         _ scope: IdempotencyScope,
         _ index: LogIndex,
         _ changes: inout [FeedItem]
     ) throws(StoreError) -> AppliedResult.Outcome {
-        // A contact may come again after weeks, so its keys don't expire, also where it speaks for a requester.
+        // A contact may be redelivered weeks later, so its keys never expire, even if the command's
+        // actor is the requester.
         let isContact = command.actor.role == .intake || scope.isContact
         let table = isContact ? contactKeys : keys
         let digest = scope.digest
@@ -42,13 +44,15 @@ extension ShardWriter {
         return .answered(result, remembered: false)
     }
 
-    /// Whether the coordinator still keeps that place: not once another one was here, or this one took it back.
+    /// Returns whether a reservation is still valid. It is void once the shard has seen a newer
+    /// epoch or the coordinator has ended it.
     private func isKept(_ reservation: Reservation) -> Bool {
         reservation.epoch == memory.state.epoch
             && reservation.number > memory.state.reservationsEnded
     }
 
-    /// The version whose rules hold: the log's, whatever this program knows.
+    /// The version whose rules apply. The log determines it, even if this program supports a newer
+    /// one.
     private var rules: ClusterVersion {
         #if CASECLUSTER_FAULTS
         if DeliberateFault.followsNewRuleEarly.isOn { return versionKnown }
@@ -56,7 +60,8 @@ extension ShardWriter {
         return memory.state.version
     }
 
-    /// Decides, and writes what came of it: the case, its history, the audit entry, the feed.
+    /// Runs the command through the state machine and writes the case, its history, the audit entry
+    /// and the feed item.
     func carryOut(
         _ command: CaseCommand,
         _ changes: inout [FeedItem]
@@ -64,7 +69,7 @@ extension ShardWriter {
         let stored = try command.target.flatMap { id throws(StoreError) in try load(id) }
         let time = memory.state.shardTime
         let newID = CaseID.next(after: memory.state.lastCaseID, at: time, in: shard)
-        // Or who would have it again, taken back to where it was.
+        // For a moved case, check the previous owner, who gets the case back if the move is undone.
         let owner = stored?.record.owner ?? stored?.record.moved?.owner
         let isOwnerGone = owner.map { memory.gone.contains($0) } ?? false
         let step = CaseMachine.step(
@@ -87,7 +92,7 @@ extension ShardWriter {
             return .failure(.queueClosed(step.record.queue))
         case .success(let step):
             if case .split(let entry, let queue) = command.action {
-                // The new case comes first: if it is refused, nothing was written.
+                // Create the new case first, so that nothing has been written if it is refused.
                 let made = try split(entry, of: step.record, command, defaultQueue: queue, &changes)
                 if case .success = made { try write(step, command, over: stored, &changes) }
                 return made
@@ -108,7 +113,7 @@ extension ShardWriter {
         }
     }
 
-    /// Makes a case of one message of another.
+    /// Creates a new case from one message of an existing case.
     private func split(
         _ number: UInt64,
         of record: CaseRecord,
@@ -140,7 +145,7 @@ extension ShardWriter {
         )
     }
 
-    // Of records and steps single parts are named, and no local copies made: one counts some twenty references.
+    // Avoid local copies of the record and the step: each copy retains about twenty references.
     private func write(
         _ step: CaseStep,
         _ command: CaseCommand,
@@ -177,7 +182,8 @@ extension ShardWriter {
         changes.append(FeedItem(step.audit, step.names, position: memory.state.feedPosition))
     }
 
-    /// Takes the customer of an erased case out of the feed, and remembers that the log has to let go of them too.
+    /// Removes an erased case's customer names from the feed, and records that the log must be
+    /// compacted to remove them too.
     func forget(_ id: CaseID) throws(StoreError) {
         guard let stored = try load(id), stored.record.isErased else { return }
         try history.forgetCustomers(of: id)
@@ -191,8 +197,9 @@ extension ShardWriter {
     }
 
     func save(_ stored: StoredCase, over old: StoredCase?) throws(StoreError) {
-        // Not kept back as rows of cases are: a sweep changes timers beside the record, so what two changes come to
-        // together depends on the one between them, and transactions end elsewhere on each replica.
+        // Unlike case rows, timer writes are not deferred. A sweep changes timers independently of
+        // the record, so merging two updates could change the result. Replicas commit at different
+        // entries and would then diverge.
         try timers.replace(
             old?.record.timers ?? [],
             with: stored.record.timers,
@@ -237,7 +244,7 @@ extension ShardWriter {
         return outcome
     }
 
-    /// Claims a contact's key. The same contact again learns where it went, as far as that is known.
+    /// Claims a contact's key. For a repeated contact, returns its case if one has been recorded.
     func claim(
         _ key: String,
         _ channel: PrincipalID,
@@ -263,7 +270,8 @@ extension ShardWriter {
         return .claimed(caseID: nil)
     }
 
-    /// Says where a contact went. The first word stands; later ones learn it.
+    /// Records the case that a contact was added to. The first call wins, and later calls get its
+    /// case id.
     func recordClaim(
         _ key: String,
         _ channel: PrincipalID,

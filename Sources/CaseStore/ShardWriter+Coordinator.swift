@@ -1,10 +1,12 @@
 import CaseModel
 import ClusterPrimitives
 
-/// The coordinator's commands: pages of work on cases, fenced by its epoch, each case decided anew.
+/// Applies the coordinator's commands. They process cases in pages and are fenced by the
+/// coordinator's epoch.
 ///
-/// Why decided anew: the coordinator acts on what it heard some time ago. A case that was answered in the
-/// meantime is not due any more, and the index says so; `decide` has the last word.
+/// The shard checks each case again, because the coordinator's information may be stale. For
+/// example, a case answered in the meantime is no longer in the index of due cases. `decide` makes
+/// the final decision.
 extension ShardWriter {
     func coordinate(
         _ command: ShardCommand,
@@ -59,7 +61,7 @@ extension ShardWriter {
         }
     }
 
-    /// Remembers the highest epoch; false for an older one.
+    /// Records the highest epoch seen. Returns false if `epoch` is older.
     private func admit(_ epoch: Epoch) -> Bool {
         #if CASECLUSTER_FAULTS
         if DeliberateFault.forgetsEpoch.isOn { return true }
@@ -70,14 +72,15 @@ extension ShardWriter {
         return true
     }
 
-    /// Does what is due. Each timer that is taken goes, also where nothing may be done about it any more.
+    /// Fires the timers that are due. Each fired timer is removed, even if its action no longer
+    /// applies.
     private func sweep(
         asOf: Timestamp,
         limit: UInt32,
         _ changes: inout [FeedItem]
     ) throws(StoreError) -> ShardResult {
         guard let limit = pageLimit(limit) else { return Self.badLimit }
-        // A clock that is ahead of the shard's may not make anything due.
+        // Timers must not fire early because the coordinator's clock is ahead of the shard's time.
         guard asOf <= memory.state.shardTime else { return .refused(.notDue(dueAt: asOf)) }
         var count: UInt32 = 0
         #if CASECLUSTER_FAULTS
@@ -99,36 +102,40 @@ extension ShardWriter {
                 count += 1
                 try callForHelp(id, for: timer.kind, &changes)
             } else if isClosed(record.queue) {
-                // Where it would go nothing goes just now, because somebody wants to remove the queue.
+                // The case's queue accepts no cases while it is being removed. Retry later.
                 let later = memory.state.shardTime + StoreLimits.timerPause
                 try timers.add(CaseTimer(at: later, kind: timer.kind), of: id)
             }
         }
         let next = try timers.first()
-        // Progress is asked for, so that a row that nothing may be done about can't keep the sweep going.
+        // Continue only after progress, so that a timer whose action is refused can't make the
+        // sweep loop forever.
         let more = count > 0 && next.map { $0 <= asOf } ?? false
         return .swept(count: count, more: more, nextDueAt: next)
     }
 
-    /// How a word leaves that a timer says: as the question did that the customer has not answered.
+    /// Returns the mail settings for a message triggered by a timer. It is sent the same way as the
+    /// question that the customer has not answered.
     private func mail(of record: CaseRecord) -> MailFacts? {
         guard let domain = record.silence?.mailDomain, !domain.isEmpty else { return nil }
         return MailFacts(domain: domain, incarnation: memory.state.epoch.incarnation)
     }
 
-    /// The queue may promise something else since the case changed last: then that is what is late, or not yet.
+    /// Recomputes a case's deadlines, because its queue's service targets may have changed since
+    /// the case's last update.
     private func renewTimes(of id: CaseID) throws(StoreError) {
         let (service, time) = (memory.state.service, memory.state.shardTime)
         try amend(id) { $0.renewed(service[$0.queue], at: time) }
     }
 
-    /// Ends the time in which a move to another queue can be taken back.
+    /// Ends the period in which a move to another queue can be undone.
     private func settle(_ id: CaseID) throws(StoreError) {
         let time = memory.state.shardTime
         try amend(id) { $0.settled(at: time) }
     }
 
-    /// Changes what follows from time alone: no command, and so no version.
+    /// Applies a change caused only by the passing of time. It is not a command, so the case's
+    /// version stays the same.
     private func amend(_ id: CaseID, _ change: (CaseRecord) -> CaseRecord) throws(StoreError) {
         guard let stored = try load(id) else { return }
         let record = change(stored.record)
@@ -136,7 +143,8 @@ extension ShardWriter {
         try save(StoredCase(record: record, isArchived: stored.isArchived), over: stored)
     }
 
-    /// Has a case call for help whose time has just run out, where its queue says so.
+    /// Raises a call for help on a case that has just missed its deadline, if its queue is
+    /// configured to do so.
     private func callForHelp(
         _ id: CaseID,
         for kind: CaseTimer.Kind,
@@ -150,8 +158,9 @@ extension ShardWriter {
         _ = try carryOutBySystem(.callForHelp(HelpReason(late: goal)), on: id, &changes)
     }
 
-    /// Takes over what the directory says of queues. Where one went to another team its cases go first, a page at a time: until
-    /// all have, the shard goes by what it knew, and answers that there is more.
+    /// Adopts the queue settings from the directory. If a queue has moved to another team, its
+    /// cases are moved first, one page per command. Until all are moved, the shard keeps the old
+    /// settings and returns `more: true`.
     private func setService(
         _ queues: [QueueID: QueueService],
         version: UInt64,
@@ -179,7 +188,8 @@ extension ShardWriter {
         return try answer(count: UInt32(count), more: false)
     }
 
-    /// Raises the shard's time to the boundary: what closes from now on belongs to the next night.
+    /// Begins a nightly run. Advances the shard's time to the boundary, so that cases closed from
+    /// now on belong to the next run.
     private func beginNight(_ night: UInt64, boundary: Timestamp) throws(StoreError) -> ShardResult
     {
         guard night > 0 else { return .refused(.missing(field: "night")) }
@@ -193,12 +203,12 @@ extension ShardWriter {
             let oldest = boundary.rawValue - StoreLimits.figuresLifetime.milliseconds
             try figures.remove(before: oldest / FigureKey.quarterMilliseconds)
         }
-        // Begun before: the same answer, and the first boundary stands.
+        // A repeated command gets the same response and keeps the first boundary.
         let more = try !cases.closed(before: memory.state.nightBoundary, limit: 1).isEmpty
         return try answer(count: 0, more: night == memory.state.night && more)
     }
 
-    /// Archives a page of what was closed before the night began.
+    /// Archives one page of the cases closed before the nightly run's boundary.
     private func archivePage(
         _ night: UInt64,
         boundary: Timestamp,
@@ -207,7 +217,8 @@ extension ShardWriter {
     ) throws(StoreError) -> ShardResult {
         guard let limit = pageLimit(limit) else { return Self.badLimit }
         guard night == memory.state.night, boundary == memory.state.nightBoundary else {
-            // An earlier night is covered by the one that runs; a later one has not begun here.
+            // The current run also covers all earlier nights. A later run has not begun on this
+            // shard.
             return night < memory.state.night
                 ? try answer(count: 0, more: false)
                 : .refused(.invalid(field: "night", reason: "it has not begun with this boundary"))
@@ -221,7 +232,7 @@ extension ShardWriter {
         return try answer(count: count, more: count > 0 && more)
     }
 
-    /// Releases a page of what somebody owned who is gone, and remembers that they are.
+    /// Records that a principal was removed, and releases one page of their cases.
     private func ownerGone(
         _ principal: PrincipalID,
         limit: UInt32,
@@ -238,7 +249,8 @@ extension ShardWriter {
         return try answer(count: count, more: count > 0 && more)
     }
 
-    /// Closes a queue for a while, or opens it, and counts what is in it that has not ended.
+    /// Closes a queue until the given time, or reopens it if `until` is nil. Returns the number of
+    /// its cases that have not ended.
     private func close(_ queue: QueueID, until: Timestamp?) throws(StoreError) -> ShardResult {
         let now = memory.state.shardTime
         memory.state.closedQueues.removeAll { $0.queue == queue || $0.until <= now }
@@ -253,7 +265,7 @@ extension ShardWriter {
         return .swept(count: count, more: false, nextDueAt: try timers.first())
     }
 
-    /// Whether a queue takes no case in now.
+    /// Returns true if the queue currently accepts no cases.
     func isClosed(_ queue: QueueID) -> Bool {
         memory.state.closedQueues.contains {
             $0.queue == queue && $0.until > memory.state.shardTime
@@ -262,7 +274,7 @@ extension ShardWriter {
 
     private static let releaseNote = "The owner was removed from the directory."
 
-    /// Give a random salt where the action says something of somebody.
+    /// Executes an action as the system. Pass a random `salt` if the action contains personal data.
     func carryOutBySystem(
         _ action: CaseAction,
         on id: CaseID,
@@ -282,13 +294,14 @@ extension ShardWriter {
             assignment: assignment
         )
         guard case .success = try carryOut(command, &changes) else { return false }
-        // The page's end asks the tables again; at most a page's rows, each written once all the same.
+        // Flush now, because the caller queries the tables at the end of the page. Each row of the
+        // page is still written only once.
         try writeCases()
         return true
     }
 
-    /// The coordinator's texts say nothing of anybody, so their salt need not be secret, only the same on
-    /// every replica.
+    /// Derives a salt that is the same on every replica. It need not be secret, because the
+    /// coordinator's texts contain no personal data.
     private func salt(for id: CaseID) -> [UInt8] {
         var writer = ByteWriter(reserving: 32)
         writer.write(memory.state.appliedIndex.rawValue)

@@ -1,12 +1,12 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Mails to customers: which are on their way, and what became of them.
+/// Tracks outgoing mails to customers and their delivery results.
 ///
-/// Whoever sends one first has its try applied here, which a deposed leader can't: so two nodes send the same mail only
-/// where one died, or was cut off, in the middle of it.
+/// A node must commit each attempt through the log before sending, which a deposed leader can't do.
+/// So two nodes send the same mail only if one crashed or was partitioned during an attempt.
 extension ShardWriter {
-    /// Notes the mails that a command's texts leave by.
+    /// Queues a delivery for each outgoing mail of a command.
     func sendMails(
         of step: CaseStep,
         isAwaited: Bool,
@@ -35,7 +35,7 @@ extension ShardWriter {
         }
     }
 
-    /// Lets a mail be tried: it must be due, and nobody else have begun this try.
+    /// Grants a delivery attempt if the mail is due and no other sender has begun the same attempt.
     func beginDelivery(
         _ id: CaseID,
         _ entry: UInt64,
@@ -54,8 +54,8 @@ extension ShardWriter {
         return try done(1)
     }
 
-    /// Records what became of a try. One that arrived counts whichever it was; of an older one that failed nothing is
-    /// known that the newer does not find out.
+    /// Records the result of a delivery attempt. A success always counts. A failure is ignored if a
+    /// newer attempt has begun.
     func endDelivery(
         _ result: DeliveryResult,
         _ changes: inout [FeedItem]
@@ -72,7 +72,8 @@ extension ShardWriter {
         let action: CaseAction
         switch result.outcome {
         case .arrived where delivery.copy > 0:
-            // Only the customer's mail has an entry for its arrival: the case waits for no other.
+            // A delivered copy gets no history entry, because the case waits only for the
+            // customer's own mail.
             try deliveries.remove(delivery)
             return try done(1)
         case .arrived: action = .delivered(report)
@@ -110,7 +111,7 @@ extension ShardWriter {
         return try done(try automatic.take(address, at: now, limit: limit) ? 1 : 0)
     }
 
-    /// Lists a mail that became no case. Sent again, it is the same one.
+    /// Records a refused incoming mail. A redelivered mail is recorded only once.
     func refuse(_ mail: RefusedMail, under key: String) throws(StoreError) -> ShardResult {
         let isNew = try refused.add(
             mail,
@@ -121,7 +122,7 @@ extension ShardWriter {
         return try done(isNew ? 1 : 0)
     }
 
-    /// Has mails tried at once whose last try failed. One that is under way stays with whoever sends it.
+    /// Makes mails whose last attempt failed due immediately. Attempts in flight are not affected.
     func retryDeliveries(of id: CaseID?, limit: Int) throws(StoreError) -> ShardResult {
         let now = memory.state.shardTime
         let failed = try deliveries.failed(of: id, after: now, limit: limit)

@@ -3,54 +3,56 @@ import ClusterPrimitives
 import GRDB
 import RaftCore
 
-/// What came of one entry.
+/// The result of applying one entry.
 package struct AppliedResult: Hashable, Sendable {
-    /// How it ended.
     package enum Outcome: Hashable, Sendable {
         /// A leader's no-op, or a change of membership.
         case noOperation
-        /// The store had it: nothing was done, and what it answered then is in the key's record.
+        /// The entry was skipped because it had already been applied. Its result is stored under
+        /// its idempotency key.
         case alreadyApplied
-        /// It was a command; `remembered` says that this is the answer to its first arrival.
+        /// A command's result. `remembered` is true if the command was a duplicate and got the
+        /// stored result.
         case answered(ShardResult, remembered: Bool)
     }
 
-    /// The entry.
+    /// The entry's log index.
     package var index: LogIndex
-    /// How it ended.
     package var outcome: Outcome
-    /// What those who watch learn, in order: the rows that the feed got.
+    /// The items that the entry added to the feed, in order.
     package var changes: [FeedItem]
 
-    /// The earliest due time that it set; the coordinator must hear of one earlier than it knows.
+    /// The earliest due time that the entry set. The coordinator must be notified if it only knows
+    /// of later ones.
     package var dueAt: Timestamp? { changes.compactMap(\.dueAt).min() }
 }
 
-/// Applies entries on the writer's connection, within the transaction that its caller holds open.
+/// Applies entries on the writer connection, inside the caller's open transaction.
 ///
-/// Everything it knows between two batches is in `memory`, a value: when a transaction fails, the caller
-/// puts the old one back, and memory and file agree again. What a transaction has changed and not written yet is in
-/// `unwritten`, which goes with it.
+/// All state kept between batches is in the value `memory`. After a rollback, the caller restores
+/// the old value so that memory and file agree again. Deferred row writes are in `unwritten`, which
+/// a rollback discards.
 final class ShardWriter {
-    /// What the writer knows without asking the file.
+    /// The writer's in-memory state.
     struct Memory {
         var state: ShardState
-        /// Who is gone from the directory. Only ever asked for members: its order is random.
+        /// The principals removed from the directory. Use it only for lookups, because its
+        /// iteration order is random.
         var gone: Set<PrincipalID>
         var oldestKey: Timestamp?
         var oldestFeedItem: Timestamp?
-        /// Counted since the transaction began.
+        /// The statistics accumulated since the transaction began.
         var figures: [FigureKey: CaseFigures] = [:]
-        /// How many more cases stand there since the transaction began.
+        /// The changes in case counts since the transaction began.
         var tallies: [TallyKey: Int64] = [:]
-        /// Something was erased in this transaction, or taken out of the feed.
+        /// True if this transaction erased a case or removed customer names from the feed.
         var hasErased = false
     }
 
     let shard: ShardID
     let retention: StoreRetention
     var memory: Memory
-    /// The newest version that this program may follow.
+    /// The newest cluster version that this program supports.
     let versionKnown: ClusterVersion
     let db: Database
     private(set) var cases: CaseTable
@@ -105,11 +107,12 @@ final class ShardWriter {
         )
     }
 
-    /// Applies a batch. Entries that are in the store already are passed over; the rest must follow on.
+    /// Applies a batch. Entries that were already applied are skipped; the rest must follow without
+    /// a gap.
     func apply(_ batch: [Entry]) throws(StoreError) -> [AppliedResult] {
         var results: [AppliedResult] = []
         results.reserveCapacity(batch.count)
-        // A transaction that raised the version may have been undone.
+        // A transaction that raised the version may have been rolled back.
         if cases.version != memory.state.version {
             cases = try CaseTable(db, version: memory.state.version)
         }
@@ -167,7 +170,7 @@ final class ShardWriter {
             let answer = try recordClaim(key, channel, caseID)
             result.outcome = .answered(answer, remembered: false)
         default:
-            // It asks the tables for cases, before and after it changes some.
+            // Flush deferred rows first, because coordinator commands query the case tables.
             try writeCases()
             let answer = try coordinate(stamped.command, &result.changes)
             result.outcome = .answered(answer, remembered: false)
@@ -176,11 +179,13 @@ final class ShardWriter {
         return result
     }
 
-    /// Follows a higher version from this entry on, and runs its migrations in the entry's transaction.
+    /// Raises the shard's version from this entry on, and runs the migrations in the entry's
+    /// transaction.
     private func raise(to version: ClusterVersion) throws(StoreError) {
         guard version > memory.state.version else { return }
         try StoreError.require(version, known: versionKnown)
-        // A migration must find the same rows on every replica, wherever its transaction began.
+        // Flush deferred writes, so that a migration sees the same rows on every replica regardless
+        // of batching.
         try writeCases()
         try writeCounts()
         for migration in ShardSchema.migrations
@@ -191,10 +196,10 @@ final class ShardWriter {
         cases = try CaseTable(db, version: version)
     }
 
-    /// Writes what was kept back until the transaction ends: the rows of cases, figures, and the shard's state with the applied
-    /// index.
-    /// - Parameter before: what was in memory when the transaction began.
-    /// - Throws: as every write; the transaction is to be undone.
+    /// Flushes the writes deferred until commit: case rows, statistics, and the shard's state with
+    /// the applied index.
+    /// - Parameter before: the in-memory state at the start of the transaction.
+    /// - Throws: if a write fails. The caller must roll back the transaction.
     func writeKeptBack(since before: Memory) throws(StoreError) {
         try writeCases()
         try writeCounts()
@@ -217,12 +222,12 @@ final class ShardWriter {
         memory.tallies = [:]
     }
 
-    /// Writes the rows of cases that were kept back.
+    /// Flushes the deferred case rows.
     func writeCases() throws(StoreError) {
         for row in unwritten.takeAll() { try cases.update(row.stored, over: row.old) }
     }
 
-    /// After a transaction that was undone: the rows are as before, and so is what is remembered of them.
+    /// Restores the in-memory state and clears the caches after a rollback.
     func restore(_ memory: Memory) {
         self.memory = memory
         cache.forget()
@@ -237,8 +242,8 @@ final class ShardWriter {
         }
     }
 
-    /// Removes a page of expired keys. Steered by the log alone, entry by entry, so that every replica
-    /// removes the same rows however its batches are cut.
+    /// Removes a page of expired keys. Runs per log entry and depends only on the log, so every
+    /// replica removes the same rows regardless of batching.
     private func expireKeys() throws(StoreError) {
         guard let oldest = memory.oldestKey else { return }
         let time = memory.state.shardTime
@@ -249,7 +254,8 @@ final class ShardWriter {
         memory.oldestKey = try keys.oldest()
     }
 
-    /// Raises the floor below which watches must start again: past expired rows, or past the oldest where there are too many.
+    /// Advances the feed's floor past expired rows, or past the oldest rows if there are too many.
+    /// A watch that is behind the floor must start over.
     private func trimFeed() throws(StoreError) {
         let count = memory.state.feedPosition - memory.state.feedFloor
         guard count > 0, let oldest = memory.oldestFeedItem else { return }

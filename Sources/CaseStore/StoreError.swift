@@ -2,45 +2,49 @@ import ClusterPrimitives
 import GRDB
 import GRDBSQLite
 
-/// Why a store could not do what was asked. Every case says what the caller should do.
+/// A failure of a store operation. Each enum case documents what the caller should do.
 ///
-/// None of these is a refusal: what a rule refuses is data (`ShardResult.refused`), the same on every
-/// replica. These are about this replica's file alone. No case content, token or key is in any of them.
+/// These errors concern only this replica's file. A refusal by a business rule is not an error but
+/// a result (`ShardResult.refused`), and is the same on every replica. Errors never contain case
+/// content, tokens or keys.
 package enum StoreError: Error, Equatable, Sendable {
-    /// The file is not a case store's, or not one of this kind. Point the node at its own data directory.
+    /// The file is not a store of the expected kind. Point the node at its own data directory.
     case foreignFile(path: String)
     /// The file belongs to another shard. Point the node at its own data directory.
     case wrongShard(expected: ShardID, found: ShardID)
-    /// Another version of the program wrote the file. Start that one; this one must not touch it.
+    /// Another version of the program wrote the file. Run that version; this version must not
+    /// modify the file.
     case otherFormat(found: Int, known: Int)
-    /// The cluster follows a version that this program does not know. Stop the node; start a newer program.
+    /// The cluster uses a version that this program does not support. Stop the node and upgrade it.
     case newerVersion(found: ClusterVersion, known: ClusterVersion)
     /// The log carries a command that this program doesn't know. Stop the replica; start a newer program.
     case undecodableCommand(index: LogIndex, fault: DecodingFault)
-    /// The caller skipped entries: a fault of this program. Stop the replica.
+    /// The caller skipped log entries, which is a bug. Stop the replica.
     case gap(expected: LogIndex, got: LogIndex)
-    /// No room. The transaction was rolled back and the store stands as before: free space, then apply again.
+    /// The disk is full and the transaction was rolled back. Free some space, then apply the batch
+    /// again.
     case diskFull
-    /// Reading or writing failed. The store takes nothing more; stop the node.
+    /// A read or write failed. The store accepts no more writes. Stop the node.
     case inputOutput(code: Int32, message: String)
-    /// What is in the file contradicts itself. Stop the replica and restore it from another one.
+    /// The file's contents are inconsistent. Stop the replica and restore it from another replica.
     case corrupt(detail: String)
     /// Another connection held a lock for longer than the configured wait. Try again later.
     case busy
-    /// The read lasted longer than the configured age. Ask for a smaller page.
+    /// The read exceeded its timeout. Request a smaller page.
     case readerTooOld
     /// An earlier failure stopped this store. Stop the node; its first error says why.
     case stopped
-    /// SQLite refused for another reason: a fault of this program.
+    /// SQLite returned an unexpected error, which indicates a bug in this program.
     case sqlite(code: Int32, message: String)
 
-    /// Throws `.newerVersion` unless a program that knows `known` can follow `version`.
+    /// Throws `.newerVersion` if `version` is newer than `known`.
     package static func require(_ version: ClusterVersion, known: ClusterVersion) throws(StoreError)
     {
         guard version <= known else { throw .newerVersion(found: version, known: known) }
     }
 
-    /// After these the store must not be written again: the state on disk is in doubt.
+    /// True if the state on disk is uncertain after this error, so the store must not be written
+    /// again.
     var isFatal: Bool {
         switch self {
         case .inputOutput, .corrupt, .undecodableCommand, .newerVersion, .gap, .sqlite: true
@@ -48,11 +52,11 @@ package enum StoreError: Error, Equatable, Sendable {
         }
     }
 
-    /// `SQLITE_IOERR_NOMEM`, which Swift does not see: SQLite makes it up from others.
+    /// The value of `SQLITE_IOERR_NOMEM`. Swift can't import it because it is a compound macro.
     private static let outOfMemory = SQLITE_IOERR | 12 << 8
 
-    /// The file could not be read, or contradicts itself. What a full table of open files or a lack of memory
-    /// refuses is not among them: it may pass.
+    /// True if the file is unreadable or corrupt. Running out of descriptors or memory does not
+    /// count, because that may be temporary.
     package var isDamage: Bool {
         switch self {
         case .corrupt: true
@@ -61,7 +65,7 @@ package enum StoreError: Error, Equatable, Sendable {
         }
     }
 
-    /// From SQLite's extended result code.
+    /// Creates the error from SQLite's extended result code.
     init(code: Int32, message: String) {
         switch code & 0xFF {
         case SQLITE_FULL: self = .diskFull
@@ -77,7 +81,7 @@ package enum StoreError: Error, Equatable, Sendable {
 }
 
 extension StoreError: CustomStringConvertible {
-    /// For the operator: what happened and what to do.
+    /// Tells the operator what happened and what to do.
     package var description: String {
         switch self {
         case .foreignFile(let path): "\(path) is not this kind of case store"
@@ -101,7 +105,7 @@ extension StoreError: CustomStringConvertible {
     }
 }
 
-/// Runs what may throw GRDB's errors and throws this module's.
+/// Runs `body` and converts its errors, including GRDB's, to `StoreError`.
 func translating<Value>(_ body: () throws -> Value) throws(StoreError) -> Value {
     do {
         return try body()

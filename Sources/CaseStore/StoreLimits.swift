@@ -1,51 +1,61 @@
 import ClusterPrimitives
 
-/// What the store bounds, with units and reasons. Those that steer apply are the same on every replica:
-/// a change of one is a change of the format.
+/// The store's limits. Limits that affect `apply` must be equal on every replica, so changing one
+/// is a format change.
 package enum StoreLimits {
-    /// Cases in one page of a sweep, an archive run or a release: keeps one entry's apply near 20 ms.
+    /// The maximum number of cases per page of a sweep, archive run or release. Applying one page
+    /// takes about 20 ms.
     package static let sweepPageMax = 500
-    /// Rows that one read of a list, a history or a feed returns: some 5 MB of answers at most usually.
+    /// The maximum number of rows per read of a list, history or feed. The response usually stays
+    /// under about 5 MB.
     package static let readPageMax = 1_000
-    /// For how long figures are kept: a year, to compare a day with.
+    /// How long statistics are kept. It is over a year, to allow year-on-year comparisons.
     package static let figuresLifetime = TimeSpan.days(400)
-    /// Bytes of history that one read returns before it ends the page: two of the longest texts still fit.
+    /// The size limit of one history page in bytes. Two texts of maximum length fit.
     package static let readPageBytesMax = 8 * 1_024 * 1_024
-    /// How long an idempotency key answers: the promise is at least 24 h of replicated time.
+    /// How long an idempotency key's result is kept. Clients are guaranteed at least 24 h of
+    /// replicated time.
     package static let keyLifetime = TimeSpan.days(1)
-    /// How much longer a key may stay, so that expiry runs in pages and not with every command.
+    /// The extra time that an expired key may stay, so that keys are removed in batches and not on
+    /// every command.
     package static let keySlack = TimeSpan.seconds(60)
-    /// Expired keys that one entry removes at most: about 0.5 ms.
+    /// The maximum number of expired keys removed per log entry (about 0.5 ms).
     package static let keyPageMax = 256
-    /// How long the feed is kept: a consumer that was away for a weekend resumes.
+    /// How long feed items are kept. A consumer can resume after being offline for a weekend.
     package static let feedLifetime = TimeSpan.days(7)
-    /// How much longer feed rows may stay, so that they go in pages and not with every command.
+    /// The extra time that expired feed rows may stay, so that they are trimmed in batches and not
+    /// on every command.
     package static let feedSlack = TimeSpan.seconds(60)
-    /// Queues that are closed at a time: each is being removed by somebody.
+    /// The maximum number of queues that can be closed for removal at the same time.
     package static let closedQueuesMax = 64
-    /// Rows that a watch may be behind, whatever their age: beyond that, reading the lists again is cheaper.
+    /// The maximum number of feed rows that a watch may lag behind, regardless of their age. Beyond
+    /// that, reloading the lists is cheaper.
     package static let feedRowsMax: UInt64 = 200_000
-    /// Rows by which one entry raises the feed's floor at most: about 1 ms.
+    /// The maximum number of rows trimmed from the feed per log entry (about 1 ms).
     package static let feedPageMax: UInt64 = 1_000
-    /// A night's boundary may lie this far ahead of the stamped time: a wrong one must not push the shard's
-    /// clock into the far future for ever.
+    /// How far a nightly run's boundary may be ahead of the shard's time. Without a limit, a wrong
+    /// boundary could move the shard's time into the far future permanently.
     package static let nightAheadMax = TimeSpan.days(1)
-    /// Bytes of a claimed key: the longest legal Message-ID line (RFC 5322: 998).
+    /// The maximum size of a claimed key in bytes. It fits the longest legal Message-ID line (998
+    /// bytes, RFC 5322).
     package static let claimKeyBytesMax = 1_000
-    /// Until a timer is tried again that only a queue under removal held up: as long as that takes at most.
+    /// The retry delay for a timer whose queue is being removed. A removal takes at most this long.
     static let timerPause = TimeSpan.seconds(60)
-    /// Copies of an answer leave so much later than the customer's own mail, which is first where a relay is slow.
+    /// The delay before copies of a reply are sent, so that the customer's own mail goes first on a
+    /// slow relay.
     package static let copyDelay = TimeSpan.seconds(1)
-    /// How long a mail is tried before its case hears that it can't be delivered: what mail servers do.
+    /// How long delivery is retried before a failure is recorded on the case. Mail servers use a
+    /// similar period.
     package static let deliveryPatience = TimeSpan.days(2)
-    /// Bytes of a file that is written anew after an erasure: half a second, in which the shard waits.
+    /// The maximum size in bytes of a file that is vacuumed after an erasure. At this size, VACUUM
+    /// blocks the shard for half a second.
     static let rewriteBytesMax: Int64 = 32 * 1_024 * 1_024
-    /// The name under which the coordinator's commands stand in histories and audits.
+    /// The actor name shown for the coordinator's commands in histories and audit entries.
     package static let systemName = "system"
 }
 
-/// What apply keeps, and in which pages it removes. The lifetimes hold until a command on a case has named the settings';
-/// only tests use other values than the product's.
+/// Retention periods and cleanup batch sizes for keys and the feed. The periods apply until a case
+/// command supplies the cluster's settings. Only tests override the defaults.
 struct StoreRetention: Sendable {
     var keyLifetime = StoreLimits.keyLifetime
     var keySlack = StoreLimits.keySlack
@@ -56,29 +66,35 @@ struct StoreRetention: Sendable {
     var feedPageMax = StoreLimits.feedPageMax
 }
 
-/// How one replica's file is opened. None of this changes what apply computes.
+/// Options for opening a replica's file. They do not affect the results of `apply`.
 package struct StoreConfiguration: Sendable {
-    /// Connections that read at the same time. Default 2: a node may hold a thousand shards.
+    /// The maximum number of concurrent read connections. The default is only 2, because a node may
+    /// hold a thousand shards.
     package var readersMax: Int
-    /// The writer's page cache in KiB, taken as needed. Default 8,192: all pages of a transaction of some hundred
-    /// commands on different cases. Those of a larger one spill, and stand in the write-ahead log twice.
+    /// The limit of the writer's page cache in KiB, allocated on demand. The default of 8,192 fits
+    /// a transaction of a few hundred commands on different cases. Larger transactions spill pages,
+    /// which are then written to the WAL twice.
     package var writerCacheKiB: Int
     /// A reader's page cache in KiB. Default 512.
     package var readerCacheKiB: Int
-    /// The age at which a read is ended: an open snapshot keeps the WAL from being reused. Default 5 s.
+    /// The timeout for a read, 5 s by default. An open read prevents reuse of the WAL.
     package var readerAgeMax: Duration
-    /// The age at which a copy or a checksum over the whole file is ended. Default 10 min: at 100 MB/s, 60 GB.
+    /// The timeout for copying or checksumming the whole file. The default of 10 min allows 60 GB
+    /// at 100 MB/s.
     package var snapshotAgeMax: Duration
-    /// The WAL's size at which a checkpoint also makes writers start it anew. Default 64 MiB.
+    /// The size above which a checkpoint also truncates the WAL. The default is 64 MiB.
     package var walBytesMax: Int
-    /// The longest wait for a lock, in seconds. Default 10: a checkpoint holds the write lock far shorter.
+    /// The lock timeout in seconds. The default of 10 is far longer than a checkpoint holds the
+    /// write lock.
     package var busySecondsMax: Double
-    /// Pages that the file may have; nil for SQLite's own bound. Tests fill a disk with it.
+    /// The maximum number of pages in the file, or nil for SQLite's default. Tests use it to
+    /// simulate a full disk.
     var pagesMax: Int?
-    /// The newest cluster version that this node follows; a file or a command of a newer one stops it.
+    /// The newest cluster version that this node supports. A file or command of a newer version
+    /// stops the node.
     package var versionKnown: ClusterVersion
 
-    /// The defaults; change what differs.
+    /// Creates the default configuration.
     package init(versionKnown: ClusterVersion = .newest) {
         self.versionKnown = versionKnown
         readersMax = 2

@@ -1,15 +1,16 @@
-/// Where a store's file lives: a directory, a name, and the VFS that reads and writes it.
+/// The location of a store's file: its directory, name and SQLite VFS.
 ///
-/// The path becomes a `file:` URI, so that a simulator's VFS is chosen by name and nothing else differs.
+/// The file is opened through a `file:` URI, so the simulator can select its VFS by name without
+/// other code changes.
 package struct StoreLocation: Hashable, Sendable {
     /// The directory's path, without a slash at its end.
     package let directory: String
     /// The file's name without `.sqlite`.
     package let name: String
-    /// A VFS registered with SQLite; nil for the system's.
+    /// The name of a VFS registered with SQLite, or nil for the default VFS.
     package let vfs: String?
 
-    /// Names a place. Nothing is touched.
+    /// Creates a location without accessing the file system.
     package init(directory: String, name: String, vfs: String? = nil) {
         self.directory = directory
         self.name = name
@@ -19,25 +20,25 @@ package struct StoreLocation: Hashable, Sendable {
     /// The file's plain path.
     package var path: String { "\(directory)/\(name).sqlite" }
 
-    /// The write-ahead log that SQLite keeps beside it.
+    /// The path of SQLite's write-ahead log.
     var walPath: String { path + "-wal" }
 
-    /// The shared index of the write-ahead log.
+    /// The path of the write-ahead log's shared-memory index.
     var sharedMemoryPath: String { path + "-shm" }
 
-    /// What SQLite opens.
+    /// The URI passed to SQLite.
     var uri: String {
         let escaped = Self.percentEncoded(path)
         guard let vfs else { return "file:\(escaped)" }
         return "file:\(escaped)?vfs=\(Self.percentEncoded(vfs))"
     }
 
-    /// The same place under another name.
+    /// Returns a location with the same directory and VFS but a different file name.
     func named(_ name: String) -> StoreLocation {
         StoreLocation(directory: directory, name: name, vfs: vfs)
     }
 
-    /// What has a meaning in SQLite's URIs is escaped.
+    /// Escapes the characters that are special in SQLite URIs.
     private static func percentEncoded(_ text: String) -> String {
         var encoded: [UInt8] = []
         let digits = Array("0123456789ABCDEF".utf8)

@@ -4,31 +4,31 @@ import GRDB
 import RaftCore
 import Synchronization
 
-/// How far the system group's file has come.
+/// The applied log position and the membership stored in the system group's file.
 package struct SystemStoreState: Hashable, Sendable {
-    /// The last log entry that is in the records.
+    /// The index of the last log entry applied to the records.
     package internal(set) var appliedIndex = LogIndex.zero
-    /// That entry's term.
+    /// The term of the last applied entry.
     package internal(set) var appliedTerm = Term.zero
     /// The group's membership as of the applied index; empty before the first change.
     package internal(set) var configuration: [UInt8] = []
 }
 
-/// Everything in the system group's file, as one snapshot of it.
+/// A consistent copy of all data in the system group's file.
 package struct SystemImage: Sendable {
-    /// How far it has come.
+    /// The applied log position and the membership.
     package var state: SystemStoreState
-    /// By kind, then by the bytes of the key.
+    /// The records, sorted by kind and then by the bytes of the key.
     package var records: [(SystemRecordKey, [UInt8])]
 }
 
-/// The system group's state: records that its state machine names and encodes. The state machine itself
-/// lives in memory; this is what it starts from, and what a snapshot of it is.
+/// Persists the system group's state as key-value records. The state machine runs in memory and
+/// encodes the records. It is loaded from this file, and its snapshots are copies of this file.
 ///
-/// Promises as a shard's: a batch is one transaction with the applied index in it, and what was applied is
-/// not applied again.
+/// As in `ShardStore`, a batch and its applied index are written in one transaction, and no entry
+/// is applied twice.
 ///
-/// Threads: `apply` from one lane at a time; everything else from any thread.
+/// Call `apply` from one thread at a time. All other methods are safe on any thread.
 package final class SystemStore: Sendable {
     /// "CaSy" in ASCII.
     static let applicationID: Int64 = 0x4361_5379
@@ -57,8 +57,8 @@ package final class SystemStore: Sendable {
     let file: DatabaseFile
     private let published: Mutex<SystemStoreState>
 
-    /// Opens the file, or makes it.
-    /// - Throws: `.foreignFile`, `.otherFormat`: the file was left alone; input and output errors.
+    /// Opens or creates the file.
+    /// - Throws: `.foreignFile` or `.otherFormat`, leaving the file unchanged, or an I/O error.
     package init(
         at location: StoreLocation,
         configuration: StoreConfiguration = StoreConfiguration()
@@ -67,25 +67,26 @@ package final class SystemStore: Sendable {
         published = Mutex(try file.read { db throws(StoreError) in try Self.loadState(db) })
     }
 
-    /// The newest cluster version that this node follows.
+    /// The newest cluster version that this node supports.
     package var versionKnown: ClusterVersion { file.configuration.versionKnown }
 
-    /// Where its file is.
     package var location: StoreLocation { file.location }
 
-    /// Opens the file that stands in this one's place, with the same settings. This one is closed.
+    /// Opens a new store at the same location with the same settings. This store must already be
+    /// closed.
     package func reopened() throws(StoreError) -> SystemStore {
         try SystemStore(at: location, configuration: file.configuration)
     }
 
-    /// How far it has come, after the last batch that was committed.
+    /// The applied log position and the membership as of the last committed batch.
     package var state: SystemStoreState { published.withLock { $0 } }
-    /// The last log entry that is in the records.
+    /// The index of the last log entry applied to the records.
     package var appliedIndex: LogIndex { state.appliedIndex }
 
-    /// Applies a batch in one transaction. Entries at or below `appliedIndex` are passed over; the rest must
-    /// follow on.
-    /// - Throws: `.diskFull`: nothing changed, free space and call again. Anything else: stop the replica.
+    /// Applies a batch in one transaction. Entries at or below `appliedIndex` are skipped; the rest
+    /// must follow without a gap.
+    /// - Throws: `.diskFull` if the disk is full; nothing changed, so free space and retry. After
+    ///   any other error, stop the replica.
     package func apply(_ batch: [(entry: Entry, mutations: [SystemMutation])]) throws(StoreError) {
         guard !batch.isEmpty else { return }
         let state = try file.write { db throws(StoreError) in
@@ -153,7 +154,7 @@ package final class SystemStore: Sendable {
         try replace.run()
     }
 
-    /// Everything, for `SystemState(records:)` when the node starts or a snapshot was installed.
+    /// Loads all records for `SystemState(records:)`, at startup or after a snapshot is installed.
     package func loadAll() throws(StoreError) -> SystemImage {
         try file.read(ageMax: file.configuration.snapshotAgeMax) { db throws(StoreError) in
             let select = try PreparedStatement(
@@ -174,7 +175,7 @@ package final class SystemStore: Sendable {
         }
     }
 
-    /// Rows of one kind below a key, the highest first.
+    /// Returns records of one kind whose keys are less than `key`, in descending order.
     package func records(
         ofKind kind: UInt8,
         below key: String,
@@ -197,8 +198,9 @@ package final class SystemStore: Sendable {
         }
     }
 
-    /// Makes what is applied durable in the file itself, so that the log may be cut. Doesn't hold up `apply`.
-    /// - Throws: any error means: stop the node; a failed sync is never tried again.
+    /// Makes the applied entries durable in the database file, so that the replicated log can be
+    /// compacted. Does not block `apply`.
+    /// - Throws: errors after which the node must stop. A failed sync is never retried.
     package func checkpoint() throws(StoreError) -> CheckpointOutcome {
         try file.checkpoint(durableIndex: appliedIndex)
     }
@@ -210,7 +212,7 @@ package final class SystemStore: Sendable {
         }
     }
 
-    /// Copies the file, as one snapshot of it, to a place where there is none.
+    /// Copies a consistent snapshot of the file to `destination`, which must not exist.
     package func snapshot(to destination: StoreLocation) throws(StoreError) -> SnapshotInfo {
         try file.copy(to: destination) { db throws(StoreError) in
             SnapshotInfo(try Self.loadState(db))

@@ -1,18 +1,18 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Rows of live cases that the open transaction has changed and not written yet.
+/// Buffers the rows of live cases that the open transaction has changed but not yet written.
 ///
-/// Why: what a comment changes of its case's row is a few numbers, and the whole row and an entry of an index are
-/// written for them. A case that is busy is touched again before the transaction ends, and then once is enough.
-/// Nobody but the writer reads before it ends; what the writer asks the tables for, it writes the rows for first.
+/// A comment changes only a few numbers in its case, but SQLite rewrites the whole row and an index
+/// entry. With buffering, a busy case is written once per transaction. Readers can't see the open
+/// transaction anyway, and the writer flushes the buffer before it queries the tables.
 struct UnwrittenCases {
-    /// Rows that are kept back: more are written at once, so that a transaction's end does not take long.
+    /// The number of buffered rows that triggers a flush, so that commits stay short.
     static let rowsMax = 512
 
     private struct Row {
         var stored: StoredCase
-        /// As the file has it.
+        /// The row as currently stored in the file.
         var old: StoredCase
     }
 
@@ -20,10 +20,11 @@ struct UnwrittenCases {
 
     var isFull: Bool { rows.count >= Self.rowsMax }
 
-    /// The case as it is now, if its row was not written.
+    /// Returns the buffered state of a case, if any.
     func find(_ id: CaseID) -> StoredCase? { rows[id]?.stored }
 
-    /// Keeps a row back. `old` is the case before this change, which the file has unless another one was kept back.
+    /// Buffers a row. `old` is the case before this change; it is ignored if the case is already
+    /// buffered.
     mutating func keep(_ stored: StoredCase, over old: StoredCase) {
         assert(!stored.isArchived, "live cases alone are kept back")
         let id = stored.record.id
@@ -34,10 +35,11 @@ struct UnwrittenCases {
         }
     }
 
-    /// The row is about to be removed.
+    /// Discards the buffered write of a row that is about to be deleted.
     mutating func drop(_ id: CaseID) { rows[id] = nil }
 
-    /// Everything, to be written in this order: the same on every replica.
+    /// Removes and returns all buffered rows, sorted by id so that every replica writes them in the
+    /// same order.
     mutating func takeAll() -> [(stored: StoredCase, old: StoredCase)] {
         guard !rows.isEmpty else { return [] }
         defer { rows.removeAll(keepingCapacity: true) }
@@ -45,6 +47,6 @@ struct UnwrittenCases {
             .map { ($0.stored, $0.old) }
     }
 
-    /// They were undone with their transaction.
+    /// Discards all buffered rows after a rollback.
     mutating func forget() { rows = [:] }
 }

@@ -1,22 +1,22 @@
 import Dispatch
 import Synchronization
 
-/// Counts who is at work on something that can be closed, and has the one who closes it wait for them.
+/// Counts the active users of a resource, so that closing it can wait for them.
 ///
-/// Why: GRDB's connections may not be asked for after they were closed. A read that waits for a connection while the
-/// pool closes is given one without a database behind it, and SQLite ends the process when it is asked about that.
+/// GRDB connections must not be requested after the pool is closed. A read that is waiting while
+/// the pool closes gets a connection without a database, and using it crashes the process.
 final class UseGate: Sendable {
     private struct State {
         var users = 0
         var isClosed = false
-        /// Who waits for the last user.
+        /// The callers of `close` that wait for the last user to finish.
         var waiting: [DispatchSemaphore] = []
     }
 
     private let state = Mutex(State())
 
-    /// Runs `body`, which must end by itself, and during which nothing is closed.
-    /// - Throws: `.stopped` once the gate is closed; what `body` throws.
+    /// Runs `body` and keeps the resource open meanwhile. `body` must not block indefinitely.
+    /// - Throws: `.stopped` if the gate is closed, or any error from `body`.
     func use<Value>(_ body: () throws(StoreError) -> Value) throws(StoreError) -> Value {
         let isOpen = state.withLock { state in
             if !state.isClosed { state.users += 1 }
@@ -37,7 +37,8 @@ final class UseGate: Sendable {
         for semaphore in waiting { semaphore.signal() }
     }
 
-    /// Lets nobody in any more, and returns when the last one has left. Not from within `use`.
+    /// Rejects new users and waits for the active ones to finish. Must not be called from within
+    /// `use`.
     func close() {
         let last = state.withLock { state -> DispatchSemaphore? in
             state.isClosed = true

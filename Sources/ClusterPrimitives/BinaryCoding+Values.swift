@@ -1,10 +1,11 @@
-// The canonical form of the primitives themselves, and of the two shapes that names and enums share.
+// Canonical encodings of the primitive types, and default encodings for `RawRepresentable` ids and
+// enums.
 
 extension BinaryCodable where Self: RawRepresentable, RawValue == UInt8 {
-    /// One byte: the raw value, which is therefore never renumbered.
+    /// Writes the raw value as one byte. Raw values must therefore never be renumbered.
     @inlinable public func encode(to writer: inout ByteWriter) { writer.write(byte: rawValue) }
 
-    /// Faults on a number that this program doesn't know.
+    /// Reads the raw value. Throws if this program does not know the value.
     @inlinable public init(from reader: inout ByteReader) throws(DecodingFault) {
         let raw = try reader.byte()
         guard let value = Self(rawValue: raw) else {
@@ -15,10 +16,10 @@ extension BinaryCodable where Self: RawRepresentable, RawValue == UInt8 {
 }
 
 extension BinaryCodable where Self: RawRepresentable, RawValue == UInt64 {
-    /// LEB128.
+    /// Writes the raw value as an LEB128 varint.
     @inlinable public func encode(to writer: inout ByteWriter) { writer.write(rawValue) }
 
-    /// Faults on a number that the type doesn't take.
+    /// Reads the raw value. Throws if it is invalid for the type.
     @inlinable public init(from reader: inout ByteReader) throws(DecodingFault) {
         guard let value = Self(rawValue: try reader.unsigned()) else {
             throw reader.fault("a number is no \(Self.self)")
@@ -33,10 +34,10 @@ extension Term: BinaryCodable {}
 extension LogIndex: BinaryCodable {}
 
 extension ShardID: BinaryCodable {
-    /// LEB128.
+    /// Writes the shard number as an LEB128 varint.
     @inlinable public func encode(to writer: inout ByteWriter) { writer.write(UInt64(rawValue)) }
 
-    /// Faults on a number that no cluster has.
+    /// Reads the shard number. Throws if it is `ShardID.countMax` or more.
     @inlinable public init(from reader: inout ByteReader) throws(DecodingFault) {
         let number = try reader.unsigned()
         guard number < UInt64(ShardID.countMax) else { throw reader.fault("a shard above 1023") }
@@ -45,7 +46,7 @@ extension ShardID: BinaryCodable {
 }
 
 extension UInt64: BinaryCodable {
-    /// LEB128.
+    /// Writes the value as an LEB128 varint.
     @inlinable public func encode(to writer: inout ByteWriter) { writer.write(self) }
 
     /// Reads what `encode` wrote.
@@ -55,7 +56,7 @@ extension UInt64: BinaryCodable {
 }
 
 extension Int64: BinaryCodable {
-    /// Zigzag LEB128.
+    /// Writes the value as a zigzag LEB128 varint.
     @inlinable public func encode(to writer: inout ByteWriter) { writer.write(self) }
 
     /// Reads what `encode` wrote.
@@ -65,7 +66,7 @@ extension Int64: BinaryCodable {
 }
 
 extension String: BinaryCodable {
-    /// Length, UTF-8.
+    /// Writes the length, followed by the UTF-8 bytes.
     @inlinable public func encode(to writer: inout ByteWriter) { writer.write(self) }
 
     /// Reads what `encode` wrote.
@@ -75,7 +76,7 @@ extension String: BinaryCodable {
 }
 
 extension Array: BinaryCodable where Element: BinaryCodable {
-    /// Count, then each.
+    /// Writes the count, followed by the elements.
     @inlinable public func encode(to writer: inout ByteWriter) { writer.write(array: self) }
 
     /// Reads what `encode` wrote.
@@ -85,7 +86,7 @@ extension Array: BinaryCodable where Element: BinaryCodable {
 }
 
 extension Timestamp: BinaryCodable {
-    /// Zigzag LEB128.
+    /// Writes the milliseconds as a zigzag LEB128 varint.
     @inlinable public func encode(to writer: inout ByteWriter) { writer.write(rawValue) }
 
     /// Reads what `encode` wrote.
@@ -95,7 +96,7 @@ extension Timestamp: BinaryCodable {
 }
 
 extension TimeSpan: BinaryCodable {
-    /// Zigzag LEB128.
+    /// Writes the milliseconds as a zigzag LEB128 varint.
     @inlinable public func encode(to writer: inout ByteWriter) { writer.write(milliseconds) }
 
     /// Reads what `encode` wrote.
@@ -105,7 +106,7 @@ extension TimeSpan: BinaryCodable {
 }
 
 extension SHA256Digest: BinaryCodable {
-    /// 32 bytes.
+    /// Writes the digest's 32 bytes.
     @inlinable public func encode(to writer: inout ByteWriter) { writer.write(raw: bytes) }
 
     /// Reads what `encode` wrote.
@@ -118,13 +119,13 @@ extension SHA256Digest: BinaryCodable {
 }
 
 extension ByteWriter {
-    /// Presence byte, then the value.
+    /// Writes a presence byte, followed by the value if there is one.
     @inlinable public mutating func write(optional value: (some BinaryCodable)?) {
         write(value != nil)
         if let value { value.encode(to: &self) }
     }
 
-    /// Count, then each.
+    /// Writes the count, followed by the elements.
     @inlinable public mutating func write(array values: [some BinaryCodable]) {
         write(UInt64(values.count))
         for value in values { value.encode(to: &self) }
@@ -132,7 +133,7 @@ extension ByteWriter {
 }
 
 extension ByteReader {
-    /// Presence byte, then the value.
+    /// Reads a presence byte, followed by the value if there is one.
     @inlinable public mutating func optional<Value: BinaryCodable>(
         _ type: Value.Type = Value.self
     ) throws(DecodingFault) -> Value? {
@@ -140,7 +141,7 @@ extension ByteReader {
         return try Value(from: &self)
     }
 
-    /// Count, then each.
+    /// Reads the count, followed by the elements.
     @inlinable public mutating func array<Value: BinaryCodable>(
         of type: Value.Type = Value.self
     ) throws(DecodingFault) -> [Value] {
@@ -149,7 +150,7 @@ extension ByteReader {
         }
     }
 
-    /// LEB128 of at most 32 bits.
+    /// Reads an LEB128 varint of at most 32 bits.
     @inlinable public mutating func unsigned32() throws(DecodingFault) -> UInt32 {
         guard let number = UInt32(exactly: try unsigned()) else {
             throw fault("a number has more than 32 bits")

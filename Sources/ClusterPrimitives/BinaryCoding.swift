@@ -1,24 +1,25 @@
-/// The positional binary form of frames that never gain a field: Raft's messages, log records, sealed tokens, input of digests.
-/// Commands, rows and questions use `ProtoWriter`.
+/// Writes a positional binary format for data that never gains fields: Raft messages, log records,
+/// sealed tokens and hash inputs. Commands, rows and queries use `ProtoWriter`.
 ///
-/// One value has one encoding. Integers are LEB128 varints (signed ones zigzag), strings and bytes carry a varint length, an
-/// optional a presence byte, an array a count. Inlinable, so that the callers' modules specialise it.
+/// Each value has exactly one encoding. Integers are LEB128 varints (zigzag if signed). Strings and
+/// bytes start with a varint length, optionals with a presence byte, and arrays with a count. The
+/// methods are inlinable so that other modules can specialise them.
 @frozen public struct ByteWriter: Sendable {
     @usableFromInline var buffer: [UInt8] = []
 
-    /// What was written.
+    /// The bytes written so far.
     @inlinable public var bytes: [UInt8] { buffer }
 
-    /// An empty writer.
+    /// Creates an empty writer.
     @inlinable public init(reserving capacity: Int = 0) { buffer.reserveCapacity(capacity) }
 
-    /// One byte.
+    /// Writes one byte.
     @inlinable public mutating func write(byte: UInt8) { buffer.append(byte) }
 
-    /// One byte, 0 or 1.
+    /// Writes a flag as one byte, 0 or 1.
     @inlinable public mutating func write(_ flag: Bool) { buffer.append(flag ? 1 : 0) }
 
-    /// LEB128.
+    /// Writes an LEB128 varint.
     @inlinable public mutating func write(_ number: UInt64) {
         var rest = number
         while rest >= 0x80 {
@@ -28,49 +29,49 @@
         buffer.append(UInt8(rest))
     }
 
-    /// Zigzag, then LEB128.
+    /// Writes a zigzag LEB128 varint.
     @inlinable public mutating func write(_ number: Int64) {
         write(UInt64(bitPattern: number << 1 ^ number >> 63))
     }
 
-    /// Four bytes, little endian.
+    /// Writes a 4-byte little-endian integer.
     @inlinable public mutating func write(fixed number: UInt32) {
         for shift in stride(from: 0, to: 32, by: 8) {
             buffer.append(UInt8(truncatingIfNeeded: number >> UInt32(shift)))
         }
     }
 
-    /// Eight bytes, little endian.
+    /// Writes an 8-byte little-endian integer.
     @inlinable public mutating func write(fixed number: UInt64) {
         for shift in stride(from: 0, to: 64, by: 8) {
             buffer.append(UInt8(truncatingIfNeeded: number >> UInt64(shift)))
         }
     }
 
-    /// Length, then the bytes.
+    /// Writes the length, followed by the bytes.
     @inlinable public mutating func write(_ data: [UInt8]) {
         write(UInt64(data.count))
         buffer.append(contentsOf: data)
     }
 
-    /// The bytes alone; the reader must know how many.
+    /// Writes bytes without a length prefix. The reader must know the length.
     @inlinable public mutating func write(raw data: some Sequence<UInt8>) {
         buffer.append(contentsOf: data)
     }
 
-    /// Length in UTF-8 bytes, then those.
+    /// Writes the length in bytes, followed by the UTF-8 bytes.
     @inlinable public mutating func write(_ text: String) {
         write(UInt64(text.utf8.count))
-        // Native texts stand in one piece; others come from outside Swift.
+        // Native Swift strings have contiguous storage; bridged strings may not.
         if text.utf8.withContiguousStorageIfAvailable({ buffer.append(contentsOf: $0) }) == nil {
             buffer.append(contentsOf: text.utf8)
         }
     }
 
-    /// A value that knows how.
+    /// Writes a value using its `encode(to:)` method.
     @inlinable public mutating func write(_ value: some BinaryCodable) { value.encode(to: &self) }
 
-    /// Presence byte, then the value.
+    /// Writes a presence byte, followed by the value if there is one.
     @inlinable public mutating func write<Value>(
         optional value: Value?,
         _ body: (inout ByteWriter, Value) -> Void
@@ -79,7 +80,7 @@
         if let value { body(&self, value) }
     }
 
-    /// Count, then each.
+    /// Writes the count, followed by the elements.
     @inlinable public mutating func write<Value>(
         array values: [Value],
         _ body: (inout ByteWriter, Value) -> Void
@@ -89,24 +90,26 @@
     }
 }
 
-/// Why bytes could not be read back. The bytes are wrong or newer than this program: never retry.
+/// A decoding error. The bytes are malformed or come from a newer program, so retrying does not
+/// help.
 public struct DecodingFault: Error, Equatable, Sendable, CustomStringConvertible {
-    /// Where, in bytes from the start.
+    /// The position of the error, in bytes from the start.
     public let offset: Int
-    /// What was expected there.
+    /// A description of the problem.
     public let reason: String
 
-    /// A fault at an offset.
+    /// Creates an error at the given offset.
     public init(offset: Int, reason: String) {
         self.offset = offset
         self.reason = reason
     }
 
-    /// For people.
+    /// The offset and the reason as readable text.
     public var description: String { "byte \(offset): \(reason)" }
 }
 
-/// Reads what `ByteWriter` wrote. Total: no input traps, and no length makes it allocate more than there is.
+/// Reads the output of `ByteWriter`. Malformed input never causes a trap, and lengths are checked
+/// against the input's size before allocating.
 @frozen
 public struct ByteReader: Sendable {
     @usableFromInline let bytes: ArraySlice<UInt8>
@@ -127,19 +130,19 @@ public struct ByteReader: Sendable {
     /// Bytes not read yet.
     @inlinable public var remaining: Int { bytes.endIndex - position }
 
-    /// A fault at the present place.
+    /// Creates a decoding error at the current offset.
     @inlinable public func fault(_ reason: String) -> DecodingFault {
         DecodingFault(offset: offset, reason: reason)
     }
 
-    /// One byte.
+    /// Reads one byte.
     @inlinable public mutating func byte() throws(DecodingFault) -> UInt8 {
         guard remaining >= 1 else { throw fault("ends where a byte was expected") }
         defer { position += 1 }
         return bytes[position]
     }
 
-    /// One byte, 0 or 1.
+    /// Reads a flag from one byte, which must be 0 or 1.
     @inlinable public mutating func bool() throws(DecodingFault) -> Bool {
         switch try byte() {
         case 0: return false
@@ -148,7 +151,8 @@ public struct ByteReader: Sendable {
         }
     }
 
-    /// LEB128, at most ten bytes and no longer than needed: one value has one encoding.
+    /// Reads an LEB128 varint of at most ten bytes. Rejects overlong forms, so that each value has
+    /// one encoding.
     @inlinable public mutating func unsigned() throws(DecodingFault) -> UInt64 {
         var value: UInt64 = 0
         var shift: UInt64 = 0
@@ -162,23 +166,23 @@ public struct ByteReader: Sendable {
         }
     }
 
-    /// Zigzag LEB128.
+    /// Reads a zigzag LEB128 varint.
     @inlinable public mutating func signed() throws(DecodingFault) -> Int64 {
         let raw = try unsigned()
         return Int64(bitPattern: raw >> 1) ^ -Int64(bitPattern: raw & 1)
     }
 
-    /// Four bytes, little endian.
+    /// Reads a 4-byte little-endian integer.
     @inlinable public mutating func fixed32() throws(DecodingFault) -> UInt32 {
         try raw(4).reversed().reduce(0) { $0 << 8 | UInt32($1) }
     }
 
-    /// Eight bytes, little endian.
+    /// Reads an 8-byte little-endian integer.
     @inlinable public mutating func fixed64() throws(DecodingFault) -> UInt64 {
         try raw(8).reversed().reduce(0) { $0 << 8 | UInt64($1) }
     }
 
-    /// Exactly `count` bytes.
+    /// Reads exactly `count` bytes.
     @inlinable public mutating func raw(_ count: Int) throws(DecodingFault) -> ArraySlice<UInt8> {
         guard count >= 0, count <= remaining else {
             throw fault("ends \(count) bytes too early")
@@ -187,15 +191,16 @@ public struct ByteReader: Sendable {
         return bytes[position..<position + count]
     }
 
-    /// Length-prefixed bytes.
+    /// Reads length-prefixed bytes.
     @inlinable public mutating func data() throws(DecodingFault) -> [UInt8] {
         Array(try raw(try count()))
     }
 
-    /// Length-prefixed UTF-8.
+    /// Reads a length-prefixed UTF-8 string.
     @inlinable public mutating func string() throws(DecodingFault) -> String {
         let raw = try raw(try count())
-        // Nearly all are ASCII, which needs no validation; the standard one looks up generic types at run time.
+        // Most strings are ASCII and need no validation. `String(validating:)` is slow because it
+        // looks up generic types at run time.
         let ascii = raw.withUnsafeBufferPointer { bytes in
             bytes.allSatisfy { $0 < 0x80 } ? String(decoding: bytes, as: UTF8.self) : nil
         }
@@ -205,21 +210,21 @@ public struct ByteReader: Sendable {
         return text
     }
 
-    /// A value that knows how.
+    /// Reads a value using its `init(from:)`.
     @inlinable public mutating func value<Value: BinaryCodable>(
         _ type: Value.Type = Value.self
     ) throws(DecodingFault) -> Value {
         try Value(from: &self)
     }
 
-    /// Presence byte, then the value.
+    /// Reads a presence byte, followed by the value if there is one.
     @inlinable public mutating func optional<Value>(
         _ body: (inout ByteReader) throws(DecodingFault) -> Value
     ) throws(DecodingFault) -> Value? {
         try bool() ? try body(&self) : nil
     }
 
-    /// Count, then each.
+    /// Reads the count, followed by the elements.
     @inlinable public mutating func array<Value>(
         _ body: (inout ByteReader) throws(DecodingFault) -> Value
     ) throws(DecodingFault) -> [Value] {
@@ -229,7 +234,8 @@ public struct ByteReader: Sendable {
         return values
     }
 
-    /// A count or length: no more than the bytes that are left, since each item takes at least one.
+    /// Reads a count or length. It must not exceed the remaining bytes, because each item takes at
+    /// least one byte.
     @inlinable mutating func count() throws(DecodingFault) -> Int {
         let count = try unsigned()
         guard count <= UInt64(remaining) else { throw fault("a length passes the end") }
@@ -244,16 +250,16 @@ public struct ByteReader: Sendable {
 
 /// A value with one canonical encoding.
 public protocol BinaryCodable {
-    /// Writes all of it.
+    /// Writes the value's canonical encoding.
     func encode(to writer: inout ByteWriter)
     /// Reads what `encode` wrote.
     init(from reader: inout ByteReader) throws(DecodingFault)
 }
 
 extension BinaryCodable {
-    /// The value alone, as bytes.
+    /// The value's canonical encoding.
     @inlinable public var encodedBytes: [UInt8] {
-        // Room for what most values take: growing copies what is there.
+        // Reserve enough capacity for most values, to avoid reallocation.
         var writer = ByteWriter(reserving: 512)
         encode(to: &writer)
         return writer.bytes

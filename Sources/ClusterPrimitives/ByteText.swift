@@ -1,11 +1,12 @@
-// Texts by their bytes. `String`'s own equality goes by Unicode tables that differ between builds; what is
-// replicated must not.
+// Bytewise string comparison for replicated state. `String` equality depends on Unicode tables,
+// which can differ between builds.
 
 extension String {
-    /// The same bytes.
+    /// Returns true if both strings have the same UTF-8 bytes.
     public func hasSameBytes(as other: String) -> Bool {
         guard utf8.count == other.utf8.count else { return false }
-        // Through the storage where there is one: an iterator decides for each byte where the text stands.
+        // Prefer contiguous storage. An iterator is slower because it checks the string's
+        // representation for every byte.
         let isEqual = utf8.withContiguousStorageIfAvailable { left in
             other.utf8.withContiguousStorageIfAvailable { right in
                 UnsafeRawBufferPointer(left).hasSameBytes(as: UnsafeRawBufferPointer(right))
@@ -14,7 +15,7 @@ extension String {
         return isEqual.flatMap { $0 } ?? utf8.elementsEqual(other.utf8)
     }
 
-    /// Feeds the bytes, and where they end, to a hash that goes with `hasSameBytes`.
+    /// Hashes the UTF-8 bytes and a terminator. The hash is consistent with `hasSameBytes`.
     public func hashBytes(into hasher: inout Hasher) {
         let done: Void? = utf8.withContiguousStorageIfAvailable { bytes in
             hasher.combine(bytes: UnsafeRawBufferPointer(bytes))
@@ -25,7 +26,8 @@ extension String {
 }
 
 extension UnsafeRawBufferPointer {
-    /// Eight at a time: each command compares some dozens of short texts.
+    /// Compares eight bytes at a time for speed, because each command compares dozens of short
+    /// strings.
     func hasSameBytes(as other: UnsafeRawBufferPointer) -> Bool {
         guard count == other.count else { return false }
         var place = 0

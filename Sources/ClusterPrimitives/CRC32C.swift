@@ -1,4 +1,5 @@
-/// CRC-32C (Castagnoli, reflected polynomial 0x82F63B78), eight bytes a step by table.
+/// CRC-32C (Castagnoli, reflected polynomial 0x82F63B78), computed with lookup tables, eight bytes
+/// per step.
 public enum CRC32C {
     private static let tables: [[UInt32]] = {
         var first = [UInt32](repeating: 0, count: 256)

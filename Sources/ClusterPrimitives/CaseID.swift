@@ -1,26 +1,28 @@
-/// A case's name: 60 bits, so that any node reads the shard off it and rows arrive in key order.
+/// A 60-bit case id. It contains the shard, so any node can route by it. It increases over time, so
+/// rows are inserted in key order.
 ///
-/// From the top: 40 bits of time in 10 ms since 2025-01-01 UTC (good until 2373), 10 bits of shard,
-/// 10 bits of sequence. Shown as 12 Crockford base-32 characters and a check character.
+/// From the most significant bit, it has 40 bits of time (10 ms units since 2025-01-01 UTC, enough
+/// until 2373), 10 bits of shard and 10 bits of sequence. Its text form is 12 Crockford base-32
+/// characters and a check character.
 public struct CaseID: RawRepresentable, Hashable, Comparable, Sendable, CustomStringConvertible {
-    /// Below 2^60.
+    /// The id as a number below 2^60.
     public let rawValue: UInt64
 
-    /// 2025-01-01T00:00:00Z.
+    /// The origin of the time field, 2025-01-01T00:00:00Z.
     public static let epoch = Timestamp(millisecondsSince1970: 1_735_689_600_000)
     /// One tick of the time field, in milliseconds.
     public static let tickMilliseconds: Int64 = 10
-    /// The most ids one shard gives within one tick; a full sequence takes the next tick.
+    /// The maximum number of ids per shard and tick. Further ids use the next tick.
     public static let sequenceCount: UInt64 = 1 << 10
 
-    /// Nil for a number that needs more than 60 bits.
+    /// Returns nil if the number needs more than 60 bits.
     public init?(rawValue: UInt64) {
         guard rawValue < 1 << 60 else { return nil }
         self.rawValue = rawValue
     }
 
-    /// Puts an id together.
-    /// - Precondition: `tick` below 2^40, `sequence` below 2^10.
+    /// Creates an id from its fields.
+    /// - Precondition: `tick` is below 2^40 and `sequence` is below 2^10.
     public init(tick: UInt64, shard: ShardID, sequence: UInt64) {
         precondition(tick < 1 << 40 && sequence < Self.sequenceCount)
         precondition(Int(shard.rawValue) < ShardID.countMax)
@@ -29,16 +31,17 @@ public struct CaseID: RawRepresentable, Hashable, Comparable, Sendable, CustomSt
 
     /// Ticks since the epoch.
     public var tick: UInt64 { rawValue >> 20 }
-    /// When it was given, to a tick.
+    /// The time when the id was assigned, rounded down to a tick.
     public var madeAt: Timestamp {
         Self.epoch + TimeSpan(milliseconds: Int64(tick) * Self.tickMilliseconds)
     }
     /// The shard that holds the case.
     public var shard: ShardID { ShardID(UInt16(rawValue >> 10 & 1023)) }
-    /// The number within the tick.
+    /// The sequence number within the tick.
     public var sequence: UInt64 { rawValue & 1023 }
 
-    /// The id that a shard gives after `last` at `time`: strictly above `last`, never behind `time`.
+    /// Returns a shard's next id. It is greater than `last`, and its tick is not earlier than the
+    /// tick of `time`.
     public static func next(after last: CaseID?, at time: Timestamp, in shard: ShardID) -> CaseID {
         let elapsed = max(0, time.rawValue - epoch.rawValue) / tickMilliseconds
         let tick = UInt64(elapsed)
@@ -50,10 +53,10 @@ public struct CaseID: RawRepresentable, Hashable, Comparable, Sendable, CustomSt
             : CaseID(tick: last.tick + 1, shard: shard, sequence: 0)
     }
 
-    /// Orders by age, then shard.
+    /// Orders by creation time, then by shard.
     public static func < (left: CaseID, right: CaseID) -> Bool { left.rawValue < right.rawValue }
 
-    /// 13 characters: 12 of base 32 and the check character.
+    /// The text form: 12 base-32 characters and a check character.
     public var description: String {
         String(unsafeUninitializedCapacity: 13) { characters in
             var fold = UInt8(0)
@@ -67,10 +70,10 @@ public struct CaseID: RawRepresentable, Hashable, Comparable, Sendable, CustomSt
         }
     }
 
-    /// Reads what `description` writes; also lower case, and I, L as 1 and O as 0, as read out by phone.
-    /// Hyphens and spaces between characters are passed over.
+    /// Parses the text form. Because ids are dictated by phone, it accepts lower case, reads I and
+    /// L as 1 and O as 0, and skips hyphens and spaces.
     public init(parsing text: String) throws(CaseIDError) {
-        // Without an array: each call on a case reads one.
+        // Avoid allocating an array, because every call on a case parses an id.
         var (value, count, fold) = (UInt64(0), 0, UInt8(0))
         for byte in text.utf8 where byte != UInt8(ascii: "-") && byte != UInt8(ascii: " ") {
             guard let digit = Crockford.value(of: byte) else { throw .badCharacter }
@@ -85,16 +88,16 @@ public struct CaseID: RawRepresentable, Hashable, Comparable, Sendable, CustomSt
     }
 }
 
-/// Why a text is not a case id. Ask the person to read it out again.
+/// The reason why a string is not a valid case id. The user should check the id and enter it again.
 public enum CaseIDError: Error, Equatable, Sendable, CustomStringConvertible {
-    /// Not 13 characters.
+    /// The text does not have 13 characters.
     case badLength
     /// A character outside Crockford's base 32.
     case badCharacter
     /// One character is wrong, or two neighbours are swapped.
     case badCheckCharacter
 
-    /// For people.
+    /// An error message for the user.
     public var description: String {
         switch self {
         case .badLength: "a case id has 13 characters"
@@ -108,7 +111,7 @@ public enum CaseIDError: Error, Equatable, Sendable, CustomStringConvertible {
 enum Crockford {
     static let alphabet = Array("0123456789ABCDEFGHJKMNPQRSTVWXYZ".utf8)
 
-    /// By byte; 255 where it is no digit.
+    /// The digit value of each byte, or 255 if the byte is not a digit.
     private static let values: [UInt8] = (0...UInt8.max).map { find($0) ?? .max }
 
     static func value(of byte: UInt8) -> UInt8? {
@@ -141,9 +144,9 @@ enum Damm32 {
 
     static func fold(_ digits: some Sequence<UInt8>) -> UInt8 { digits.reduce(0, fold) }
 
-    /// One digit more.
+    /// Adds one digit to the running checksum.
     static func fold(_ before: UInt8, _ digit: UInt8) -> UInt8 { double(before ^ digit) }
 
-    /// The digit that, after digits of this fold, brings the fold of the whole to zero.
+    /// Returns the check digit, which makes the running checksum zero when it is appended.
     static func check(after fold: UInt8) -> UInt8 { fold }
 }

@@ -1,10 +1,12 @@
-/// The version of the formats and rules that a cluster's replicas follow. `Protocol/versions.md` says how to add one.
+/// The version of the formats and rules that a cluster's replicas use. `Protocol/versions.md`
+/// explains how to add one.
 ///
-/// An admin raises it once all nodes know the next one. Until then a new program writes and decides exactly as the old one does.
+/// An admin raises the version once all nodes support the next one. Until then, a new program uses
+/// exactly the old formats and rules.
 public struct ClusterVersion: Hashable, Comparable, Sendable, CustomStringConvertible,
     ExpressibleByIntegerLiteral, ProtoWrapper
 {
-    /// 1 and up.
+    /// The version number, starting at 1.
     public let rawValue: UInt32
 
     /// Wraps a number.
@@ -12,7 +14,7 @@ public struct ClusterVersion: Hashable, Comparable, Sendable, CustomStringConver
     /// Wraps a number.
     public init(integerLiteral number: UInt32) { rawValue = number }
 
-    /// The oldest version; every later program opens its data.
+    /// The oldest version. Every later program can open data of this version.
     public static var first: ClusterVersion { 1 }
     /// The newest version that this program knows.
     public static var newest: ClusterVersion { 3 }

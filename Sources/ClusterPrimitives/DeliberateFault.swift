@@ -1,108 +1,113 @@
 #if CASECLUSTER_FAULTS
-/// Faults that are put into the program on purpose, one at a time, to see whether the simulator finds them.
+/// Bugs that are injected on purpose, one at a time, to check that the simulator detects them.
 ///
-/// This table is all there is of them besides the places that ask `isOn`; neither exists in a build without
-/// `CASECLUSTER_FAULTS` (the manifest sets it from the environment, and only `Deploy/simulate --faults` does).
+/// This enum and the code that checks `isOn` are compiled only with `CASECLUSTER_FAULTS`. The
+/// package manifest takes that flag from the environment, and only `Deploy/simulate --faults` sets
+/// it.
 public enum DeliberateFault: String, CaseIterable, Sendable {
-    // Core.
+    // Bugs in the Raft core.
     /// A leader commits an older term's entry because a quorum holds it.
     case commitsOldTermByCount
-    /// A leader commits when one voter too few holds an entry.
+    /// A leader commits an entry with one acknowledgement fewer than a quorum.
     case commitsOneVoterShort
-    /// A heartbeat names the leader's commit index, and a follower commits what it has.
+    /// A heartbeat carries the leader's full commit index, so a follower commits entries that may
+    /// not match the leader's.
     case heartbeatCommitsUnmatched
-    /// A replica votes for everybody who asks in a term.
+    /// A replica votes for several candidates in one term.
     case votesTwice
     /// A replica votes for a candidate whose log is behind its own.
     case votesForShorterLog
-    /// A replica has forgotten its vote when it starts.
+    /// A replica forgets its vote on restart.
     case forgetsVoteOnRestart
-    /// Votes and acknowledgements leave before they are durable.
+    /// Votes and acknowledgements are sent before they are durable.
     case acknowledgesBeforeDurable
-    /// Entries are applied before they are durable here.
+    /// Entries are applied before they are locally durable.
     case appliesBeforeDurable
     /// A read is granted without asking a quorum.
     case readsBeforeRound
-    /// A follower keeps what contradicts its leader.
+    /// A follower keeps entries that conflict with the leader's log.
     case ignoresConflict
-    /// Of a joint configuration only the incoming half counts.
+    /// In a joint configuration, only the incoming voters count toward a quorum.
     case countsOneHalfOfJoint
 
-    // Driver.
-    /// A proposal waits on when leadership is lost, and gets the result of whatever comes at its place.
+    // Bugs in the replica driver.
+    /// A proposal keeps waiting after leadership is lost, and gets the result of another entry at
+    /// its index.
     case answersOtherTerm
-    /// A read joins a round that was out before it came.
+    /// A read joins a read-index round that started before the read arrived.
     case readsJoinRunningRound
-    /// A granted read does not wait until the store is there.
+    /// A granted read does not wait until the store has applied the read index.
     case readsBeforeApplied
-    /// The log is cut at what is applied, whether or not a checkpoint made it durable.
+    /// The log is compacted up to the applied index before a checkpoint has made the store durable.
     case compactsAheadOfCheckpoint
 
-    // Runtime.
-    /// A replica says that readers see what its open transaction holds.
+    // Bugs in the runtime.
+    /// A replica reports entries as readable while their store transaction is still open.
     case reportsUncommitted
-    /// A node whose clock is wrong goes on leading.
+    /// A node whose clock is wrong remains leader.
     case ignoresWrongClock
-    /// A process that stood still believes what waited for it about the age of its stores.
+    /// After a pause, a process treats old queued messages as proof that its stores are up to date.
     case believesOldWords
-    /// A node lets go of a shard that is to go elsewhere, while the shard's group still counts on it.
+    /// A node deletes its replica of a moving shard while it is still a member of the shard's
+    /// group.
     case letsGoBeforeItsGroup
 
-    // Log.
+    // Bugs in the replication log.
     /// A batch is not synced.
     case skipsLogSync
-    /// A small batch, as a vote makes, is not synced.
+    /// A small batch, such as a vote, is not synced.
     case skipsVoteSync
     /// A vote is not written.
     case dropsVoteFromLog
-    /// A segment's name is not made durable.
+    /// A segment's directory entry is not synced.
     case skipsDirectorySync
-    /// A segment retires with live records in it.
+    /// A segment is retired while it still holds live records.
     case retiresWithoutMoving
-    /// A batch's checksum is not looked at.
+    /// A batch's checksum is not verified.
     case acceptsDamagedBatches
 
-    // Store.
-    /// The applied index that is stored is the one before the batch.
+    // Bugs in the store.
+    /// The store saves the applied index from before the batch.
     case storesAppliedIndexLate
     /// A shard obeys coordinators of any epoch.
     case forgetsEpoch
-    /// A key answers whatever the request says.
+    /// An idempotency key returns its stored result even for a different request.
     case ignoresRequestHash
-    /// A key is not looked up.
+    /// Idempotency keys are not looked up.
     case forgetsKeys
-    /// A timer closes a second early.
+    /// A timer closes a case one second early.
     case closesEarly
     /// A snapshot has no idempotency keys.
     case dropsKeysFromSnapshot
     /// A checkpoint does not sync.
     case checkpointsWithoutSync
-    /// A received snapshot is not synced before it is named.
+    /// A received snapshot is not synced before it is renamed.
     case preparesSnapshotWithoutSync
-    /// The old write-ahead log stays beside a new file.
+    /// The old write-ahead log is not removed when a snapshot is installed.
     case leavesOldWriteAheadLog
 
-    /// A mail that the relay can't take now is not tried again.
+    /// A mail that the relay temporarily rejects is not retried.
     case forgetsPostponedMail
-    /// A replica follows the rules of its program's version before its log has raised the shard's.
+    /// A replica uses its program's newest rules before the log has raised the shard's version.
     case followsNewRuleEarly
 
-    // Coordinator.
-    /// What a shard says about its next due time is not remembered.
+    // Bugs in the coordinator.
+    /// The coordinator forgets the next due time that a shard reports.
     case forgetsDueTimes
-    /// A night is over for a shard when it has begun.
+    /// A shard's nightly run counts as finished as soon as it has begun.
     case skipsArchiving
-    /// A case that is on its way to somebody does not count as theirs.
+    /// An assignment in flight does not count toward the agent's load.
     case forgetsPlaces
-    /// A place is free again when its command is through, before the case is known as somebody's.
+    /// A reservation is freed when its command completes, before the case counts toward the agent's
+    /// load.
     case freesPlacesEarly
-    /// A new coordinator gives cases out before it has read all shards.
+    /// A new coordinator assigns cases before it has read all shards.
     case givesBeforeItKnows
 
-    /// The one that is on. Set before anything runs, by the one thread that then runs it.
+    /// The enabled bug, if any. The simulation's only thread sets it before the simulation starts.
     nonisolated(unsafe) public static var active: DeliberateFault?
 
-    /// Whether it is on.
+    /// True if this bug is enabled.
     public var isOn: Bool { Self.active == self }
 }
 #endif

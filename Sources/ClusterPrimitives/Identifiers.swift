@@ -1,6 +1,6 @@
-/// A process of the cluster. Never reused: a node that lost its disk comes back under a new id.
+/// Identifies a node. Ids are never reused: a node that lost its disk rejoins with a new id.
 public struct NodeID: RawRepresentable, Hashable, Comparable, Sendable, CustomStringConvertible {
-    /// 1 and up; 0 means "none" where a protocol needs the word.
+    /// The node number, starting at 1. In protocol messages, 0 means "no node".
     public let rawValue: UInt64
 
     /// Wraps a raw id.
@@ -9,7 +9,7 @@ public struct NodeID: RawRepresentable, Hashable, Comparable, Sendable, CustomSt
     /// Wraps a raw id.
     public init(_ rawValue: UInt64) { self.rawValue = rawValue }
 
-    /// No node.
+    /// The placeholder that means "no node".
     public static let none = NodeID(0)
 
     /// Orders by number.
@@ -19,9 +19,10 @@ public struct NodeID: RawRepresentable, Hashable, Comparable, Sendable, CustomSt
     public var description: String { String(rawValue) }
 }
 
-/// One slice of the cases: 0 up to the cluster's number of shards, at most 1,024.
+/// Identifies a shard, one partition of the cases. A cluster has at most 1,024 shards, numbered
+/// from 0.
 public struct ShardID: RawRepresentable, Hashable, Comparable, Sendable, CustomStringConvertible {
-    /// 0...1023.
+    /// The shard number, in 0...1023.
     public let rawValue: UInt16
 
     /// Wraps a raw id.
@@ -51,7 +52,8 @@ public struct GroupID: RawRepresentable, Hashable, Comparable, Sendable, CustomS
     /// The group of a shard.
     public init(shard: ShardID) { rawValue = UInt32(shard.rawValue) + 1 }
 
-    /// The system group: members, shard map, directory, settings, nights.
+    /// The system group, which stores the members, the shard map, the directory, the settings and
+    /// the nightly runs.
     public static let system = GroupID(rawValue: 0)
 
     /// The shard, or nil for the system group.
@@ -60,13 +62,13 @@ public struct GroupID: RawRepresentable, Hashable, Comparable, Sendable, CustomS
     /// Orders by number.
     public static func < (left: GroupID, right: GroupID) -> Bool { left.rawValue < right.rawValue }
 
-    /// `system`, or `shard 7`.
+    /// The group's name, such as `system` or `shard 7`.
     public var description: String { shard.map { "shard \($0)" } ?? "system" }
 }
 
 /// A Raft term.
 public struct Term: RawRepresentable, Hashable, Comparable, Sendable, CustomStringConvertible {
-    /// 0 before the first election.
+    /// The term number, which is 0 before the first election.
     public let rawValue: UInt64
 
     /// Wraps a raw term.
@@ -75,7 +77,7 @@ public struct Term: RawRepresentable, Hashable, Comparable, Sendable, CustomStri
     /// Wraps a raw term.
     public init(_ rawValue: UInt64) { self.rawValue = rawValue }
 
-    /// Before the first election.
+    /// The term before the first election.
     public static let zero = Term(0)
 
     /// The term that follows.
@@ -90,7 +92,7 @@ public struct Term: RawRepresentable, Hashable, Comparable, Sendable, CustomStri
 
 /// The position of an entry in one group's log; the first entry is 1.
 public struct LogIndex: RawRepresentable, Hashable, Comparable, Sendable, CustomStringConvertible {
-    /// 0 before the first entry.
+    /// The index as a number. 0 is the position before the first entry.
     public let rawValue: UInt64
 
     /// Wraps a raw index.
@@ -99,13 +101,13 @@ public struct LogIndex: RawRepresentable, Hashable, Comparable, Sendable, Custom
     /// Wraps a raw index.
     public init(_ rawValue: UInt64) { self.rawValue = rawValue }
 
-    /// Before the first entry.
+    /// The position before the first entry.
     public static let zero = LogIndex(0)
 
     /// The index that follows.
     public var next: LogIndex { LogIndex(rawValue + 1) }
 
-    /// The index before; 0 stays 0.
+    /// The previous index, or 0 if this index is 0.
     public var previous: LogIndex { LogIndex(rawValue == 0 ? 0 : rawValue - 1) }
 
     /// Orders by number.

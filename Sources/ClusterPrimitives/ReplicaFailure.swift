@@ -1,18 +1,20 @@
-/// Why a proposal or a read ended without a result. Says whether it may have happened.
+/// The reason why a proposal or a read failed. Each enum case documents whether the proposal may
+/// still take effect.
 package enum ReplicaFailure: Error, Equatable, Sendable {
-    /// Does not lead; surely not proposed. Retry at `leader`, if known.
+    /// This replica is not the leader. Nothing was proposed. Retry at `leader`, if known.
     case notLeader(leader: NodeID?)
-    /// Too much in flight; surely not proposed. Retry after a while.
+    /// Too many requests are in flight. Nothing was proposed. Retry later.
     case overloaded(inFlight: Int, limit: Int)
-    /// Larger, in bytes, than the log takes; surely not proposed. Don't retry.
+    /// The command exceeds the log's size limit in bytes. Nothing was proposed. Don't retry.
     case tooLarge(bytes: Int, limit: Int)
-    /// The disk is full; surely not proposed. Retry when there is room.
+    /// The disk is full. Nothing was proposed. Retry when space is available.
     case diskFull
-    /// The change of the membership does not fit now, for the reason given; it has no effect. Look at the
+    /// The membership change was rejected for the given reason and had no effect. Check the
     /// configuration before retrying.
     case unfitChange(String)
-    /// Proposed, and then another leader came: it may or may not be carried out. Retry with the same key.
+    /// The leader changed after the command was proposed, so it may or may not be applied. Retry
+    /// with the same idempotency key.
     case outcomeUnknown
-    /// The node stops; a proposal may or may not be carried out.
+    /// The node is stopping. A proposal may or may not be applied.
     case stopping
 }

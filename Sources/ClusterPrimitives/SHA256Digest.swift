@@ -2,13 +2,14 @@ import COpenSSL
 
 /// A SHA-256 digest, computed by libcrypto.
 public struct SHA256Digest: Hashable, Sendable, CustomStringConvertible {
-    /// 32 bytes.
+    /// The digest's 32 bytes.
     public let bytes: [UInt8]
 
-    /// libcrypto's implementation, looked up once: its one-shot call looks it up each time, which takes
-    /// longer than hashing a comment.
+    /// The cached SHA-256 implementation. libcrypto's one-shot function looks it up on every call,
+    /// which takes longer than hashing a short text.
     ///
-    /// `nonisolated(unsafe)`: never changed or freed, and libcrypto's methods may be used by any thread.
+    /// `nonisolated(unsafe)` is safe because the object is thread-safe and is never changed or
+    /// freed.
     private nonisolated(unsafe) static let method: OpaquePointer = {
         guard let method = EVP_MD_fetch(nil, "SHA256", nil) else {
             preconditionFailure("libcrypto has no SHA-256")
@@ -21,7 +22,7 @@ public struct SHA256Digest: Hashable, Sendable, CustomStringConvertible {
         self = message.withUnsafeBytes { SHA256Digest(hashing: $0) }
     }
 
-    /// Hashes `message`, which is not kept.
+    /// Hashes `message` without retaining the buffer.
     public init(hashing message: UnsafeRawBufferPointer) {
         bytes = [UInt8](unsafeUninitializedCapacity: 32) { digest, count in
             let code = EVP_Digest(
@@ -37,7 +38,7 @@ public struct SHA256Digest: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// Authenticates `message` (HMAC, RFC 2104): without `key` nobody can make this digest.
+    /// Computes the HMAC (RFC 2104) of `message` with `key`.
     public init(authenticating message: [UInt8], key: [UInt8]) {
         bytes = [UInt8](unsafeUninitializedCapacity: 32) { digest, count in
             let code = HMAC(
@@ -60,7 +61,7 @@ public struct SHA256Digest: Hashable, Sendable, CustomStringConvertible {
         self.bytes = bytes
     }
 
-    /// 32 zero bytes: what the first link of a chain follows.
+    /// The all-zero digest, used as the start of a hash chain.
     public static let zero = SHA256Digest(unchecked: [UInt8](repeating: 0, count: 32))
 
     private init(unchecked: [UInt8]) { bytes = unchecked }
@@ -68,15 +69,15 @@ public struct SHA256Digest: Hashable, Sendable, CustomStringConvertible {
     /// The first 8 bytes as a big-endian number.
     public var prefix64: UInt64 { bytes.prefix(8).reduce(0) { $0 << 8 | UInt64($1) } }
 
-    /// Lower-case hexadecimal.
+    /// The digest in lower-case hexadecimal.
     public var description: String { Hex.encode(bytes) }
 }
 
-/// Lower-case hexadecimal.
+/// Converts between bytes and lower-case hexadecimal text.
 public enum Hex {
     private static let digits = Array("0123456789abcdef".utf8)
 
-    /// Two characters a byte.
+    /// Encodes each byte as two hexadecimal digits.
     public static func encode(_ bytes: some Collection<UInt8>) -> String {
         String(unsafeUninitializedCapacity: bytes.count * 2) { buffer in
             var place = 0
@@ -89,7 +90,7 @@ public enum Hex {
         }
     }
 
-    /// Nil unless `text` is an even number of hexadecimal digits.
+    /// Decodes hexadecimal text. Returns nil unless `text` is an even number of hexadecimal digits.
     public static func decode(_ text: String) -> [UInt8]? {
         let values = text.utf8.compactMap { character -> UInt8? in
             switch character {

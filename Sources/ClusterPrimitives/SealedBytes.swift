@@ -1,10 +1,11 @@
 import COpenSSL
 
-/// Bytes for somebody else's keeping: only who has the key can read them, or make others (AES-256-GCM, RFC 5288).
+/// Authenticated encryption (AES-256-GCM, RFC 5288) for data that an untrusted party stores. The
+/// data can't be read or forged without the key.
 public enum SealedBytes {
-    /// Bytes of a key.
+    /// The key size in bytes.
     public static let keyBytes = 32
-    /// Bytes of a nonce; never the same one twice under a key.
+    /// The nonce size in bytes. Never reuse a nonce with the same key.
     public static let nonceBytes = 12
     private static let tagBytes = 16
 
@@ -25,7 +26,7 @@ public enum SealedBytes {
         return nonce + sealed + tag
     }
 
-    /// Reads what `seal` made under the same key; nil for anything else.
+    /// Decrypts the output of `seal`. Returns nil if the key is wrong or the data was modified.
     public static func open(_ sealed: [UInt8], key: [UInt8]) -> [UInt8]? {
         precondition(key.count == keyBytes)
         guard sealed.count >= nonceBytes + tagBytes else { return nil }

@@ -1,8 +1,8 @@
-/// A random source that a seed determines: SplitMix64 (Steele, Lea, Flood, OOPSLA 2014).
+/// A deterministic random number generator: SplitMix64 (Steele, Lea, Flood, OOPSLA 2014).
 public struct SeededGenerator: RandomNumberGenerator, Sendable {
     private var state: UInt64
 
-    /// The same seed gives the same numbers for ever.
+    /// Creates a generator. The same seed always produces the same sequence.
     public init(seed: UInt64) { state = seed }
 
     /// The next 64 bits.

@@ -1,4 +1,4 @@
-/// An instant, in milliseconds since 1970-01-01 UTC. A value that travels; nothing here reads a clock.
+/// A point in time, in milliseconds since 1970-01-01 UTC. This type never reads a clock.
 public struct Timestamp: RawRepresentable, Hashable, Comparable, Sendable, CustomStringConvertible {
     /// Milliseconds since 1970-01-01 UTC.
     public let rawValue: Int64
@@ -9,10 +9,10 @@ public struct Timestamp: RawRepresentable, Hashable, Comparable, Sendable, Custo
     /// Wraps milliseconds since 1970-01-01 UTC.
     public init(millisecondsSince1970: Int64) { rawValue = millisecondsSince1970 }
 
-    /// 1970-01-01 UTC; also "never stamped".
+    /// 1970-01-01 UTC. Also used to mean "not set".
     public static let zero = Timestamp(rawValue: 0)
 
-    /// The far end, for "never".
+    /// The latest representable time, used to mean "never".
     public static let distantFuture = Timestamp(rawValue: Int64.max)
 
     /// Orders by time.
@@ -20,7 +20,7 @@ public struct Timestamp: RawRepresentable, Hashable, Comparable, Sendable, Custo
         left.rawValue < right.rawValue
     }
 
-    /// Later by a span; sticks at the far end instead of overflowing.
+    /// Adds a span, saturating on overflow.
     public static func + (left: Timestamp, right: TimeSpan) -> Timestamp {
         let (sum, overflow) = left.rawValue.addingReportingOverflow(right.milliseconds)
         return Timestamp(rawValue: overflow ? (right.milliseconds > 0 ? .max : .min) : sum)
@@ -66,7 +66,7 @@ public struct Timestamp: RawRepresentable, Hashable, Comparable, Sendable, Custo
 
 /// A length of time in milliseconds, written `7d`, `10s`, `250ms`.
 public struct TimeSpan: Hashable, Comparable, Sendable, CustomStringConvertible {
-    /// Milliseconds; negative only as a difference.
+    /// The length in milliseconds. Only a difference of timestamps can be negative.
     public let milliseconds: Int64
 
     /// Wraps milliseconds.
@@ -103,7 +103,7 @@ public struct TimeSpan: Hashable, Comparable, Sendable, CustomStringConvertible 
         milliseconds = product
     }
 
-    /// In the largest unit that divides it.
+    /// The span as text, in the largest unit that gives a whole number.
     public var description: String {
         for unit in ["d", "h", "m", "s"] {
             guard let size = Self.units.first(where: { $0.suffix == unit })?.milliseconds else {

@@ -1,49 +1,54 @@
-/// Turns two clock readings into time that never falls. A value: the shell reads the clocks.
+/// Combines wall clock and monotonic clock readings into a time that does not go backwards. The
+/// caller reads the clocks.
 ///
-/// The wall clock is followed while it goes along with the monotonic one. Where it falls back, time keeps its
-/// value and runs on at the monotonic clock's rate until the wall clock has caught up, and `alarm` says by how
-/// much it is off. Where it jumps forward by more than `jumpMaxMilliseconds`, the jump is taken over only when
-/// `jumpConfirmations` readings, spread over `jumpConfirmMilliseconds`, show the same one: a case closed early
-/// can't be un-closed.
+/// The time follows the wall clock while both clocks advance together. If the wall clock jumps
+/// back, the time advances at the monotonic rate until the wall clock catches up, and `alarm`
+/// reports the difference. A forward jump of more than `jumpMaxMilliseconds` is accepted only after
+/// `jumpConfirmations` readings over `jumpConfirmMilliseconds` confirm it, because closing a case
+/// early can't be undone.
 ///
-/// A larger forward step of a clock that nothing can be compared with waits for a person: time goes on from where it was,
-/// and `step` says what is to be judged. While the node runs that is a step of more than `stepMaxMilliseconds`, at a start
-/// one of more than `absenceMaxMilliseconds`, since a node may well have been off for some weeks.
+/// If there are no other clocks to compare with, a very large forward jump needs an admin's
+/// decision. Until then the jump is ignored and reported in `step`. The threshold is
+/// `stepMaxMilliseconds` while the node runs, and `absenceMaxMilliseconds` at startup, because a
+/// node may have been off for weeks.
 ///
-/// A node that compares its clock with others' gives their median instead of its own wall clock. Where time was
-/// ahead of that, it goes back to it: many clocks are right where one was wrong, and a time that is kept for
-/// ever because one clock once showed it would close cases early for ever. What was stamped stays: each log
-/// keeps its own time, which stands still until the median has reached it.
+/// A node with peers passes the median of their clocks instead of its own wall clock. The time does
+/// go back to the median, because otherwise one wrong reading would make cases close early forever.
+/// Existing timestamps are not changed: each log keeps its own time, which pauses until the median
+/// catches up.
 public struct TimeKeeper: Sendable {
-    /// A forward step that is believed at once, in milliseconds: a suspended machine, an NTP step.
+    /// The largest forward jump that is accepted immediately, in milliseconds. It allows for a
+    /// brief suspension or an NTP step.
     public static let jumpMaxMilliseconds: Int64 = 60_000
-    /// Readings in a row that must agree on a larger jump.
+    /// The number of consecutive readings needed to confirm a jump above `jumpMaxMilliseconds`.
     public static let jumpConfirmations = 3
-    /// Time between the first and the last of them, in milliseconds: a busy node reads its clock thousands of
-    /// times a second, and a glitch must not confirm itself.
+    /// The minimum time that the confirming readings must span, in milliseconds. A busy node reads
+    /// its clock thousands of times per second, so a count alone would accept a brief glitch.
     public static let jumpConfirmMilliseconds: Int64 = 2_000
-    /// The most that the machine's clock may gain while the node runs, in milliseconds, before a person has to say that it is
-    /// right: a day. Cases close after days, and tokens end after days.
+    /// The largest forward jump that a running node accepts without an admin's confirmation, in
+    /// milliseconds. It is one day, because cases close and tokens expire after days.
     public static let stepMaxMilliseconds: Int64 = 86_400_000
-    /// The same for time in which the node did not run, in milliseconds: 30 days, longer than a holiday.
+    /// The longest downtime that is accepted without an admin's confirmation, in milliseconds. It
+    /// is 30 days, longer than a holiday.
     public static let absenceMaxMilliseconds: Int64 = 30 * 86_400_000
-    /// Gains within so much of the monotonic clock count together, in milliseconds: an hour. Many small steps, or a clock
-    /// that runs much too fast, are no way around the limit.
+    /// The window of monotonic time in which forward jumps are added up, in milliseconds (one
+    /// hour). This keeps many small jumps, or a very fast clock, from bypassing the limit.
     public static let gainWindowMilliseconds: Int64 = 3_600_000
-    /// By how much readings of one jump may differ, in milliseconds.
+    /// The maximum difference between readings that count as the same jump, in milliseconds.
     public static let jumpToleranceMilliseconds: Int64 = 1_000
-    /// How far the wall clock may lie behind without counting as fallen back, in milliseconds: both clocks are
-    /// cut to whole milliseconds, and one is read after the other.
+    /// How far the wall clock may lag before that counts as a backward jump, in milliseconds. The
+    /// two clocks are truncated to milliseconds and are not read simultaneously.
     public static let jitterMilliseconds: Int64 = 10
 
-    /// How far the machine's clock is ahead of the time in force, where only a person can tell which of them is right.
+    /// A forward jump of the machine's clock that an admin must accept or refuse.
     public struct Step: Hashable, Sendable {
-        /// As of the last reading.
+        /// How far the clock was ahead of the node's time at the last reading.
         public var ahead: TimeSpan
-        /// An admin has said that the clock is wrong: it is waited for.
+        /// True if an admin has declared the clock wrong. The node then waits for the clock to be
+        /// corrected.
         public var isRefused: Bool
 
-        /// One that nobody has judged, unless said otherwise.
+        /// Creates a step, which by default awaits an admin's decision.
         public init(ahead: TimeSpan, isRefused: Bool = false) {
             self.ahead = ahead
             self.isRefused = isRefused
@@ -57,21 +62,22 @@ public struct TimeKeeper: Sendable {
     }
 
     private var lastTime: Timestamp
-    /// The last time that is known to stand in a log.
+    /// The latest timestamp known to be stored in a log.
     public private(set) var floor: Timestamp
     private var lastMonotonic: Int64
     private var lastSuspended: Int64
     private var jump: Jump?
-    /// Where time stood at an instant of the monotonic clock, `gainWindowMilliseconds` ago at most.
+    /// The reference point for measuring forward jumps: a time and its monotonic reading. It is
+    /// renewed every `gainWindowMilliseconds`.
     private var course: (time: Timestamp, monotonic: Int64)
-    /// Waits for a person; nil while the clock is believed.
+    /// The clock jump that has not been accepted, or nil while the clock is trusted.
     public private(set) var step: Step?
-    /// How far the wall clock lies behind the time given out, or the median behind a log's; zero while they
-    /// agree.
+    /// How far the wall clock is behind the returned time, or how far the median is behind a log's
+    /// time. Zero if they agree.
     public private(set) var alarm = TimeSpan(milliseconds: 0)
 
-    /// Begins at the wall clock, or at `floor` (the last time that a log holds) where that is later, or where the wall
-    /// clock is further ahead of it than `stepMaxMilliseconds`.
+    /// Starts at the wall clock's time. Starts at `floor` (the latest timestamp in a log) instead
+    /// if the wall clock is behind it, or more than `stepMaxMilliseconds` ahead of it.
     public init(
         wall: Timestamp,
         monotonicMilliseconds: Int64,
@@ -90,7 +96,7 @@ public struct TimeKeeper: Sendable {
         if floor > wall { alarm = floor - wall }
     }
 
-    /// Time goes on from `floor` if it is not there yet: another log of the node holds it.
+    /// Advances the time to at least `floor`, a timestamp found in another of the node's logs.
     public mutating func raise(to floor: Timestamp) {
         if floor > lastTime {
             lastTime = floor
@@ -99,7 +105,8 @@ public struct TimeKeeper: Sendable {
         self.floor = max(self.floor, floor)
     }
 
-    /// A person has judged the step: time goes on from `wall`, or does not follow that clock until it is right.
+    /// Records an admin's decision on a clock jump. If `isRight` is true, the time continues from
+    /// `wall`. Otherwise the clock is ignored until it is corrected.
     public mutating func judge(isRight: Bool, wall: Timestamp) {
         guard isRight else {
             step?.isRefused = true
@@ -110,13 +117,13 @@ public struct TimeKeeper: Sendable {
         course = (lastTime, lastMonotonic)
     }
 
-    /// The time now. Never below an earlier answer, but where `wall` is the median of several clocks.
+    /// Returns the current time. It never decreases, unless `wall` is the median of several clocks.
     /// - Parameters:
-    ///   - wall: this machine's wall clock, or what most of several show.
-    ///   - isMedian: which of the two.
-    ///   - monotonicMilliseconds: this machine's monotonic clock, with the time that it was suspended.
-    ///   - suspendedMilliseconds: the part of it in which the machine was suspended.
-    /// - Returns: the time to stamp.
+    ///   - wall: this machine's wall clock, or the median of several clocks.
+    ///   - isMedian: true if `wall` is a median.
+    ///   - monotonicMilliseconds: this machine's monotonic clock, including time spent suspended.
+    ///   - suspendedMilliseconds: the total time that the machine was suspended.
+    /// - Returns: the time to use for timestamps.
     public mutating func now(
         wall: Timestamp,
         isMedian: Bool = false,
@@ -130,7 +137,8 @@ public struct TimeKeeper: Sendable {
         if !isMedian,
             asleep > Self.absenceMaxMilliseconds || elapsed - asleep > Self.stepMaxMilliseconds
         {
-            // A node looks at its clocks each second: whatever leapt here, a person has to say so.
+            // A node reads its clocks every second, so a gap this large needs an admin's
+            // confirmation.
             elapsed = 0
             course = (lastTime, lastMonotonic)
         }
@@ -138,7 +146,7 @@ public struct TimeKeeper: Sendable {
         defer { renewCourse() }
         let ahead = wall - expected
         if !isMedian, ahead.milliseconds > 0, gain(at: wall) > Self.stepMaxMilliseconds {
-            // One that runs too fast shows another offset at each reading.
+            // A clock that runs too fast has a different offset at each reading.
             if isConfirmed(ahead, mayDiffer: true) || step != nil {
                 step = Step(ahead: ahead, isRefused: step?.isRefused ?? false)
             }
@@ -162,12 +170,14 @@ public struct TimeKeeper: Sendable {
         return lastTime
     }
 
-    /// The clock's gain on the monotonic one since `course`, in milliseconds.
+    /// Returns how much further the wall clock has advanced than the monotonic clock since
+    /// `course`, in milliseconds.
     private func gain(at wall: Timestamp) -> Int64 {
         (wall - course.time).milliseconds - (lastMonotonic - course.monotonic)
     }
 
-    /// Not while a step waits: what was gained before it would be forgotten.
+    /// Renews the reference point when its window has passed. Does nothing while `step` is set,
+    /// because the jumps measured so far would be lost.
     private mutating func renewCourse() {
         guard step == nil, lastMonotonic - course.monotonic >= Self.gainWindowMilliseconds else {
             return
@@ -175,8 +185,8 @@ public struct TimeKeeper: Sendable {
         course = (lastTime, lastMonotonic)
     }
 
-    /// Counts readings that show one jump. While it waits, time runs at the monotonic rate, so that the same
-    /// jump shows the same offset.
+    /// Counts readings of the same jump and returns true once it is confirmed. Until then the time
+    /// advances at the monotonic rate, so the jump's offset stays constant.
     private mutating func isConfirmed(_ offset: TimeSpan, mayDiffer: Bool = false) -> Bool {
         guard var found = jump,
             mayDiffer

@@ -1,106 +1,121 @@
 import ClusterPrimitives
 
-/// The limits of what the system group holds: all of it lives in every node's memory.
+/// Limits on the system group's data, all of which is kept in memory on every node.
 package enum SystemLimits {
-    /// Bytes of a principal's, team's, queue's or token's id: room for any mail address with its
-    /// scheme (RFC 5321: 254).
+    /// The maximum size in bytes of a principal, team, queue or token id. It fits any mail address
+    /// (254 bytes, RFC 5321) with its scheme.
     package static let idBytesMax = 320
-    /// Bytes of a display name.
+    /// The maximum size of a display name in bytes.
     package static let titleBytesMax = 256
-    /// Bytes of `host:port`: a DNS name (255) and a port.
+    /// The maximum size of `host:port` in bytes. It fits a DNS name (255) and a port.
     package static let addressBytesMax = 261
-    /// Nodes that were ever members: removed ones stay, so that no id is used again.
+    /// The maximum number of current and former members. Removed members stay on record so that
+    /// their ids are not reused.
     package static let membersEverMax = 1_024
-    /// Nodes that are members now: heartbeats and learners of the system group grow with them.
+    /// The maximum number of current members. Each adds heartbeats and a learner in the system
+    /// group.
     package static let membersActiveMax = 128
-    /// Replicas of one shard, learners included: a joint change from three to three others, and one
-    /// spare.
+    /// The maximum number of replicas per shard, including learners. It allows a joint change from
+    /// three nodes to three others, plus one spare.
     package static let replicasMax = 7
-    /// Replicas a shard gets where there are enough nodes: survives the loss of one.
+    /// The number of replicas per shard if there are enough nodes. Three tolerate one failure.
     package static let replicasTarget = 3
-    /// Voters of the system group: survives the loss of two.
+    /// The maximum number of voters in the system group. Five tolerate two failures.
     package static let systemVotersMax = 5
-    /// Entries of the directory: about 400 bytes each, 40 MB.
+    /// The maximum number of principals (about 400 bytes each, 40 MB in total).
     package static let principalsMax = 100_000
-    /// Names of those who were removed: about 100 bytes each, 100 MB.
+    /// The maximum number of names of removed principals (about 100 bytes each, 100 MB in total).
     package static let formerNamesMax = 1_000_000
-    /// Staff that may own cases, present and removed: a removed one keeps a row, so that its return
-    /// is told.
+    /// The maximum number of current and former staff who may own cases. Former staff keep a row,
+    /// so that shards can be notified if they are restored.
     package static let ownersEverMax = 20_000
-    /// Teams: a list that people read.
+    /// The maximum number of teams. The list must stay manageable for users.
     package static let teamsMax = 1_000
-    /// Queues: a list that people read.
+    /// The maximum number of queues. The list must stay manageable for users.
     package static let queuesMax = 1_000
-    /// Teams of one agent: every read checks them.
+    /// The maximum number of teams per agent. Every read checks them for access.
     package static let teamsPerPrincipalMax = 64
-    /// Queues of one AI agent: every read checks them.
+    /// The maximum number of queues per AI agent. Every read checks them for access.
     package static let queuesPerPrincipalMax = 64
-    /// Skills of one agent, or required by one queue.
+    /// The maximum number of skills that an agent has or a queue requires.
     package static let skillsMax = 32
-    /// Supervisors whom a queue names to be called for help: more than a shift has.
+    /// The maximum number of supervisors that a queue calls for help. It exceeds the number on a
+    /// typical shift.
     package static let helpersMax = 32
-    /// Verified addresses and numbers of one requester: every read of its cases checks them.
+    /// The maximum number of verified mail addresses and phone numbers per requester. Every read of
+    /// the requester's cases checks them.
     package static let contactsMax = 16
-    /// Addresses, numbers and widgets that lead to one queue.
+    /// The maximum number of mail addresses, phone numbers and chat widgets routed to one queue.
     package static let recipientsMax = 64
-    /// Changes of directory and settings whose evidence is kept: ten a day for five years.
+    /// The number of directory and settings changes kept in the audit chain. It allows ten per day
+    /// for five years.
     package static let changesKept = 20_000
-    /// Canned replies: a list that people choose from.
+    /// The maximum number of canned replies. Agents pick them from a list.
     package static let repliesMax = 500
-    /// Bytes of a canned reply.
+    /// The maximum size of a canned reply in bytes.
     package static let replyBytesMax = 8_192
-    /// Bytes of a queue's signature.
+    /// The maximum size of a queue's signature in bytes.
     package static let signatureBytesMax = 4_096
-    /// Bytes of what customers are told who don't answer: every shard keeps them for all queues.
+    /// The maximum size in bytes of the text sent to customers who don't reply. Every shard stores
+    /// these texts for all queues.
     package static let silenceWordsBytesMax = 1_024
-    /// How long an absent owner keeps a case whose customer waits, if nobody says so.
+    /// The default time for which an absent owner keeps a case whose customer is waiting.
     package static let absentTimeDefault = TimeSpan.seconds(1_800)
-    /// What customers of one queue are promised: each of three, for each priority and for the others.
+    /// The maximum number of service levels per queue: three kinds of target, each with one value
+    /// per priority and one default.
     package static let serviceLevelsMax = 15
-    /// How soon that can be.
+    /// The allowed range of a service level's target time.
     package static let promiseBounds = TimeSpan.seconds(1)...TimeSpan.days(90)
-    /// Of one queue.
+    /// The maximum number of holidays per queue.
     package static let holidaysMax = 200
-    /// Bytes of a queue's hours, as they are written.
+    /// The maximum size in bytes of the text that defines a queue's opening hours.
     package static let hoursBytesMax = 1_024
-    /// Stretches of one day in them.
+    /// The maximum number of opening periods per day.
     package static let openingsMax = 8
-    /// Cases in hand that an agent may have where nobody said: more than a person can keep in mind, so that it only stops
-    /// what goes wrong.
+    /// The default limit of an agent's assigned and open cases. It is more than a person can
+    /// handle, so it acts only as a safety limit.
     package static let caseMaximumDefault: UInt32 = 20
-    /// How long a call or chat rings at an agent where nobody said: longer, and the caller hangs up.
+    /// The default time for which a call or chat rings at an agent. Callers hang up if it takes
+    /// longer.
     package static let offerTimeDefault = TimeSpan.seconds(60)
-    /// How long it may ring: a person needs some seconds to see it, and nothing rings for over a week.
+    /// The allowed range of the ring time. An agent needs a few seconds to notice an offer, and no
+    /// offer needs more than a week.
     package static let offerTimeBounds = TimeSpan.seconds(5)...TimeSpan.days(7)
-    /// Cases in hand that an agent's maximum may say.
+    /// The highest case limit that can be set for an agent.
     package static let caseMaximumMax: UInt32 = 1_000
-    /// Tokens of one principal, dead ones included until room is needed: a few machines, and one to
-    /// roll over.
+    /// The maximum number of tokens per principal, enough for several machines and for rotation.
+    /// Expired and revoked tokens are kept until this limit is reached.
     package static let tokensPerPrincipalMax = 16
-    /// Tokens altogether, without sessions: about 200 bytes each, 20 MB.
+    /// The maximum total number of tokens, excluding sessions (about 200 bytes each, 20 MB in
+    /// total).
     package static let tokensMax = 100_000
-    /// Browsers in which one principal is signed in; one more ends the oldest.
+    /// The maximum number of browser sessions per principal. A further sign-in ends the oldest
+    /// session.
     package static let sessionsPerPrincipalMax = 16
-    /// Sessions altogether: as much memory as for tokens.
+    /// The maximum total number of sessions. They use as much memory as `tokensMax` tokens.
     package static let sessionsMax = 100_000
-    /// How long a session lasts: whoever came by a link, which signs in once, needs a new one after that.
+    /// The lifetime of a session. A user who signed in with a one-time link needs a new link
+    /// afterwards.
     package static let sessionLife = TimeSpan.days(30)
-    /// The life that an admin's token must have left to count as a way in when another one is given up: a night's sleep.
+    /// An admin token can be given up only if another one stays valid for at least this long, so
+    /// that admins are not locked out overnight.
     package static let adminTokenLifeMin = TimeSpan.days(1)
-    /// Bytes of an idempotency key: the longest legal Message-ID line (RFC 5322: 998).
+    /// The maximum size of an idempotency key in bytes. It fits the longest legal Message-ID line
+    /// (998 bytes, RFC 5322).
     package static let keyBytesMax = 1_000
-    /// Bytes of a method's name.
+    /// The maximum size of an RPC method name in bytes.
     package static let methodBytesMax = 128
-    /// Results remembered under keys: one per second for a day, with room; more are refused until
-    /// some expire.
+    /// The maximum number of results stored under idempotency keys, enough for one per second for a
+    /// day. New keys are refused until old ones expire.
     package static let resultsMax = 100_000
-    /// Expired results dropped by one command: more than one, so that they drain; few, so that
-    /// apply stays short.
+    /// The maximum number of expired results removed per command. It is above one so that a backlog
+    /// shrinks, and small so that applying stays fast.
     package static let resultsDroppedPerCommandMax = 16
-    /// Nights on record: two months of daily ones.
+    /// The number of nightly runs kept on record (two months of daily runs).
     package static let nightsKept = 64
-    /// Settings in one command: every setting, several times over.
+    /// The maximum number of settings in one command. It is several times the number of existing
+    /// settings.
     package static let settingsPerCommandMax = 64
-    /// Shards placed by one command: all of them.
+    /// The maximum number of shard placements in one command, enough for all shards.
     package static let placementsPerCommandMax = 1_024
 }

@@ -3,10 +3,11 @@ import HummingbirdCore
 import Logging
 import NIOCore
 
-/// Gives a connection its HTTP handlers and its task with its first bytes, so that an idle one costs a socket and little
-/// else. Whoever shows no session waits for a turn (`StrangersTurns`).
+/// Installs a connection's HTTP handlers and starts its task only when the first bytes arrive, so
+/// that idle connections stay cheap. Requests without a known session are throttled by
+/// `StrangersTurns`.
 ///
-/// Also closes a connection whose other end takes nothing. Confined to the connection's loop.
+/// Also closes connections whose client stops reading. Confined to the connection's event loop.
 final class FirstBytes: ChannelDuplexHandler {
     typealias InboundIn = ByteBuffer
     typealias InboundOut = ByteBuffer
@@ -15,7 +16,7 @@ final class FirstBytes: ChannelDuplexHandler {
 
     private enum Phase {
         case silent
-        /// Nothing more is read meanwhile.
+        /// The connection is waiting for its turn, and reading is paused.
         case waiting
         case begun
     }
@@ -43,14 +44,15 @@ final class FirstBytes: ChannelDuplexHandler {
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         var bytes = unwrapInboundIn(data)
-        // A few bytes that wait must not keep a large buffer.
+        // Copy small reads so that they don't retain a large buffer while they wait.
         if bytes.readableBytes * 2 < bytes.storageCapacity {
             bytes = ByteBuffer(bytes: bytes.readableBytesView)
         }
         if phase == .silent {
             if showsSession(bytes) {
-                // A flood of strangers must not have it closed before the page has asked who it is. Only a whole request keeps
-                // its place: nothing is waited for.
+                // Protect the connection from eviction by an unauthenticated flood until its
+                // session is checked. Only complete requests are protected, so a slow client can't
+                // hold a slot.
                 let isWhole = bytes.readableBytesView.suffix(4).elementsEqual("\r\n\r\n".utf8)
                 if isWhole { connections.keepsPlace(context.channel, true) }
                 begin(context.channel)
@@ -62,11 +64,11 @@ final class FirstBytes: ChannelDuplexHandler {
         }
         if phase == .begun { return context.fireChannelRead(wrapInboundOut(bytes)) }
         held.append(bytes)
-        // Only the end of a connection brings more than was asked for.
+        // Reading is paused, so more data arrives only when the connection is closing.
         if held.count > Self.heldMax { context.close(promise: nil) }
     }
 
-    /// Pieces that are kept of a connection that waits.
+    /// The maximum number of buffers kept for a waiting connection.
     private static let heldMax = 8
 
     private func takeTurn(_ context: ChannelHandlerContext) {
@@ -79,7 +81,8 @@ final class FirstBytes: ChannelDuplexHandler {
         if isReadHeld { context.read() }
     }
 
-    /// On the loop, so the handlers stand behind this one when it returns.
+    /// Installs the HTTP handlers. This runs on the event loop, so they are in the pipeline when it
+    /// returns.
     private func begin(_ channel: any Channel) {
         phase = .begun
         let prepared = http.setup(channel: channel, logger: logger)
@@ -89,14 +92,14 @@ final class FirstBytes: ChannelDuplexHandler {
         prepared.whenFailure { _ in channel.close(promise: nil) }
     }
 
-    /// Whether a request comes with the cookie of a session that was accepted lately. The page checks it again: here it only
-    /// says who need not wait for strangers.
+    /// Returns true if the request has a recently accepted session cookie. This only bypasses
+    /// throttling; the request handler still authenticates the session.
     private func showsSession(_ bytes: ByteBuffer) -> Bool {
         bytes.withUnsafeReadableBytes { raw in
             var rest = raw[...]
             while let end = rest.firstIndex(of: UInt8(ascii: "\n")) {
                 rest = rest[(end + 1)...]
-                // Letters without their case; the colon stays as it is.
+                // OR with 0x20 lowercases letters and leaves the colon unchanged.
                 if rest.prefix(7).lazy.map({ $0 | 0x20 }).elementsEqual("cookie:".utf8) {
                     let line = rest.dropFirst(7).prefix { $0 != 13 && $0 != 10 }
                     return turns.knows(line.drop { $0 == 32 })

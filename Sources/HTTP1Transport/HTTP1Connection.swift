@@ -3,25 +3,26 @@ import HTTPTypes
 import Hummingbird
 import NIOCore
 
-/// The connection on which a request came, for the page that answers it.
+/// Gives a request handler access to the connection on which its request arrived.
 package struct HTTP1Connection: Sendable {
-    /// That of the request which the current task answers; nil outside of one.
+    /// The connection of the request that the current task handles, or nil outside a request.
     @TaskLocal package static var current: HTTP1Connection?
 
-    /// Bytes of bodies that a server waits for at once: sixty of the longest texts. Callers who are customers, or not
-    /// known, leave half of it to staff.
+    /// The total size in bytes of the request bodies that a server reads concurrently, enough for
+    /// sixty texts of maximum length. Half of it is reserved for staff.
     static let bodyBytesMax = 64 << 20
-    /// Bytes of a body that needs no room there: short texts go on while long ones wait.
+    /// Bodies up to this many bytes don't count toward `bodyBytesMax`, so large requests never
+    /// block small ones.
     static let smallBodyBytes = 16 << 10
 
-    /// The port that the browser has reached; nil once the connection is closed.
+    /// The local port that the browser connected to, or nil once the connection is closed.
     package var localPort: Int? { channel.localAddress?.port }
 
     private let channel: any Channel
     private let connections: ConnectionTable
     private let memory: MemoryBudget
     private let turns: StrangersTurns
-    /// As the request has it.
+    /// The request's Cookie header.
     private let cookie: String?
 
     init(
@@ -38,12 +39,13 @@ package struct HTTP1Connection: Sendable {
         self.memory = memory
     }
 
-    /// Asks who sent the request. Its connection keeps its place meanwhile, and counts as that caller's from then on.
+    /// Authenticates the current request. The connection can't be evicted meanwhile, and is
+    /// attributed to the caller afterwards.
     /// - Parameters:
-    ///   - caller: what somebody with this identity is to the listener.
-    ///   - ask: checks the request's token, and throws where it is not accepted.
-    /// - Returns: what `ask` found out.
-    /// - Throws: what `ask` throws.
+    ///   - caller: maps the identity to the listener's category of caller.
+    ///   - ask: checks the request's token, and throws if it is rejected.
+    /// - Returns: the identity returned by `ask`.
+    /// - Throws: any error from `ask`.
     package static func identify<Identity>(
         as caller: (Identity) -> ConnectionTable.Caller,
         _ ask: () async throws -> Identity
@@ -62,9 +64,10 @@ package struct HTTP1Connection: Sendable {
         }
     }
 
-    /// Reads a request's body. It has to arrive within the listener's patience, counted from here.
-    /// - Throws: an answer for the browser: 413 for a body that is too long, 503 while too much is waited for, 400 for one
-    ///   that does not end as it should.
+    /// Reads a request's body. The body must arrive within the listener's timeout, which restarts
+    /// with this call.
+    /// - Throws: an HTTP error: 413 if the body is too long, 503 if the memory budget is exhausted,
+    ///   or 400 if the body is incomplete or malformed.
     package static func body(of request: Request, upTo bytesMax: Int) async throws -> ByteBuffer {
         let bytes = request.headers[.contentLength].flatMap { Int($0) } ?? bytesMax
         guard bytes <= bytesMax else { throw HTTPError(.contentTooLarge) }
@@ -74,7 +77,7 @@ package struct HTTP1Connection: Sendable {
         } catch let error as any HTTPResponseError {
             throw error
         } catch {
-            // The connection has ended, or what came is no HTTP: the other end's doing, and no fault of a page.
+            // The client disconnected or sent invalid HTTP, so this is not a server error.
             throw HTTPError(.badRequest)
         }
     }

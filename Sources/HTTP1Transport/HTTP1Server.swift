@@ -7,26 +7,30 @@ import Logging
 import NIOCore
 import NIOPosix
 
-/// Pages and probes over HTTP/1.1: Hummingbird's router behind the project's own listener and TLS.
+/// Serves pages and probes over HTTP/1.1, using Hummingbird's router with this project's listener
+/// and TLS.
 ///
-/// Rejected: Hummingbird's own server. It stops accepting when it is full, and a connection that never sends a byte costs
-/// it as much as a good one.
+/// Hummingbird's own server is not used. It stops accepting at its connection limit, and a
+/// connection that never sends data costs it as much as an active one.
 package final class HTTP1Server: Sendable {
-    /// Bytes of a request's head: cookies and what browsers add.
+    /// The maximum size of a request's headers in bytes, enough for cookies and the usual browser
+    /// headers.
     static let headBytesMax = 16 << 10
-    /// Bytes read in one go. Ten such pieces of a body wait at most until somebody asks for them.
+    /// The size of one socket read in bytes. At most ten such chunks are buffered until the handler
+    /// reads the body.
     static let readBytes = 4 << 10
-    /// Time in which a browser takes some of what waits for it.
+    /// How long a connection may stay unwritable, because the browser is not reading, before it is
+    /// closed.
     static let stallTime = TimeAmount.seconds(60)
 
-    /// A server's address, certificates and places.
+    /// A server's address, certificates and connection limits.
     package struct Configuration: Sendable {
         package var host: String
-        /// 0 for any free one.
+        /// The port to bind to, or 0 for any free port.
         package var port: Int
-        /// Nil for plain text.
+        /// The TLS context, or nil for unencrypted HTTP.
         package var tls: TLSContext?
-        /// The places for connections.
+        /// The table that tracks and limits connections.
         package var connections: ConnectionTable
         package var group: any EventLoopGroup
 
@@ -45,7 +49,7 @@ package final class HTTP1Server: Sendable {
         }
     }
 
-    /// The port that it listens on.
+    /// The port that the server listens on.
     package let port: Int
     private let channel: any Channel
     private let connections: ConnectionTable
@@ -56,15 +60,16 @@ package final class HTTP1Server: Sendable {
         port = channel.localAddress?.port ?? configuration.port
     }
 
-    /// Listens; requests are answered from here on.
-    /// - Throws: the system's error where the address can't be had.
+    /// Starts listening and serving requests.
+    /// - Throws: the system's error if the address can't be bound.
     package static func start(
         _ configuration: Configuration,
         router: Router<BasicRequestContext>,
         logger: Logger
     ) async throws -> HTTP1Server {
         var quiet = logger
-        // The library tells of each of its own steps, and what ends a connection is no fault of the node.
+        // Silence the library. It logs every step, and connection errors are not failures of the
+        // node.
         quiet.logLevel = .critical
         let (tls, turns) = (configuration.tls, StrangersTurns())
         let http = HTTP1Channel(
@@ -123,7 +128,8 @@ package final class HTTP1Server: Sendable {
                 response = Response(status: .internalServerError)
             }
             response.headers[.date] = date()
-            // A stranger's next request takes a turn of its own.
+            // Close unauthenticated connections, so that the client's next request is throttled
+            // again.
             let isStrangers = connections.caller(channel) == .stranger
             if isStrangers { response.headers[.connection] = "close" }
             try await writer.write(response: response.head, body: response.body)
@@ -131,7 +137,7 @@ package final class HTTP1Server: Sendable {
         }
     }
 
-    /// Now, as HTTP writes it.
+    /// Returns the current time in the HTTP date format.
     private static func date() -> String {
         var (seconds, parts) = (time(nil), tm())
         gmtime_r(&seconds, &parts)
@@ -140,13 +146,13 @@ package final class HTTP1Server: Sendable {
         return String(decoding: text.prefix(count).map { UInt8(bitPattern: $0) }, as: UTF8.self)
     }
 
-    /// Listens no more, and closes what is open.
+    /// Stops listening and closes all connections.
     package func stop() async {
         channel.close(promise: nil)
         do {
             try await channel.closeFuture.get()
         } catch {
-            // Closed all the same.
+            // The channel is closed despite the error.
         }
         connections.closeAll()
     }

@@ -1,12 +1,14 @@
 import NIOCore
 import Synchronization
 
-/// Has first requests without a session wait for each other, the newest first: a flood of them leaves the processor to those
-/// who have signed in, and somebody who signs in meanwhile does not stand behind all of it.
+/// Throttles new connections that have no known session, so that a flood of them leaves CPU time
+/// for signed-in users. The newest connection goes first, so a user who signs in during a flood
+/// does not wait behind the backlog.
 final class StrangersTurns: Sendable {
-    /// Between two turns. A thousand a second are a tenth of a core, and enough for a centre that signs in in the morning.
+    /// The interval between admitted connections. A thousand per second use a tenth of a core, and
+    /// suffice when a whole centre signs in in the morning.
     private static let pause = TimeAmount.milliseconds(1)
-    /// Connections that wait before those are looked for that have closed.
+    /// The minimum queue length at which closed connections are purged from the queue.
     private static let tidyMin = 1_024
 
     private struct Waiting {
@@ -14,7 +16,8 @@ final class StrangersTurns: Sendable {
         let begin: @Sendable () -> Void
     }
 
-    /// Sessions that are remembered; with one more all are forgotten, and wait for a turn once.
+    /// The maximum number of cached sessions. On overflow the cache is cleared, and each session is
+    /// throttled once.
     private static let sessionsMax = 16_384
 
     private struct State {
@@ -26,13 +29,14 @@ final class StrangersTurns: Sendable {
 
     private let state = Mutex(State())
 
-    /// Whether the cluster has accepted a request with this cookie lately. Anybody can send a cookie.
+    /// Returns true if a request with this cookie was recently authenticated. Merely having a
+    /// cookie proves nothing.
     func knows(_ cookie: some Sequence<UInt8>) -> Bool {
         let hash = Self.hash(cookie)
         return state.withLock { $0.sessions.contains(hash) }
     }
 
-    /// The cluster has accepted a request with this cookie.
+    /// Records that a request with this cookie was authenticated.
     func remember(_ cookie: String) {
         let hash = Self.hash(cookie.utf8)
         state.withLock { state in
@@ -41,14 +45,15 @@ final class StrangersTurns: Sendable {
         }
     }
 
-    /// Seeded anew in each process.
+    /// Hashes a cookie with a random per-process seed.
     private static func hash(_ cookie: some Sequence<UInt8>) -> Int {
         var hasher = Hasher()
         for byte in cookie { hasher.combine(byte) }
         return hasher.finalize()
     }
 
-    /// Calls `begin` on the connection's loop when it is its turn; never where it has closed before.
+    /// Calls `begin` on the connection's event loop when its turn comes, unless the connection has
+    /// closed by then.
     func wait(_ channel: any Channel, begin: @escaping @Sendable () -> Void) {
         let isFirst = state.withLock { state in
             state.waiting.append(Waiting(channel: channel, begin: begin))

@@ -2,44 +2,46 @@ import Glibc
 import NIOCore
 import NIOPosix
 
-/// What can go wrong below the calls. Every case says what the caller should do.
+/// An error in the transport below the RPC layer. Each case documents how the caller should react.
 package enum TransportError: Error, Equatable, Sendable {
-    /// A PEM file can't be read or written. Check the path and its rights.
+    /// A PEM file cannot be read or written. Check the path and its permissions.
     case file(path: String, errno: Int32)
-    /// A certificate or key does not parse, or they don't belong together. Mend the files.
+    /// A certificate or key cannot be parsed, or they do not match. Fix the files.
     case badCertificate(String)
-    /// A name or number in a certificate request is not one. Mend the field.
+    /// A name or number in a certificate request is invalid. Fix the field.
     case badRequest(field: String)
-    /// libcrypto or libssl said no; its own words. Not to be retried.
+    /// libcrypto or libssl failed with the given message. Do not retry.
     case openSSL(String)
-    /// TCP did not come about; the system's words. Retry with a pause, or elsewhere.
+    /// The TCP connection failed with the given system message. Retry after a delay, or try another
+    /// address.
     case unreachable(String)
-    /// TLS did not come about (trust, name, protocol, ALPN). Retrying changes nothing by itself.
+    /// The TLS handshake failed (trust, name, protocol or ALPN). Retrying alone does not help.
     case handshakeFailed(String)
-    /// The peer took longer than `HTTP2Limits.handshakeTime` to shake hands.
+    /// The handshake took longer than `HTTP2Limits.handshakeTime`.
     case handshakeTimeout
-    /// Something was written before TLS was ready: a fault of the handlers above.
+    /// Data was written before TLS was ready. This is a bug in a higher-level handler.
     case notReady
-    /// The peer broke HTTP/2; nghttp2's words. The connection is closed.
+    /// The peer violated HTTP/2. The message is from nghttp2. The connection is closed.
     case protocolViolation(String)
-    /// The peer used up a budget that honest peers never come near. The connection is closed.
+    /// The peer exceeded a limit that well-behaved peers never approach. The connection is closed.
     case abusive(String)
-    /// No answer to a keepalive ping within its time. Connect again.
+    /// A keepalive ping timed out. Reconnect.
     case keepaliveTimeout
-    /// The peer reads nothing although there is something to send. The connection is closed.
+    /// The peer stopped reading while data was queued for it. The connection is closed.
     case writeStalled
     /// The connection can't open more streams (GOAWAY, or its ids are used up). Use another one.
     case draining
-    /// As many streams as the peer allows are open. Wait for one to end.
+    /// The peer's limit on open streams is reached. Wait for a stream to end.
     case streamLimit(Int)
-    /// A stream's or a connection's outbound queue is full, in bytes. Slow down.
+    /// The outbound queue of a stream or connection has reached its byte limit. Send more slowly.
     case outboundQueueFull(limitBytes: Int)
-    /// The stream or the connection is gone.
+    /// The stream or the connection is closed.
     case closed
 }
 
 extension TransportError {
-    /// What the peer did that ended the connection, in the same words for all of a kind; nil for any other end.
+    /// A fixed label for the kind of peer misbehaviour that ended the connection, or nil for other
+    /// errors.
     package var peersFault: String? {
         switch self {
         case .protocolViolation: "protocol violation"
@@ -50,7 +52,7 @@ extension TransportError {
         }
     }
 
-    /// Why a connection did not come about.
+    /// Converts the error of a failed connection attempt.
     package init(connecting error: any Error) {
         self =
             switch error {
@@ -60,13 +62,14 @@ extension TransportError {
             }
     }
 
-    /// The system's own words where an error has its number; what the library adds is for its authors.
+    /// Returns the system message if the error has an errno. NIO's additional details are omitted,
+    /// because they do not help users.
     package static func systemWords(_ error: any Error) -> String {
         guard let error = error as? IOError else { return "\(error)" }
         return String(cString: strerror(error.errnoCode))
     }
 
-    /// What the system said: of each address that was tried, or else of the name.
+    /// Describes the failure of each address tried, or the DNS failure if no address was tried.
     private static func words(of error: NIOConnectionError) -> String {
         var reasons = error.connectionErrors.map { failure in
             "\(failure.target.ipAddress ?? error.host): \(systemWords(failure.error))"

@@ -1,30 +1,31 @@
 import NIOCore
 
-/// Every bound of calls, with its unit and its reason. `HTTP2Limits` has those of connections.
+/// The limits for calls. See `HTTP2Limits` for the limits for connections.
 package struct RPCLimits: Sendable {
-    /// Bytes of one received message. Longer ones are refused with RESOURCE_EXHAUSTED unread.
+    /// The maximum size of a received message. A larger message is refused with RESOURCE_EXHAUSTED
+    /// before it is read.
     package var messageBytesMax = 4 * 1024 * 1024
 
-    /// Bytes that a writer holds before it is no longer writable: some round trips' worth.
+    /// A writer stops being writable when it has queued more than this. The value covers a few
+    /// round trips.
     package var writerHighWaterBytes = 256 * 1024
 
-    /// Bytes below which a writer that was not writable is so again.
+    /// A writer becomes writable again when its queue drops to this size.
     package var writerLowWaterBytes = 64 * 1024
 
-    /// Bytes that a writer holds at most. A writer that goes on regardless has a consumer too slow
-    /// to be served: the call ends with RESOURCE_EXHAUSTED.
+    /// The hard limit on a writer's queue. Exceeding it means that the consumer is too slow, and
+    /// ends the call with RESOURCE_EXHAUSTED.
     package var writerQueueBytesMax = 8 * 1024 * 1024
 
-    /// Time that a call's single request message may take to arrive. Why: a slow sender holds one
-    /// of its connection's streams.
+    /// The timeout for receiving a call's single request message. It keeps a slow sender from
+    /// occupying a stream indefinitely.
     package var requestTime: TimeAmount = .seconds(30)
 
-    /// Calls that wait in a client for a connection or a free stream.
+    /// The maximum number of a client's calls that may wait for a connection or a free stream.
     package var pendingCallsMax = 16_384
 
-    /// Times that a client sends one call, counting those that were certainly not processed.
+    /// The maximum number of attempts per call, including attempts that the server did not process.
     package var attemptsMax = 3
 
-    /// The defaults.
     package init() {}
 }

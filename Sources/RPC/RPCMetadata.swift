@@ -1,8 +1,8 @@
-/// What travels beside messages: names with ASCII values, or bytes where a name ends with `-bin`.
+/// gRPC metadata: name-value pairs sent with a call. Values are ASCII text, or binary if the name
+/// ends with `-bin`.
 ///
-/// Names are in lower case; a name may come several times; the order is kept.
+/// Names are in lower case and may repeat. The order is preserved.
 package struct RPCMetadata: Sendable, Equatable, ExpressibleByDictionaryLiteral {
-    /// One value.
     package enum Content: Sendable, Equatable {
         /// Printable ASCII.
         case text(String)
@@ -12,26 +12,25 @@ package struct RPCMetadata: Sendable, Equatable, ExpressibleByDictionaryLiteral 
 
     /// One name with one value.
     package struct Entry: Sendable, Equatable {
-        /// In lower case.
+        /// The name in lower case.
         package let name: String
         /// Text, or bytes if the name ends with `-bin`.
         package let value: Content
     }
 
-    /// In order.
+    /// The entries in insertion order.
     package private(set) var entries: [Entry] = []
 
     package init() {}
 
-    /// Text values.
+    /// Creates metadata from text values.
     package init(dictionaryLiteral elements: (String, String)...) {
         for (name, value) in elements { add(name, value) }
     }
 
-    /// Whether there is nothing.
     package var isEmpty: Bool { entries.isEmpty }
 
-    /// Adds a text value. A name of bytes (`-bin`) takes its UTF-8.
+    /// Adds a text value. If the name ends with `-bin`, the value is stored as UTF-8 bytes.
     package mutating func add(_ name: String, _ value: String) {
         let name = Self.lowercased(name)
         entries.append(
@@ -42,14 +41,15 @@ package struct RPCMetadata: Sendable, Equatable, ExpressibleByDictionaryLiteral 
         )
     }
 
-    /// Adds a text value that came off the wire, where names are in lower case.
+    /// Adds a received text value. Names on the wire are already in lower case.
     mutating func add(wireName name: String, _ value: String) {
         entries.append(Entry(name: name, value: .text(value)))
     }
 
     mutating func reserveCapacity(_ count: Int) { entries.reserveCapacity(count) }
 
-    /// Whether a name ends with `-bin`. By bytes: it is asked for every field of every call.
+    /// Whether a name ends with `-bin`. Compares bytes for speed, because this runs for every field
+    /// of every call.
     static func isOfBytes(_ name: String) -> Bool {
         var name = name
         return name.withUTF8 { bytes in
@@ -60,7 +60,8 @@ package struct RPCMetadata: Sendable, Equatable, ExpressibleByDictionaryLiteral 
         }
     }
 
-    /// Off the wire names are in lower case already.
+    /// Lowercases a name, with a fast path for names that are already in lower case, as all
+    /// received names are.
     private static func lowercased(_ name: String) -> String {
         var copy = name
         let isLower = copy.withUTF8 { $0.allSatisfy { $0 < 0x80 && !(0x41...0x5A).contains($0) } }
@@ -74,7 +75,7 @@ package struct RPCMetadata: Sendable, Equatable, ExpressibleByDictionaryLiteral 
         entries.append(Entry(name: name, value: .bytes(bytes)))
     }
 
-    /// The first text value of a name; setting replaces all of them.
+    /// The first text value for a name. Setting it replaces all values for that name.
     package subscript(_ name: String) -> String? {
         get {
             for entry in entries where entry.name == name {
@@ -96,7 +97,7 @@ package struct RPCMetadata: Sendable, Equatable, ExpressibleByDictionaryLiteral 
         }
     }
 
-    /// The first bytes of a name.
+    /// Returns the first binary value for a name.
     package func bytes(_ name: String) -> [UInt8]? {
         for entry in entries where entry.name == name {
             if case .bytes(let bytes) = entry.value { return bytes }
@@ -104,7 +105,7 @@ package struct RPCMetadata: Sendable, Equatable, ExpressibleByDictionaryLiteral 
         return nil
     }
 
-    /// These entries followed by others.
+    /// Returns these entries followed by the entries of `other`.
     package func merging(_ other: RPCMetadata) -> RPCMetadata {
         var merged = self
         merged.entries.append(contentsOf: other.entries)

@@ -1,15 +1,15 @@
 import HTTP2Transport
 import NIOCore
 
-/// Who is at the other end of a call's connection.
+/// The remote end of a call's connection.
 package struct RPCPeer: Sendable {
-    /// Whom its verified certificate names; nil without mutual TLS.
+    /// The identity in the peer's verified certificate, or nil without mutual TLS.
     package let identity: PeerIdentity?
-    /// Its socket address as text.
+    /// The peer's socket address as text.
     package let address: String
-    /// Whether the address is of this machine.
+    /// Whether the peer connects from a loopback address.
     package let isLoopback: Bool
-    /// Whether the connection is secured.
+    /// Whether the connection uses TLS.
     package let isEncrypted: Bool
 
     init(identity: PeerIdentity?, address: SocketAddress?, isEncrypted: Bool) {

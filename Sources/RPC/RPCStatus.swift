@@ -1,43 +1,43 @@
-/// The outcome of a call as a number; open, for a peer may send any.
+/// A gRPC status code. It is not an enum, because a peer may send any number.
 package struct RPCStatusCode: RawRepresentable, Hashable, Sendable, CustomStringConvertible {
-    /// gRPC's number.
+    /// The numeric code defined by gRPC.
     package let rawValue: Int
 
     /// Wraps a number from the wire.
     package init(rawValue: Int) { self.rawValue = rawValue }
 
-    /// It worked.
+    /// The call succeeded.
     package static let ok = RPCStatusCode(rawValue: 0)
-    /// The caller does not want it any more.
+    /// The caller cancelled the call.
     package static let cancelled = RPCStatusCode(rawValue: 1)
-    /// No better word; the other side said nothing more exact.
+    /// The call failed, and the peer gave no more specific code.
     package static let unknown = RPCStatusCode(rawValue: 2)
-    /// The request is wrong, whatever state the system is in.
+    /// The request is invalid, regardless of the system's state.
     package static let invalidArgument = RPCStatusCode(rawValue: 3)
-    /// The time ran out; it may have been done nevertheless.
+    /// The deadline expired. The operation may still have been performed.
     package static let deadlineExceeded = RPCStatusCode(rawValue: 4)
-    /// There is no such thing.
+    /// The requested entity does not exist.
     package static let notFound = RPCStatusCode(rawValue: 5)
     package static let alreadyExists = RPCStatusCode(rawValue: 6)
-    /// The caller is known, and may not.
+    /// The caller is authenticated but not authorized.
     package static let permissionDenied = RPCStatusCode(rawValue: 7)
     /// A limit is reached: quota, queue, or length of a message.
     package static let resourceExhausted = RPCStatusCode(rawValue: 8)
-    /// Not in this state of the system; retrying alone does not help.
+    /// The system's current state does not allow the operation. Retrying alone does not help.
     package static let failedPrecondition = RPCStatusCode(rawValue: 9)
-    /// A conflict with something at the same time; retry the whole.
+    /// The operation conflicted with a concurrent one. Retry it from the beginning.
     package static let aborted = RPCStatusCode(rawValue: 10)
-    /// Past the end.
+    /// The operation went past the end of the valid range.
     package static let outOfRange = RPCStatusCode(rawValue: 11)
-    /// The server has no such method, or does not speak this encoding.
+    /// The server does not support this method or encoding.
     package static let unimplemented = RPCStatusCode(rawValue: 12)
-    /// A fault of the program, or a broken protocol.
+    /// A bug or a protocol violation occurred.
     package static let internalError = RPCStatusCode(rawValue: 13)
-    /// Not reachable now; retry with a pause.
+    /// The service is temporarily unavailable. Retry after a delay.
     package static let unavailable = RPCStatusCode(rawValue: 14)
     /// Data were lost or damaged.
     package static let dataLoss = RPCStatusCode(rawValue: 15)
-    /// Who calls is not known.
+    /// The caller is not authenticated.
     package static let unauthenticated = RPCStatusCode(rawValue: 16)
 
     private static let names = [
@@ -47,24 +47,25 @@ package struct RPCStatusCode: RawRepresentable, Hashable, Sendable, CustomString
         "UNAUTHENTICATED",
     ]
 
-    /// gRPC's name, or the number.
+    /// The code's gRPC name, or its number if the code is unknown.
     package var description: String {
         Self.names.indices.contains(rawValue) ? Self.names[rawValue] : "STATUS_\(rawValue)"
     }
 }
 
-/// Why a call did not give its result; the one error of this module.
+/// The status of a call. This is the only error type that this module exposes.
 package struct RPCStatus: Error, Equatable, Sendable, CustomStringConvertible {
-    /// What a program decides by.
+    /// The machine-readable status code.
     package let code: RPCStatusCode
-    /// What a person reads. Never case content, a token or a key.
+    /// A human-readable message. It must never contain case content, a token or a key.
     package let message: String
-    /// What came with it: typed detail, such as where to turn instead.
+    /// Structured details, such as which node to call instead.
     package let metadata: RPCMetadata
-    /// A client's own word that nothing of the call has left it: it was surely not carried out.
+    /// Set by the client if no part of the call was sent, so the server definitely did not execute
+    /// it.
     package let isNeverSent: Bool
 
-    /// A status; `metadata` travels in the trailers.
+    /// Creates a status. `metadata` is sent in the trailers.
     package init(
         _ code: RPCStatusCode,
         _ message: String = "",
@@ -77,7 +78,6 @@ package struct RPCStatus: Error, Equatable, Sendable, CustomStringConvertible {
         self.metadata = metadata
     }
 
-    /// It worked.
     package static let ok = RPCStatus(.ok)
 
     package var description: String { message.isEmpty ? "\(code)" : "\(code): \(message)" }

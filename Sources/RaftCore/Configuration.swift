@@ -1,21 +1,22 @@
 import ClusterPrimitives
 
-/// Who belongs to a group, and who of them votes. Raft's own and only truth about membership.
+/// The voters and learners of a group. This is Raft's only source of truth for membership.
 ///
-/// Invariants (`isValid`): a learner does not vote; a learner-to-be still votes in the outgoing
-/// half; outside a joint change there is neither an outgoing half, nor a learner-to-be, nor an
-/// automatic leave.
+/// Invariants (`isValid`): a learner is not a voter. Each node in `learnersNext` is still an
+/// outgoing voter. Outside a joint configuration, the outgoing voters and `learnersNext` are empty
+/// and `autoLeave` is false.
 package struct Configuration: Hashable, Sendable {
-    /// The voters; two halves while a joint change is under way.
+    /// The voters. A joint configuration has an incoming and an outgoing set.
     package internal(set) var voters: JointQuorum
-    /// Receive the log, don't count for commit or elections. Ascending.
+    /// Members that receive the log but do not count for commits or elections. Sorted by ID.
     package internal(set) var learners: [NodeID]
-    /// Voters of the outgoing half that become learners when the joint change is left. Ascending.
+    /// Outgoing voters that become learners when the group leaves the joint configuration. Sorted
+    /// by ID.
     package internal(set) var learnersNext: [NodeID]
-    /// Whether the leader leaves the joint configuration by itself as soon as it is applied.
+    /// Whether the leader automatically leaves the joint configuration as soon as it is applied.
     package internal(set) var autoLeave: Bool
 
-    /// Puts a configuration together; lists in any order.
+    /// Creates a configuration. The lists do not need to be sorted.
     package init(
         voters: some Sequence<NodeID> = [],
         votersOutgoing: some Sequence<NodeID> = [],
@@ -32,19 +33,20 @@ package struct Configuration: Hashable, Sendable {
         self.autoLeave = autoLeave
     }
 
-    /// Whether a joint change is under way.
+    /// Whether a joint-consensus membership change is in progress.
     package var isJoint: Bool { !voters.outgoing.voters.isEmpty }
 
-    /// Everybody who receives the log, ascending.
+    /// All voters and learners, sorted by ID.
     package var members: [NodeID] { MajorityQuorum(voters.voters + learners).voters }
 
-    /// Whether `id` receives the log.
+    /// Whether `id` is a voter or a learner.
     package func contains(_ id: NodeID) -> Bool { voters.contains(id) || learners.contains(id) }
 
-    /// Whether one node alone decides.
+    /// Whether the group has exactly one voter and is not in a joint configuration.
     package var isSingleVoter: Bool { voters.incoming.voters.count == 1 && !isJoint }
 
-    /// The invariants at the head of this type. A configuration that came over the wire is checked.
+    /// Whether the invariants documented on this type hold. Configurations received from peers are
+    /// checked with this.
     package var isValid: Bool {
         guard !members.contains(.none) else { return false }
         guard learners.allSatisfy({ !voters.contains($0) }) else { return false }
@@ -55,7 +57,7 @@ package struct Configuration: Hashable, Sendable {
 }
 
 extension Configuration: CustomStringConvertible {
-    /// `voters=(1 2)&&(1) learners=(3) autoleave`.
+    /// A summary such as `voters=(1 2)&&(1) learners=(3) autoleave`.
     package var description: String {
         func list(_ ids: [NodeID]) -> String {
             "(" + ids.map(\.description).joined(separator: " ") + ")"
@@ -70,7 +72,7 @@ extension Configuration: CustomStringConvertible {
 }
 
 extension Configuration: BinaryCodable {
-    /// Four lists of ids, then the flag.
+    /// Writes the four ID lists, then `autoLeave`.
     package func encode(to writer: inout ByteWriter) {
         for ids in [voters.incoming.voters, voters.outgoing.voters, learners, learnersNext] {
             writer.write(array: ids)
@@ -78,7 +80,7 @@ extension Configuration: BinaryCodable {
         writer.write(autoLeave)
     }
 
-    /// Reads what `encode` wrote; refuses what breaks the invariants.
+    /// Decodes a configuration. Throws if it violates the invariants.
     package init(from reader: inout ByteReader) throws(DecodingFault) {
         self.init(
             voters: try reader.array(),

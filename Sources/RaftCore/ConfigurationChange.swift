@@ -1,50 +1,49 @@
 import ClusterPrimitives
 
-/// What an entry of kind `.configurationChange` asks for.
+/// A membership change. It is the payload of a `.configurationChange` entry.
 package struct ConfigurationChange: Hashable, Sendable {
-    /// One node's new part.
+    /// The change to one node's membership.
     package enum Action: UInt8, Sendable {
-        /// Votes from now on.
+        /// Makes the node a voter.
         case addVoter = 0
-        /// Belongs no longer.
+        /// Removes the node from the group.
         case remove = 1
-        /// Nothing that Raft knows about: a carrier for `context`.
+        /// Leaves the membership unchanged. It only serves to carry `context`.
         case update = 2
-        /// Receives the log without a vote; a voter is demoted.
+        /// Makes the node a learner, which receives the log but does not vote. A voter is demoted.
         case addLearner = 3
     }
 
     /// One step of a change.
     package struct Step: Hashable, Sendable {
-        /// What happens.
         package var action: Action
-        /// To whom; `NodeID.none` is passed over.
+        /// The node to change. A step for `NodeID.none` is skipped.
         package var node: NodeID
 
-        /// One step.
         package init(_ action: Action, _ node: NodeID) {
             self.action = action
             self.node = node
         }
     }
 
-    /// Which protocol carries the change.
+    /// Selects whether and how the change uses joint consensus.
     package enum Transition: UInt8, Sendable {
-        /// One step in one move when it is one step, else joint and left automatically.
+        /// Applies a single step directly. Several steps use a joint configuration, which is left
+        /// automatically.
         case automatic = 0
-        /// Joint, left by the leader as soon as it is applied.
+        /// Enters a joint configuration, which the leader leaves as soon as it is applied.
         case jointAutoLeave = 1
-        /// Joint, left by a later change without steps.
+        /// Enters a joint configuration. A later change without steps leaves it.
         case jointExplicitLeave = 2
-        /// Never joint: exactly one step.
+        /// Applies exactly one step, without joint consensus.
         case single = 3
     }
 
-    /// Which protocol carries the change.
     package var transition: Transition
-    /// In the order of their application. Empty with `.automatic`: leave the joint configuration.
+    /// The steps, in the order to apply them. An empty list with `.automatic` leaves the joint
+    /// configuration.
     package var steps: [Step]
-    /// Opaque to the core.
+    /// Application data that the Raft core does not interpret.
     package var context: [UInt8]
 
     package init(transition: Transition = .automatic, steps: [Step] = [], context: [UInt8] = []) {
@@ -53,17 +52,18 @@ package struct ConfigurationChange: Hashable, Sendable {
         self.context = context
     }
 
-    /// The way out of a joint configuration.
+    /// The change that leaves a joint configuration.
     package static let leaveJoint = ConfigurationChange()
 
-    /// The most steps a change may have: far above any group's size, far below what would burden a
-    /// log.
+    /// The maximum number of steps in a change. It far exceeds any group's size, yet keeps the log
+    /// entry small.
     package static let stepsMax = 64
 
-    /// Whether this is the way out of a joint configuration.
+    /// Whether this change leaves a joint configuration.
     package var leavesJoint: Bool { transition == .automatic && steps.isEmpty }
 
-    /// Whether this is a way into one, and if so, whether it is left automatically.
+    /// Whether this change enters a joint configuration, and whether that configuration is left
+    /// automatically.
     package var entersJoint: (Bool, autoLeave: Bool) {
         switch transition {
         case .single: (false, false)
@@ -78,21 +78,19 @@ extension ConfigurationChange.Transition: BinaryCodable {}
 extension ConfigurationChange.Action: BinaryCodable {}
 
 extension ConfigurationChange.Step: BinaryCodable {
-    /// Action, node.
     package func encode(to writer: inout ByteWriter) {
         writer.write(action)
         writer.write(node)
     }
 
-    /// Reads what `encode` wrote.
     package init(from reader: inout ByteReader) throws(DecodingFault) {
         self.init(try reader.value(), try reader.value())
     }
 }
 
 extension ConfigurationChange: BinaryCodable {
-    /// Leaving takes no bytes at all, so that no limit on the uncommitted tail can ever refuse it:
-    /// a leader must always be able to finish a joint change.
+    /// Encodes `leaveJoint` as zero bytes, so that the limit on uncommitted bytes can never reject
+    /// it. A leader must always be able to finish a joint change.
     package func encode(to writer: inout ByteWriter) {
         if leavesJoint, context.isEmpty { return }
         writer.write(transition)
@@ -100,7 +98,7 @@ extension ConfigurationChange: BinaryCodable {
         writer.write(context)
     }
 
-    /// Reads what `encode` wrote.
+    /// Decodes a change. Empty input means `leaveJoint`.
     package init(from reader: inout ByteReader) throws(DecodingFault) {
         guard reader.remaining > 0 else {
             self = .leaveJoint

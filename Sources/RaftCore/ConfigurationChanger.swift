@@ -1,21 +1,23 @@
 import ClusterPrimitives
 
-/// Why a change does not fit the configuration it meets. The same on every replica.
+/// The reason why a change cannot be applied to the current configuration. Every replica gets the
+/// same error.
 package enum ConfigurationChangeError: Error, Equatable, Sendable, CustomStringConvertible {
-    /// Leave the joint configuration first.
+    /// The configuration is already joint. Leave it before entering another joint configuration.
     case alreadyJoint
-    /// A single step was asked for in a joint configuration. Leave that first.
+    /// A single-step change is not allowed in a joint configuration. Leave the joint configuration
+    /// first.
     case simpleInJoint
     /// There is no joint configuration to leave.
     case notJoint
     /// A group without voters can't vote for a change.
     case noVoters
-    /// The change would leave nobody to vote.
+    /// The change would leave the group without voters.
     case removesAllVoters
-    /// Two voters at once need a joint change: their majorities need not overlap.
+    /// Changing more than one voter requires joint consensus, because the old and new majorities
+    /// might not overlap.
     case moreThanOneVoter
 
-    /// For people.
     package var description: String {
         switch self {
         case .alreadyJoint: "config is already joint"
@@ -28,15 +30,15 @@ package enum ConfigurationChangeError: Error, Equatable, Sendable, CustomStringC
     }
 }
 
-/// Derives the configuration, and the progress of its members, that a change leads to.
+/// Computes the configuration and the members' progress that result from a change.
 ///
-/// A value that is thrown away: on an error nothing has happened.
+/// It works on copies, so an error leaves the replica's state unchanged.
 struct ConfigurationChanger {
     private var configuration: Configuration
     private var progress: ProgressTable
     private let lastIndex: LogIndex
 
-    /// Starts from what is in force. At `lastIndex` the leader would begin to probe a new member.
+    /// Starts from the current configuration. The leader begins probing new members at `lastIndex`.
     init(configuration: Configuration, progress: ProgressTable, lastIndex: LogIndex) {
         self.configuration = configuration
         self.progress = progress
@@ -45,7 +47,7 @@ struct ConfigurationChanger {
 
     typealias Outcome = (configuration: Configuration, progress: ProgressTable)
 
-    /// By whichever way the change names.
+    /// Applies the change using the transition that it specifies.
     consuming func apply(
         _ change: ConfigurationChange
     ) throws(ConfigurationChangeError) -> Outcome {
@@ -55,7 +57,8 @@ struct ConfigurationChanger {
         return try simple(change.steps)
     }
 
-    /// At most one voter comes, goes or changes: old and new majorities overlap without help.
+    /// Applies a change that affects at most one voter. The old and new majorities then always
+    /// overlap, so joint consensus is not needed.
     consuming func simple(
         _ steps: [ConfigurationChange.Step]
     ) throws(ConfigurationChangeError) -> Outcome {
@@ -70,7 +73,8 @@ struct ConfigurationChanger {
         return checked()
     }
 
-    /// The voters of before stay as the outgoing half, whose majority is needed as well.
+    /// Enters a joint configuration. The previous voters become the outgoing set, and decisions
+    /// need a majority of both sets.
     consuming func enterJoint(
         _ steps: [ConfigurationChange.Step],
         autoLeave: Bool
@@ -83,7 +87,8 @@ struct ConfigurationChanger {
         return checked()
     }
 
-    /// Demotions that waited for it take place; who belongs to neither half any more goes.
+    /// Leaves the joint configuration. Applies pending demotions and drops the nodes that are no
+    /// longer members.
     consuming func leaveJoint() throws(ConfigurationChangeError) -> Outcome {
         guard configuration.isJoint else { throw .notJoint }
         for id in configuration.learnersNext {
@@ -120,7 +125,7 @@ struct ConfigurationChanger {
         configuration.voters.incoming.insert(id)
     }
 
-    /// A voter of the outgoing half can't be a learner at the same time: it waits in
+    /// Makes a node a learner. An outgoing voter cannot also be a learner, so it waits in
     /// `learnersNext`.
     private mutating func makeLearner(_ id: NodeID) {
         guard let known = progress[id] else {
@@ -147,8 +152,8 @@ struct ConfigurationChanger {
         if !configuration.voters.outgoing.contains(id) { progress[id] = nil }
     }
 
-    /// New members count as recently active: a leader must not step down over somebody who has not
-    /// had the time to answer.
+    /// Starts tracking a new member. It counts as recently active, so that the leader does not step
+    /// down before the member has had time to respond.
     private mutating func admit(_ id: NodeID, isLearner: Bool) {
         guard progress[id] == nil else { return }
         progress[id] = progress.newcomer(

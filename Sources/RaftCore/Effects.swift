@@ -1,82 +1,83 @@
 import ClusterPrimitives
 
-/// A replica's part in its group.
+/// A replica's role in its group.
 package enum RaftRole: Sendable {
     /// Follows a leader, or waits for one.
     case follower
-    /// Asks whether it could win an election.
+    /// Runs a pre-vote to find out whether it could win an election.
     case preCandidate
-    /// Asks for votes.
+    /// Requests votes in an election.
     case candidate
-    /// Leads.
     case leader
 }
 
-/// What is lost in a crash and need not be kept.
+/// Volatile state that does not need to survive a crash.
 package struct SoftState: Hashable, Sendable {
-    /// The leader, as far as known.
+    /// The current leader, or `NodeID.none` if it is unknown.
     package var lead: NodeID
-    /// This replica's part.
     package var role: RaftRole
 }
 
-/// The answer to a read: serve it once `index` is applied.
+/// The result of a read index request. The read may be served once `index` is applied.
 package struct ReadState: Hashable, Sendable {
-    /// The state machine must have applied this.
+    /// The index that the state machine must apply before the read is served.
     package var index: LogIndex
-    /// Which read, as named by its event.
+    /// Identifies the read. It is the context passed in the `.readIndex` event.
     package var context: [UInt8]
 }
 
-/// What a replica wants done. To be performed in this order:
+/// The work that the Raft core hands to its driver. Perform it in this order:
 ///
-/// 1. Hand `snapshot`, then `entries` and `hardState` as one, to the log, and `snapshot` and
-///    `entries` to the core's `storage`.
-/// 2. Send `messages`: they depend on nothing that is not durable yet.
-/// 3. If `needsReceipt`: once the log is durable that far, and `snapshot` has replaced the state
-///    machine, step `.persisted(receipt)`. Messages that depend on it, votes and acknowledgements,
-///    can't be had otherwise: the core releases them then, into the effects taken next.
-/// 4. Apply `committed` in order, then step `.applied(last index)`. They are durable here already.
-/// 5. Answer `readStates` whose index is applied; keep the others until it is.
+/// 1. Write `snapshot` to the log, then `entries` and `hardState` in one write. Also add `snapshot`
+///    and `entries` to the core's `storage`.
+/// 2. Send `messages`. They do not depend on any pending write.
+/// 3. If `needsReceipt` is set, wait until the write is durable and `snapshot` has replaced the
+///    state machine, then step `.persisted(receipt)`. Only then does the core release the votes and
+///    acknowledgements that depend on the write. They appear in the next effects.
+/// 4. Apply `committed` in order, then step `.applied(last index)`. These entries are already
+///    durable locally.
+/// 5. Serve each of `readStates` once its index is applied.
 package struct Effects: Sendable {
     /// Set when leader or role changed.
     package internal(set) var softState: SoftState?
     /// Set when term, vote or commit changed.
     package internal(set) var hardState: HardState?
-    /// A state to install in place of state machine and log, before anything else; `entries` follow
-    /// it.
+    /// A snapshot that replaces the state machine and the log. Install it first, before appending
+    /// `entries`.
     package internal(set) var snapshot: Snapshot?
-    /// To append; what the log holds from the first index on is replaced.
+    /// The entries to append. They replace all existing entries from their first index onward.
     package internal(set) var entries: [Entry] = []
-    /// Whether entries, term or vote are to be synced. Off when only the commit index changed,
-    /// which may be lost, and for a snapshot, whose installation is durable before its receipt in
-    /// any case.
+    /// Whether the write must be synced because entries, term or vote changed. A new commit index
+    /// alone needs no sync, because it is safe to lose. Neither does a snapshot, because its
+    /// installation is always durable before its receipt.
     package internal(set) var mustSync = false
-    /// Whether the core waits for a receipt. Exactly one, in the order in which effects were taken.
+    /// Whether the core expects a storage receipt for these effects. Deliver exactly one, in the
+    /// order in which the effects were taken.
     package internal(set) var needsReceipt = false
-    /// To send now.
+    /// The messages to send immediately.
     package internal(set) var messages: [Message] = []
-    /// To apply.
+    /// The committed entries to apply.
     package internal(set) var committed: [Entry] = []
-    /// Whether a follower needs a snapshot and storage has none that fits. Make one of what is
-    /// applied by now; it is asked for with the next heartbeat.
+    /// True if a follower needs a snapshot and storage has no suitable one. The driver should
+    /// snapshot the applied state. The core checks for it again at the next heartbeat.
     package internal(set) var wantsSnapshot = false
-    /// Reads that were granted.
+    /// The reads whose read index has been confirmed.
     package internal(set) var readStates: [ReadState] = []
 }
 
-/// A write that was handed out, and what waits for it to be durable.
+/// An in-flight storage write and the messages that wait for it to become durable.
 struct StorageWrite: Sendable {
-    /// What the receipt must name: the log's end and the hard state's term once this write is
-    /// durable.
+    /// The log's last entry once this write is durable. The receipt must match both `last` and
+    /// `term`, the hard state's term.
     let last: SnapshotID
     let term: Term
-    /// Whether the receipt attests the unstable entries up to `last`.
+    /// Whether the receipt confirms that the unstable entries up to `last` are durable.
     ///
-    /// Every write attests all entries under way, not only its own: the receipt of an earlier write
-    /// may come to nothing because the term has changed meanwhile.
+    /// Each write confirms all in-flight entries, not only its own, because an earlier write's
+    /// receipt may be ignored after a term change.
     let attestsEntries: Bool
     let snapshot: LogIndex?
-    /// Votes and acknowledgements, some of them to this replica itself.
+    /// The votes and acknowledgements to release once the write is durable. Some are addressed to
+    /// this replica itself.
     var held: [Message]
 }

@@ -1,21 +1,21 @@
 import ClusterPrimitives
 
-/// What an entry of a replicated log carries.
+/// The type of a log entry's payload.
 package enum PayloadKind: UInt8, Sendable {
-    /// A command for the state machine; empty when a leader opens its term.
+    /// A command for the state machine. A leader's first entry in its term has an empty payload.
     case normal = 0
-    /// A change of the group's membership, as `ConfigurationChange` encodes it.
+    /// A membership change, encoded as a `ConfigurationChange`.
     case configurationChange = 1
 }
 
 /// One entry of a replicated log.
 package struct Entry: Hashable, Sendable {
-    /// The term of the leader that made it.
+    /// The term of the leader that created the entry.
     package var term: Term
-    /// Its place.
+    /// The entry's position in the log.
     package var index: LogIndex
     package var kind: PayloadKind
-    /// Opaque to the core.
+    /// The entry's data. The Raft core does not interpret commands.
     package var payload: [UInt8]
     /// The group's encoded `Configuration` after this entry, which the store keeps. The driver sets it when a membership
     /// change commits; it is never logged or sent.
@@ -39,16 +39,15 @@ package struct Entry: Hashable, Sendable {
     }
 }
 
-/// What a replica must find again after a crash, beside its entries.
+/// The state, other than log entries, that a replica must persist across a crash.
 package struct HardState: Hashable, Sendable {
-    /// The latest term it has seen.
+    /// The latest term that the replica has seen.
     package var term: Term
-    /// Whom it voted for in that term; `NodeID.none` for nobody.
+    /// The candidate that the replica voted for in `term`, or `NodeID.none`.
     package var vote: NodeID
-    /// The commit index it knew. It may lag; it never leads.
+    /// The last known commit index. It may lag behind the real commit index, but never exceeds it.
     package var commit: LogIndex
 
-    /// Puts a hard state together.
     package init(term: Term = .zero, vote: NodeID = .none, commit: LogIndex = .zero) {
         self.term = term
         self.vote = vote
@@ -56,11 +55,11 @@ package struct HardState: Hashable, Sendable {
     }
 }
 
-/// The name of a snapshot: the state up to `index`, whose entry had `term`.
+/// Identifies a snapshot by the index and term of the last entry that it includes.
 public struct SnapshotID: Hashable, Sendable {
     /// The last entry that the snapshot contains.
     package var index: LogIndex
-    /// That entry's term.
+    /// The term of the entry at `index`.
     package var term: Term
 
     package init(index: LogIndex, term: Term) {
@@ -69,19 +68,20 @@ public struct SnapshotID: Hashable, Sendable {
     }
 }
 
-/// Proof that a log holds a group's state on stable storage up to a point.
+/// Proof that a group's log is on stable storage up to a given entry.
 ///
-/// Only the log's sync makes one (the initialiser is behind `@_spi(StableStorage)`, which takes public names); the core gives
-/// out messages that depend on durability only against it. It names the term, because an index
-/// alone can be acknowledged across terms (the ABA race of asynchronous log writes).
+/// The core releases messages that depend on durability only when it gets a receipt. Only the log's
+/// sync creates receipts: the initialiser is behind `@_spi(StableStorage)`, which requires public
+/// declarations. A receipt includes the term, because the same index can be written again in a
+/// later term (the ABA race of asynchronous log writes).
 public struct StorageReceipt: Hashable, Sendable {
     package let group: GroupID
-    /// The last durable entry, with the term in which it was appended; zero and zero if none.
+    /// The index and term of the last durable entry. Both are zero if there is none.
     package let last: SnapshotID
-    /// The hard state's term that is durable.
+    /// The term of the durable hard state.
     package let term: Term
 
-    /// States what a sync has made durable. For the log alone.
+    /// Creates a receipt for a completed sync. Only the log may call this.
     @_spi(StableStorage)
     public init(group: GroupID, last: SnapshotID, term: Term) {
         self.group = group

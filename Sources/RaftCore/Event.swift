@@ -1,60 +1,63 @@
 import ClusterPrimitives
 
-/// What can happen to a replica.
+/// An input to a replica's Raft core.
 package enum Event: Sendable {
     /// One tick has passed.
     case tick
-    /// Stand for election now.
+    /// Starts an election immediately.
     case campaign
-    /// Append payloads, in order, all or none.
+    /// Proposes payloads. Either all are appended, in order, or none is.
     case propose([[UInt8]])
-    /// Append a change of the membership.
+    /// Proposes a membership change.
     case proposeConfigurationChange(ConfigurationChange)
-    /// A message of this group came from another replica.
+    /// A message arrived from another replica of this group.
     case received(Message)
-    /// Storage holds everything up to what the receipt names. One receipt for each `Effects` that
-    /// says `needsReceipt`, in the order in which they were taken.
+    /// The write described by the receipt is durable. Deliver one receipt for each `Effects` with
+    /// `needsReceipt`, in the order in which the effects were taken.
     case persisted(StorageReceipt)
     /// The state machine has applied everything up to this index.
     case applied(LogIndex)
-    /// A linearizable read wants to know how far the state machine must be. Answered by a
+    /// Requests the index that must be applied before a linearizable read. The result is a
     /// `ReadState`.
     case readIndex(context: [UInt8])
-    /// Hand leadership to this node.
+    /// Transfers leadership to the given node.
     case transferLeadership(to: NodeID)
     /// A message to this node could not be delivered.
     case reportUnreachable(NodeID)
-    /// A snapshot sent to this node has arrived, or failed. Owed for each one sent: until then, or
-    /// until the node answers by itself, it is sent nothing else.
+    /// Reports whether a snapshot reached the given node. The driver must report every snapshot
+    /// sent. Replication to the node pauses until this report or the node's own response arrives.
     case reportSnapshot(NodeID, arrived: Bool)
-    /// Whether this replica stands for election no more, neither by itself nor when its leader asks it to. It
-    /// follows and votes as ever, and goes on leading if it does. A group's only voter stands all the same:
-    /// nobody else could.
+    /// If true, stops this replica from campaigning, even for a leadership transfer. It still
+    /// follows and votes, and a leader keeps leading. A group's only voter still campaigns, because
+    /// no other replica can.
     case holdBack(Bool)
-    /// Grant votes again without waiting for the leader's silence: it is known to be gone.
+    /// Forgets a leader that is known to be gone, so that this replica grants votes without waiting
+    /// for the election timeout.
     case forgetLeader
 }
 
-/// Why an event led to nothing. The same event may succeed later; what to do stands at each case.
+/// The reason why the core refused an event. The same event may succeed later. Each case documents
+/// how to react.
 package enum Refusal: Equatable, Sendable {
-    /// This replica doesn't lead. Retry at `hint`, if known, else later.
+    /// This replica is not the leader. Retry at `hint` if it is set, or otherwise retry later.
     case notLeader(term: Term, hint: NodeID?)
-    /// The leader is handing over to `to`. Retry there.
+    /// Leadership is being transferred to the given node. Retry there.
     case transferring(to: NodeID)
-    /// Too many bytes wait for a quorum. Retry later; nothing was appended.
+    /// The log holds too many uncommitted bytes. Nothing was appended. Retry later.
     case uncommittedTailFull(bytes: UInt64, limit: UInt64)
     /// This leader was removed from the group. Retry at another member.
     case removed
-    /// The change does not fit now: another one is under way, or the reason given. An empty entry
-    /// took its place in the log. Look at the configuration before retrying.
+    /// The membership change is not allowed now for the given reason, such as another change in
+    /// progress. An empty entry was appended instead. Check the configuration before retrying.
     case unfitChange(String)
-    /// Too many reads wait for a round. Retry later.
+    /// Too many reads are waiting for quorum confirmation. Retry later.
     case tooManyReads(limit: Int)
-    /// An answer from somebody who is no member. Dropped; nothing to do.
+    /// A response from a non-member was dropped. No action is needed.
     case foreignPeer(NodeID)
-    /// A message whose parts contradict each other, or that is for another replica. Dropped.
+    /// The message was dropped because it is inconsistent or addressed to another replica.
     case malformed
-    /// A receipt that matches no write under way: repeated, or of another group. Ignored.
+    /// The receipt was ignored because it matches no in-flight write. It is a duplicate or belongs
+    /// to another group.
     case unknownReceipt
     /// There is nothing to propose.
     case empty

@@ -1,9 +1,10 @@
 import ClusterPrimitives
 
-/// The appends that were sent to one follower and not yet answered: a window, bounded by count and
+/// The sliding window of unacknowledged appends sent to one follower, limited by count and by
 /// bytes.
 ///
-/// Why both: many small messages fill a receiver's queue, few large ones its memory and the link.
+/// Both limits are needed: many small messages fill the receiver's queue, while a few large ones
+/// fill its memory and the link.
 struct Inflights: Hashable, Sendable {
     private struct Sent: Hashable {
         var last: LogIndex
@@ -11,7 +12,7 @@ struct Inflights: Hashable, Sendable {
     }
 
     private var sent: [Sent] = []
-    /// Where the window begins in `sent`; what is before it was answered.
+    /// The start of the window in `sent`. Earlier elements have been acknowledged.
     private var head = 0
     private(set) var bytes: UInt64 = 0
     private let countMax: Int
@@ -25,11 +26,11 @@ struct Inflights: Hashable, Sendable {
 
     var count: Int { sent.count - head }
 
-    /// Whether nothing more may be sent. The last message may overshoot the bytes: one larger than
-    /// the window would otherwise never leave.
+    /// Whether the window is full. The last message may exceed the byte limit, because otherwise a
+    /// message larger than the window could never be sent.
     var isFull: Bool { count >= countMax || bytes >= bytesMax }
 
-    /// Notes a message whose last entry is `last`.
+    /// Records a sent message whose last entry is `last`.
     mutating func add(last: LogIndex, bytes added: UInt64) {
         assert(!isFull, "the sender asks before it sends")
         assert(count == 0 || last >= sent[sent.count - 1].last, "messages are sent in order")
@@ -37,7 +38,7 @@ struct Inflights: Hashable, Sendable {
         bytes += added
     }
 
-    /// Forgets every message up to `index`: an answer covers those before it.
+    /// Removes all messages up to `index`, because acknowledgements are cumulative.
     mutating func free(through index: LogIndex) {
         while head < sent.count, sent[head].last <= index {
             bytes -= sent[head].bytes
@@ -52,7 +53,7 @@ struct Inflights: Hashable, Sendable {
         }
     }
 
-    /// Forgets all.
+    /// Empties the window.
     mutating func reset() {
         sent.removeAll()
         head = 0

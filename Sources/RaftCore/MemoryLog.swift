@@ -1,13 +1,14 @@
 import ClusterPrimitives
 
-/// The tail of one group's log, in memory: the entries since the last compaction.
+/// An in-memory copy of one group's log entries since the last compaction.
 ///
-/// The server keeps one beside the durable log so that the core never waits for a disk; tests use
-/// it alone. Entries that were taken from the core must be here before the core gets their receipt.
+/// The server keeps it in addition to the durable log, so that the core never waits for the disk.
+/// Tests use it without a durable log. Entries taken from the core must be appended here before the
+/// core gets their receipt.
 ///
-/// Invariants: entries follow each other without a gap, from `base.index + 1`; terms never fall.
+/// Invariants: entries are contiguous from `base.index + 1`, and terms never decrease.
 package struct MemoryLog: Sendable {
-    /// What was compacted last, or the snapshot the log begins with.
+    /// The last compacted entry, or the snapshot that the log starts from.
     package private(set) var base: SnapshotID
     /// The membership at the applied index that the core is started with.
     package var configuration: Configuration
@@ -15,7 +16,7 @@ package struct MemoryLog: Sendable {
     package var snapshot: Snapshot?
     private var tail: ArraySlice<Entry> = []
 
-    /// An empty log behind `base`.
+    /// Creates an empty log that starts after `base`.
     package init(
         base: SnapshotID = .zero,
         configuration: Configuration = Configuration(),
@@ -26,18 +27,17 @@ package struct MemoryLog: Sendable {
         self.snapshot = snapshot
     }
 
-    /// The first entry held.
+    /// The index of the first entry after `base`.
     package var firstIndex: LogIndex { base.index.next }
 
-    /// The last entry held, or the compacted one.
+    /// The index of the last entry, or of `base` if the log is empty.
     package var lastIndex: LogIndex { tail.last?.index ?? base.index }
 
-    /// The last entry's name, or the compacted one's.
+    /// The index and term of the last entry, or `base` if the log is empty.
     package var last: SnapshotID {
         tail.last.map { SnapshotID(index: $0.index, term: $0.term) } ?? base
     }
 
-    /// All entries held.
     package var entries: ArraySlice<Entry> { tail }
 
     /// The term at `index`; nil outside the log.
@@ -46,7 +46,8 @@ package struct MemoryLog: Sendable {
         return position(of: index).map { tail[$0].term }
     }
 
-    /// The entries from `first` to `last` that fit `bytesMax`, at least one; nil if `first` was compacted.
+    /// Returns the entries from `first` through `last`, limited to `bytesMax` but at least one.
+    /// Returns nil if `first` was compacted.
     package func entries(
         from first: LogIndex,
         through last: LogIndex,
@@ -58,8 +59,8 @@ package struct MemoryLog: Sendable {
         return Array(tail[start...end].limited(to: bytesMax))
     }
 
-    /// Takes entries over: what conflicts with them, and everything behind it, is replaced; what
-    /// was compacted already is passed over.
+    /// Appends entries, replacing all existing entries from the first new index onward. Skips
+    /// entries that are already compacted.
     package mutating func append(_ entries: [Entry]) {
         guard let last = entries.last, last.index > base.index else { return }
         let fresh = entries.drop { $0.index <= base.index }
@@ -71,15 +72,16 @@ package struct MemoryLog: Sendable {
         assert(last.index == lastIndex, "the last entry given is the last one held")
     }
 
-    /// Drops the entries up to `index`, which some durable state must contain.
+    /// Discards the entries through `index`. The caller must ensure that durable state already
+    /// covers them.
     package mutating func compact(through index: LogIndex) {
         guard index > base.index, let term = term(at: index) else { return }
-        // A copy: a slice would keep what was dropped in memory.
+        // Copy the entries, because a slice would keep the discarded entries in memory.
         tail = ArraySlice(Array(tail.dropFirst(Int(index.rawValue - base.index.rawValue))))
         base = SnapshotID(index: index, term: term)
     }
 
-    /// Begins anew behind a snapshot that was installed.
+    /// Resets the log to start after an installed snapshot.
     package mutating func applySnapshot(_ snapshot: Snapshot) {
         guard snapshot.id.index > base.index else { return }
         tail = []
@@ -95,8 +97,8 @@ package struct MemoryLog: Sendable {
 }
 
 extension Collection<Entry> where SubSequence == ArraySlice<Entry> {
-    /// The longest prefix within `bytesMax`, but never less than one entry: one larger than the
-    /// limit would otherwise never leave.
+    /// Returns the longest prefix within `bytesMax`, but at least one entry. Otherwise an entry
+    /// larger than the limit would block progress forever.
     func limited(to bytesMax: UInt64) -> ArraySlice<Entry> {
         var bytes: UInt64 = 0
         var count = 0

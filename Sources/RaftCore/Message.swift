@@ -1,41 +1,43 @@
 import ClusterPrimitives
 
-/// What one replica says to another of the same group.
+/// A Raft message between two replicas of the same group.
 package struct Message: Hashable, Sendable {
-    /// What a message is for. The numbers are the wire's and never change their meaning.
+    /// The message type. The raw values are part of the wire format and must never change.
     package enum Kind: UInt8, Sendable, CaseIterable {
-        /// Entries to append, behind `index` and `logTerm`; the leader's commit index.
+        /// Carries the leader's commit index and the entries to append after the entry at `index`
+        /// and `logTerm`.
         case append = 1
-        /// How an append went.
+        /// Acknowledges or rejects an append.
         case appendResponse = 2
-        /// The leader is there; its commit index as far as the receiver holds it; a read round in
-        /// `context`. `index` may say how far is committed at all, for those who read there: the
-        /// core doesn't look.
+        /// A leader's heartbeat. `commit` is capped at the entries that the receiver has, and
+        /// `context` identifies a read round. `index` may carry the leader's real commit index for
+        /// follower reads. The core ignores `index`.
         case heartbeat = 3
-        /// The receiver is there; `context` as received.
+        /// Acknowledges a heartbeat and echoes its `context`.
         case heartbeatResponse = 4
-        /// A state in place of entries that are gone.
+        /// Carries a snapshot in place of compacted entries.
         case snapshot = 5
-        /// Would you vote for me in `term`? Changes nothing at the receiver.
+        /// Asks whether the receiver would vote for the sender in `term`. It does not change the
+        /// receiver's state.
         case preVote = 6
-        /// The answer.
+        /// Grants or rejects a pre-vote.
         case preVoteResponse = 7
-        /// Vote for me in `term`.
+        /// Requests a vote for the sender in `term`.
         case vote = 8
-        /// The answer.
+        /// Grants or rejects a vote.
         case voteResponse = 9
-        /// Start an election now: the leader hands over.
+        /// Tells the target of a leadership transfer to start an election immediately.
         case timeoutNow = 10
-        /// Payloads on their way to the leader.
+        /// Forwards proposed payloads to the leader.
         case proposal = 11
-        /// A wish to hand leadership to `from`, on its way to the leader.
+        /// Asks the leader to transfer leadership to `from`.
         case transferLeadership = 12
-        /// A question for the read index, on its way to the leader.
+        /// Requests a read index from the leader.
         case readIndex = 13
-        /// The answer: what `context` asked for may be read at `index`.
+        /// Returns `index` as the read index for the read identified by `context`.
         case readIndexResponse = 14
 
-        /// Whether only a member has reason to send this: an answer.
+        /// Whether this is a response, which only group members should send.
         var isResponse: Bool {
             switch self {
             case .appendResponse, .heartbeatResponse, .preVoteResponse, .voteResponse,
@@ -50,34 +52,35 @@ package struct Message: Hashable, Sendable {
             self == .append || self == .heartbeat || self == .snapshot
         }
 
-        /// Whether this carries no term: it is forwarded on a client's behalf, not said by a
-        /// replica.
+        /// Whether this kind of message has no term, because it is forwarded on behalf of a client.
         var isTermless: Bool { self == .proposal || self == .readIndex }
     }
 
     package var kind: Kind
-    /// Who says it. For a wish to transfer leadership: who shall lead.
+    /// The sender. In a leadership transfer request, this is the transfer target instead.
     package var from: NodeID
-    /// To whom.
+    /// The recipient.
     package var to: NodeID
-    /// The sender's term; in pre-votes the term that would follow; zero in what is forwarded for a
-    /// client.
+    /// The sender's term. A pre-vote carries the next term, and a message forwarded for a client
+    /// carries zero.
     package var term: Term
-    /// The term of the entry at `index`; in an answer to a candidate, of the one at `commit`.
+    /// The term of the entry at `index`. In a vote or pre-vote response, the term of the entry at
+    /// `commit`.
     package var logTerm: Term
-    /// The entry before `entries`; in answers the last one acknowledged, or the one rejected.
+    /// The index that precedes `entries`. In a response, the last acknowledged index or the
+    /// rejected index.
     package var index: LogIndex
-    /// The sender's commit index; zero where it says nothing of it.
+    /// The sender's commit index, or zero if the message does not carry it.
     package var commit: LogIndex
-    /// What to append, or what is proposed.
+    /// The entries to append or propose.
     package var entries: [Entry]
-    /// The state that replaces entries.
+    /// The payload of a `.snapshot` message.
     package var snapshot: Snapshot?
-    /// Whether an answer is a no.
+    /// Whether this response rejects the request.
     package var reject: Bool
-    /// In a rejected append: where the logs may agree.
+    /// In an append rejection, the highest index at which the two logs may match.
     package var rejectHint: LogIndex
-    /// A read round, a read's name, or the reason for an election.
+    /// A read round number, a read's identifier, or the reason for an election.
     package var context: [UInt8]
 
     package init(
@@ -110,8 +113,8 @@ package struct Message: Hashable, Sendable {
 }
 
 extension Message {
-    /// Whether the parts fit each other. A message that came over the wire and fails this is
-    /// dropped: it is a fault of the sender's, not a reason to stop here.
+    /// Whether the fields are consistent. A malformed message is dropped, because a bug in the
+    /// sender must not crash the receiver.
     var isWellFormed: Bool {
         guard from != .none, kind.isTermless || term > .zero else { return false }
         guard [term, logTerm].allSatisfy({ $0.rawValue <= Self.numberMax }),
@@ -136,8 +139,7 @@ extension Message {
         }
     }
 
-    /// The highest term and index that are believed: out of reach of any real log (a million
-    /// entries a second for 146,000 years), so that adding to one can't overflow whatever a peer
-    /// sends.
+    /// The highest term or index accepted from a peer, so that arithmetic on them cannot overflow.
+    /// No real log reaches it: that would take 146,000 years at a million entries per second.
     private static let numberMax = UInt64(1) << 62
 }

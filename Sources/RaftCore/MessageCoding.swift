@@ -4,7 +4,6 @@ extension PayloadKind: BinaryCodable {}
 extension Message.Kind: BinaryCodable {}
 
 extension Entry: BinaryCodable {
-    /// Term, index, kind, payload.
     package func encode(to writer: inout ByteWriter) {
         writer.write(term)
         writer.write(index)
@@ -12,7 +11,6 @@ extension Entry: BinaryCodable {
         writer.write(payload)
     }
 
-    /// Reads what `encode` wrote.
     package init(from reader: inout ByteReader) throws(DecodingFault) {
         self.init(
             term: try reader.value(),
@@ -24,26 +22,26 @@ extension Entry: BinaryCodable {
 }
 
 extension Entry {
-    /// What an entry costs beside its payload, in bytes: ten each for term and index at their
-    /// longest, the kind, and the payload's length. A bound rather than a measure, so that limits
-    /// never undercount.
+    /// The encoded size of an entry without its payload: up to ten bytes each for term and index,
+    /// plus the kind and the payload length. It is an upper bound, so that size limits never
+    /// undercount.
     static let overheadBytes: UInt64 = 26
 
-    /// What limits on messages and batches count, in bytes.
+    /// The entry's size as counted against message and batch limits.
     var costBytes: UInt64 { UInt64(payload.count) + Self.overheadBytes }
 }
 
 extension Sequence<Entry> {
-    /// What limits on messages and batches count, in bytes.
+    /// The entries' total size as counted against message and batch limits.
     var costBytes: UInt64 { reduce(0) { $0 + $1.costBytes } }
 
-    /// The payloads alone, in bytes. Entries without one weigh nothing here: an empty entry that
-    /// opens a term, or that leaves a joint configuration, can't be refused for its size.
+    /// The total size of the payloads. Empty entries count as zero, so an entry that opens a term
+    /// or leaves a joint configuration is never refused for its size.
     var payloadBytes: UInt64 { reduce(0) { $0 + UInt64($1.payload.count) } }
 }
 
 extension Message: BinaryCodable {
-    /// Everything, in the order of the declaration.
+    /// Writes all fields in declaration order.
     package func encode(to writer: inout ByteWriter) {
         writer.write(kind)
         writer.write(from)
@@ -59,7 +57,6 @@ extension Message: BinaryCodable {
         writer.write(context)
     }
 
-    /// Reads what `encode` wrote.
     package init(from reader: inout ByteReader) throws(DecodingFault) {
         self.init(
             try reader.value(),

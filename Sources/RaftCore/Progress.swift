@@ -1,34 +1,34 @@
 import ClusterPrimitives
 
-/// How the leader deals with one follower.
+/// The mode in which the leader replicates to one follower.
 package enum ReplicationState: Sendable {
-    /// Where the logs agree is not known: one append at a time.
+    /// The leader does not know where the logs match, so it sends one append at a time.
     case probe
-    /// It is known: appends are pipelined within the window.
+    /// The leader knows where the logs match, so it pipelines appends within the in-flight window.
     case replicate
-    /// The follower needs what was compacted: no appends until a snapshot has arrived.
+    /// The follower needs compacted entries. Appends pause until it has received a snapshot.
     case snapshot
 }
 
-/// What the leader knows about one member.
+/// The leader's view of one member's replication progress.
 ///
-/// Invariants: `match < next`; everything between them is on its way.
+/// Invariants: `match < next`, and all entries between them are in flight.
 package struct Progress: Hashable, Sendable {
-    /// Up to here the member's log is known to be the leader's, durably.
+    /// The highest index up to which the member's durable log is known to match the leader's log.
     package internal(set) var match = LogIndex.zero
     /// The next entry to send.
     package internal(set) var next: LogIndex
-    /// How the leader deals with it.
     package internal(set) var state = ReplicationState.probe
-    /// The snapshot under way in state `.snapshot`; otherwise zero.
+    /// The index of the in-flight snapshot in state `.snapshot`. Zero in other states.
     package internal(set) var pendingSnapshot = LogIndex.zero
-    /// Whether it was heard of since the last check of the quorum.
+    /// Whether the member has responded since the last quorum check.
     package internal(set) var recentActive = false
-    /// Whether it has no vote.
     package internal(set) var isLearner = false
-    /// Whether sending waits for a sign of life: after a probe, or when the window ran full.
+    /// Whether appends are paused until the member responds. Set after a probe, or when the window
+    /// is full.
     var flowPaused = false
-    /// The commit index last sent. Regresses with `next`, because what was sent there may be lost.
+    /// The last commit index sent. It moves back when `next` does, because the messages that
+    /// carried it may have been lost.
     private(set) var sentCommit = LogIndex.zero
     var inflights: Inflights
 
@@ -37,10 +37,9 @@ package struct Progress: Hashable, Sendable {
         self.inflights = inflights
     }
 
-    /// Appends sent and not answered.
+    /// The number of unacknowledged appends.
     package var inflightMessages: Int { inflights.count }
 
-    /// Whether the window has no room.
     package var isInflightFull: Bool { inflights.isFull }
 
     /// Whether appends are held back.
@@ -58,7 +57,8 @@ package struct Progress: Hashable, Sendable {
         inflights.reset()
     }
 
-    /// Begins behind the agreed prefix, or behind a snapshot that is believed to have arrived.
+    /// Starts probing after the matched prefix, or after the pending snapshot, which is assumed to
+    /// have arrived.
     mutating func becomeProbe() {
         let afterSnapshot = state == .snapshot ? pendingSnapshot.next : .zero
         enter(.probe)
@@ -78,7 +78,7 @@ package struct Progress: Hashable, Sendable {
         sentCommit = index
     }
 
-    /// Notes an append of `count` entries from `next` on.
+    /// Records that `count` entries were sent, starting at `next`.
     mutating func sent(count: Int, bytes: UInt64) {
         switch state {
         case .replicate:
@@ -86,7 +86,7 @@ package struct Progress: Hashable, Sendable {
                 next = LogIndex(next.rawValue + UInt64(count))
                 inflights.add(last: next.previous, bytes: bytes)
             }
-            // A message that fills the window, or one sent past a full one, is a probe: wait.
+            // If the window is now full, treat this message as a probe and wait for a response.
             flowPaused = inflights.isFull
         case .probe:
             if count > 0 { flowPaused = true }
@@ -102,7 +102,7 @@ package struct Progress: Hashable, Sendable {
         commit > sentCommit && sentCommit < next.previous
     }
 
-    /// Takes an acknowledgement; false if it is older than what is known.
+    /// Records an acknowledgement. Returns false if it is stale.
     mutating func acknowledged(_ index: LogIndex) -> Bool {
         guard index > match else { return false }
         match = index
@@ -111,7 +111,8 @@ package struct Progress: Hashable, Sendable {
         return true
     }
 
-    /// Takes a rejection of the append behind `rejected`; false if it is stale.
+    /// Records the rejection of an append whose preceding index is `rejected`. Returns false if the
+    /// rejection is stale.
     mutating func rejected(_ rejected: LogIndex, hint: LogIndex) -> Bool {
         if state == .replicate {
             guard rejected > match else { return false }
@@ -127,7 +128,7 @@ package struct Progress: Hashable, Sendable {
         return true
     }
 
-    /// Starts anew for another term, keeping what belongs to the membership.
+    /// Resets the progress for a new term. `isLearner` is kept.
     mutating func reset(next: LogIndex, match: LogIndex) {
         enter(.probe)
         self.match = match
@@ -137,8 +138,8 @@ package struct Progress: Hashable, Sendable {
     }
 }
 
-/// The progress of every member, ascending by id. Not a Dictionary: sending walks it, and the order
-/// of messages must be the same in every run.
+/// The progress of every member, sorted by ID. It is not a Dictionary, because the iteration order
+/// determines the message order, which must be deterministic.
 struct ProgressTable: Hashable, Sendable {
     private(set) var ids: [NodeID] = []
     private var values: [Progress] = []
@@ -150,12 +151,12 @@ struct ProgressTable: Hashable, Sendable {
         self.inflightBytesMax = inflightBytesMax
     }
 
-    /// The same limits, nobody in it.
+    /// Returns an empty table with the same limits.
     func emptied() -> ProgressTable {
         ProgressTable(inflightMessagesMax: inflightMessagesMax, inflightBytesMax: inflightBytesMax)
     }
 
-    /// The progress of somebody of whom nothing is known.
+    /// Returns the initial progress for a member whose log is unknown.
     func newcomer(next: LogIndex, isLearner: Bool, recentActive: Bool) -> Progress {
         let window = Inflights(countMax: inflightMessagesMax, bytesMax: inflightBytesMax)
         var progress = Progress(next: next, inflights: window)
@@ -164,7 +165,7 @@ struct ProgressTable: Hashable, Sendable {
         return progress
     }
 
-    /// Nil for who is not a member; setting nil removes.
+    /// The member's progress, or nil for a non-member. Assigning nil removes the member.
     subscript(id: NodeID) -> Progress? {
         get { ids.firstIndex(of: id).map { values[$0] } }
         set {
@@ -189,7 +190,7 @@ struct ProgressTable: Hashable, Sendable {
         return body(&values[place])
     }
 
-    /// Changes every member's.
+    /// Changes the progress of every member in place.
     mutating func updateAll(_ body: (NodeID, inout Progress) -> Void) {
         for place in ids.indices { body(ids[place], &values[place]) }
     }

@@ -1,12 +1,12 @@
 import ClusterPrimitives
 
-/// What a count of votes says so far.
+/// The result of an election, given the votes received so far.
 package enum VoteResult: Sendable {
-    /// Voters that have not answered yet can still decide it either way.
+    /// The missing votes can still decide the election either way.
     case pending
-    /// No answer that is still missing can make it a majority.
+    /// A majority is impossible, even with the missing votes.
     case lost
-    /// A majority said yes.
+    /// A majority granted the vote.
     case won
 }
 
@@ -15,10 +15,10 @@ package enum VoteResult: Sendable {
 /// The empty set agrees to everything: it commits without bound and wins every vote, so that a
 /// joint quorum with an empty half behaves as its other half alone.
 package struct MajorityQuorum: Hashable, Sendable {
-    /// Ascending, each once. Not a Set: its order would differ from run to run.
+    /// Sorted and unique. It is not a Set, because the iteration order must be deterministic.
     package private(set) var voters: [NodeID]
 
-    /// The voters in `ids`, in any order; repetitions count once.
+    /// Creates a quorum from voter IDs in any order. Duplicates are ignored.
     package init(_ ids: some Sequence<NodeID> = []) {
         voters = []
         for id in ids { insert(id) }
@@ -27,21 +27,21 @@ package struct MajorityQuorum: Hashable, Sendable {
     /// How many voters make a majority.
     package var majority: Int { voters.count / 2 + 1 }
 
-    /// Whether `id` votes here.
+    /// Whether `id` is a voter in this quorum.
     package func contains(_ id: NodeID) -> Bool { voters.contains(id) }
 
     /// Makes `id` a voter.
     mutating func insert(_ id: NodeID) { voters.insertSorted(id) }
 
-    /// Makes `id` no voter.
+    /// Removes `id` from the voters.
     mutating func remove(_ id: NodeID) { voters.removeAll { $0 == id } }
 
-    /// The highest index that a majority has acknowledged.
+    /// Returns the highest index that a majority has acknowledged.
     ///
-    /// Sorted here, from the answers of this moment: a list kept sorted elsewhere goes stale, and a
-    /// stale list commits too much.
-    /// - Parameter acknowledged: the last index that a voter has made durable; nil while unknown.
-    /// - Returns: zero while no majority has acknowledged anything.
+    /// The indexes are sorted on every call, because a cached sorted list could become stale and
+    /// commit too much.
+    /// - Parameter acknowledged: Returns a voter's last durable index, or nil if it is unknown.
+    /// - Returns: Zero if no majority has acknowledged any entry.
     package func committedIndex(_ acknowledged: (NodeID) -> LogIndex?) -> LogIndex {
         guard !voters.isEmpty else { return .unbounded }
         let ascending = voters.map { acknowledged($0) ?? .zero }.sorted()
@@ -54,7 +54,8 @@ package struct MajorityQuorum: Hashable, Sendable {
         return ascending[ascending.count - majority]
     }
 
-    /// Whether the answers so far decide a vote: yes, no, or nil while a voter has not answered.
+    /// Tallies an election. `vote` returns whether a voter granted its vote, or nil if the voter
+    /// has not responded.
     package func voteResult(_ vote: (NodeID) -> Bool?) -> VoteResult {
         guard !voters.isEmpty else { return .won }
         var granted = 0
@@ -71,26 +72,25 @@ package struct MajorityQuorum: Hashable, Sendable {
     }
 }
 
-/// Two majorities that must both agree: the voters that come in and, while a change is under way,
-/// those that go out.
+/// A quorum that requires a majority of the incoming voters and, during a joint change, also a
+/// majority of the outgoing voters.
 package struct JointQuorum: Hashable, Sendable {
     /// The voters after the change.
     package internal(set) var incoming: MajorityQuorum
-    /// The voters before it; empty unless a change is under way.
+    /// The voters before the change. Empty unless a joint change is in progress.
     package internal(set) var outgoing: MajorityQuorum
 
-    /// Joins two majorities.
     package init(incoming: MajorityQuorum, outgoing: MajorityQuorum = MajorityQuorum()) {
         self.incoming = incoming
         self.outgoing = outgoing
     }
 
-    /// Everybody who votes in either half, ascending.
+    /// The union of the incoming and outgoing voters, sorted by ID.
     package var voters: [NodeID] {
         MajorityQuorum(incoming.voters + outgoing.voters).voters
     }
 
-    /// Whether `id` votes in either half.
+    /// Whether `id` is an incoming or outgoing voter.
     package func contains(_ id: NodeID) -> Bool {
         incoming.contains(id) || outgoing.contains(id)
     }
@@ -105,7 +105,8 @@ package struct JointQuorum: Hashable, Sendable {
         return min(incoming.committedIndex(acknowledged), outgoing.committedIndex(acknowledged))
     }
 
-    /// Won when both halves won it, lost when either lost it.
+    /// Tallies an election. The candidate must win in both voter sets, and loses if it loses in
+    /// either.
     package func voteResult(_ vote: (NodeID) -> Bool?) -> VoteResult {
         #if CASECLUSTER_FAULTS
         if DeliberateFault.countsOneHalfOfJoint.isOn { return incoming.voteResult(vote) }
@@ -119,12 +120,12 @@ package struct JointQuorum: Hashable, Sendable {
 }
 
 extension LogIndex {
-    /// Above every index: what the empty majority commits.
+    /// A value above every real index. It is the commit index of an empty quorum.
     static let unbounded = LogIndex(UInt64.max)
 }
 
 extension [NodeID] {
-    /// Puts `id` in its place of an ascending list, once.
+    /// Inserts `id` into a sorted list, unless it is already present.
     mutating func insertSorted(_ id: NodeID) {
         let place = firstIndex { $0 >= id } ?? endIndex
         if place < endIndex, self[place] == id { return }

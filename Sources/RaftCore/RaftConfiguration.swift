@@ -2,88 +2,94 @@ import ClusterPrimitives
 
 /// How reads are made linearizable.
 package enum ReadMode: Sendable {
-    /// The leader asks a quorum whether it still leads: one round for all reads that wait. The
-    /// product's.
+    /// The leader confirms its leadership with a quorum, in one round for all waiting reads.
+    /// Production uses this mode.
     case quorum
-    /// The leader relies on not having been replaced within an election timeout. Wrong as soon as a
-    /// clock stops or jumps; needs `checkQuorum`.
+    /// The leader assumes that it cannot be replaced within an election timeout. This is unsafe if
+    /// a clock stops or jumps. It requires `checkQuorum`.
     case lease
 }
 
-/// The settings of one replica. Times are in ticks, whatever the driver lets a tick be.
+/// The settings of one replica. Times are in ticks, and the driver defines the length of a tick.
 package struct RaftConfiguration: Sendable {
     /// This replica's node.
     package var id: NodeID
-    /// The group it belongs to.
+    /// The replica's Raft group.
     package var group: GroupID
 
-    /// Ticks without a word from a leader before an election; the actual timeout is drawn anew from
-    /// `electionTicks ..< 2 * electionTicks` each time, so that votes rarely split. Ten heartbeats,
-    /// so that a few lost ones don't cost an election.
+    /// The minimum election timeout. Each actual timeout is chosen at random from `electionTicks
+    /// ..< 2 * electionTicks`, so that votes rarely split. The default is ten heartbeats, so that a
+    /// few lost heartbeats do not trigger an election.
     package var electionTicks = 10
     /// Ticks between a leader's heartbeats.
     package var heartbeatTicks = 1
-    /// Asks whether an election could be won before raising the term, so that a node that comes
-    /// back from a partition does not depose a working leader.
+    /// Whether a replica checks that it could win an election before it increments its term. This
+    /// keeps a node that returns from a partition from disrupting a healthy leader.
     package var preVote = true
-    /// The leader steps down when it has not heard from a quorum for `electionTicks`, and voters
-    /// that hear a leader ignore candidates. Without it pre-vote misjudges partial partitions.
+    /// If true, the leader steps down after `electionTicks` without contact to a quorum, and voters
+    /// with an active leader ignore candidates. Pre-vote needs this to handle partial partitions
+    /// correctly.
     package var checkQuorum = true
     /// How reads are made linearizable.
     package var readMode = ReadMode.quorum
-    /// Reads that may wait for a round at once. Bounds memory when no quorum answers.
+    /// The maximum number of reads that wait for quorum confirmation. It bounds memory use when no
+    /// quorum responds.
     package var readsPendingMax = 10_000
 
-    /// Bytes of entries in one append, at least one entry. Small enough to share a link with
-    /// heartbeats.
+    /// The maximum size of the entries in one append, though one entry is always allowed. It is
+    /// small enough not to delay heartbeats on the same link.
     package var messageBytesMax: UInt64 = 1 << 20
-    /// Appends sent to one follower and not answered. Covers a round trip at full rate.
+    /// The maximum number of unacknowledged appends per follower. It covers one round trip at full
+    /// rate.
     package var inflightMessagesMax = 256
-    /// Bytes of entries sent to one follower and not answered. Bounds the sender's queue.
+    /// The maximum size of unacknowledged entries per follower. It bounds the sender's queue.
     package var inflightBytesMax: UInt64 = 16 << 20
-    /// Bytes of payload in the leader's log that are not applied yet; a proposal that would pass it
-    /// is refused, unless there is none. Bounds the tail while there is no quorum.
+    /// The maximum size of unapplied payloads in the leader's log. A proposal that would exceed it
+    /// is refused, unless no payload is pending. This bounds log growth while there is no quorum.
     package var uncommittedBytesMax: UInt64 = 64 << 20
-    /// Bytes of committed entries handed out and not reported as applied. Bounds one apply batch.
+    /// The maximum size of committed entries that the driver has taken but not yet reported as
+    /// applied. It bounds one apply batch.
     package var committedBytesMax: UInt64 = 4 << 20
 
-    /// Determines every random choice of this replica. Different for each, or votes split in step.
+    /// The seed for this replica's random choices. Each replica needs a different seed, or they
+    /// time out together and keep splitting the vote.
     package var seed: UInt64
-    /// Whether a further write may be taken while one is still without its receipt. Off: one at a
-    /// time, which a driver without a queue can keep up with.
+    /// Whether several storage writes may be in flight. If false, the core waits for each receipt
+    /// before the next write, so the driver needs no queue.
     package var asyncStorageWrites = true
 
-    /// Whether a follower passes proposals on. Off: the shell forwards by itself, and a command is
-    /// forwarded one hop at most.
+    /// Whether a follower forwards proposals to the leader. It is off by default, because the layer
+    /// above Raft forwards commands itself, by one hop at most.
     package var forwardsProposals = false
-    /// Whether changes of the membership keep to two rules more than the published scripts ask for.
+    /// Enables two membership rules that etcd's Raft test scripts do not expect.
     ///
-    /// A leader proposes none before it has committed an entry of its own term. And it keeps its
-    /// own vote: it refuses a change that would end it, and hands leadership over before it leaves
-    /// a joint configuration. A leader that ended its own vote could leave behind voters that don't
-    /// know it yet, and who, with the old majorities, can't elect anybody.
+    /// First, a leader proposes no change until it has committed an entry in its term. Second, a
+    /// leader never removes or demotes itself: it refuses such a change, or transfers leadership
+    /// before leaving the joint configuration. Otherwise the remaining voters might not learn of
+    /// the change, and be unable to elect a leader under the old configuration.
     package var strictChanges = true
-    /// Whether who answers a candidate says how far is committed, which the candidate then knows too.
+    /// Whether vote responses carry the voter's commit index, so that the candidate can advance its
+    /// own.
     ///
-    /// A replica that has left the group knows that the change is committed, and stands no more; those
-    /// who stayed may have forgotten it, and need its vote, which it can't give where its log goes further:
-    /// nobody would ever lead. The published scripts know nothing of it. Source: TiKV's raft-rs, which found
-    /// groups stuck so.
+    /// This prevents a deadlock. A removed replica knows that its removal is committed, and no
+    /// longer campaigns. The remaining replicas may have lost that commit index and still need its
+    /// vote, which it refuses if its log is longer. etcd's Raft test scripts do not expect this
+    /// behaviour. Source: TiKV's raft-rs, where groups got stuck this way.
     package var tellsCommitToCandidates = true
-    /// Whether a leader that is removed or demoted all the same steps down by itself.
+    /// Whether a leader steps down automatically when it is removed or demoted.
     package var stepsDownOnRemoval = true
-    /// Whether a leader appends configuration changes that don't fit the configuration in force.
-    /// Only for those who serialise changes above Raft.
+    /// Whether a leader appends configuration changes without validating them against the current
+    /// configuration. Enable it only if the caller serialises changes itself.
     package var acceptsUnfitChanges = false
 
-    /// The defaults, for one replica.
+    /// Creates the default settings for one replica.
     package init(id: NodeID, group: GroupID, seed: UInt64) {
         self.id = id
         self.group = group
         self.seed = seed
     }
 
-    /// Checks the relations between the settings.
+    /// Throws if a setting is invalid or conflicts with another setting.
     func check() throws(RaftError) {
         func require(_ holds: Bool, _ reason: String) throws(RaftError) {
             if !holds { throw .invalidSetting(reason) }
@@ -102,17 +108,17 @@ package struct RaftConfiguration: Sendable {
     }
 }
 
-/// Why a replica can't be started. Never retry: what is on the disk, or the settings, are wrong.
+/// The reason why a replica cannot start. Do not retry: the stored data or the settings are
+/// invalid.
 package enum RaftError: Error, Equatable, Sendable {
-    /// A setting contradicts itself or another; the text names it.
+    /// A setting is invalid or conflicts with another. The string names the setting.
     case invalidSetting(String)
-    /// The hard state knows more committed entries than the log holds: the log lost what it had
-    /// synced.
+    /// The stored commit index is past the end of the log, so the log has lost synced entries.
     case commitBeyondLog(commit: LogIndex, lastIndex: LogIndex)
-    /// The state machine is ahead of the log: the log lost what it had synced.
+    /// The state machine is ahead of the log, so the log has lost synced entries.
     case appliedBeyondLog(applied: LogIndex, lastIndex: LogIndex)
-    /// The log no longer holds what the state machine has yet to apply.
+    /// The log no longer holds entries that the state machine still has to apply.
     case appliedBehindLog(applied: LogIndex, firstIndex: LogIndex)
-    /// The configuration that storage names contradicts itself.
+    /// The stored membership configuration is inconsistent.
     case invalidConfiguration
 }

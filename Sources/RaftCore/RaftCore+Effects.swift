@@ -1,22 +1,22 @@
 import ClusterPrimitives
 
-/// How effects are cut.
+/// Selects how the core groups its output into effects.
 enum EffectsForm {
-    /// The product's: nothing is applied before it is durable, and a receipt is asked for only
-    /// where something has to become durable.
+    /// The production mode. Entries are applied only once they are durable, and a receipt is
+    /// required only if there is something to persist.
     case product
-    /// The published scripts' asynchronous one: every held message gets a write of its own.
+    /// The asynchronous mode of etcd's Raft test scripts. Held messages always get a write of their
+    /// own.
     case asynchronous
-    /// The published scripts' other one: whoever takes writes everything before applying or
-    /// sending.
+    /// The synchronous mode of etcd's Raft test scripts. The driver writes everything before it
+    /// applies entries or sends messages.
     case inStep
 
     var beyondDurable: Bool { self == .inStep }
 }
 
-/// Effects out.
 extension RaftCore {
-    /// What is to be done now; nil if nothing is. Each effect is given out once.
+    /// Returns the pending effects, or nil if there are none. Each effect is returned only once.
     package mutating func takeEffects() -> Effects? {
         releaseIfDurable()
         let mayWrite = self.mayWrite
@@ -26,7 +26,7 @@ extension RaftCore {
 
     private var mayWrite: Bool { settings.asyncStorageWrites || writes.isEmpty }
 
-    /// Whether something waits that must become durable; a commit index alone need not.
+    /// Whether any new state must be made durable. A new commit index alone does not count.
     private var mustPersist: Bool {
         term != takenHardState.term || vote != takenHardState.vote
             || log.unstable.nextSnapshot != nil || !log.unstable.nextEntries.isEmpty
@@ -37,8 +37,8 @@ extension RaftCore {
         if wantsSnapshot, form == .product { return true }
         if log.hasNextCommitted(beyondDurable: form.beyondDurable) { return true }
         guard mayWrite else { return false }
-        // In the product's form held messages alone are no effect: they go along with what they
-        // wait for.
+        // In production mode, held messages alone produce no effects. They are attached to the
+        // write that they wait for.
         return mustPersist || hardState != takenHardState
             || (form != .product && !messagesAfterWrite.isEmpty)
     }
@@ -96,12 +96,13 @@ extension RaftCore {
         log.takeUnstable()
     }
 
-    /// Releases held messages where everything that they depend on is durable already. What this
-    /// replica says to itself may lead to more.
+    /// Releases held messages whose required state is already durable. It loops, because a message
+    /// to this replica itself may produce more held messages.
     private mutating func releaseIfDurable() {
         while !messagesAfterWrite.isEmpty, !mustPersist {
             if !writes.isEmpty {
-                // The newest write under way covers all there is: its receipt releases these too.
+                // The newest in-flight write covers all pending state, so its receipt can release
+                // these messages too.
                 writes[writes.count - 1].held += messagesAfterWrite
                 messagesAfterWrite = []
                 return

@@ -6,18 +6,20 @@ enum Campaign {
     case election
     case transfer
 
-    /// What a vote request carries when the leader asked for the election: voters then don't
-    /// protect it.
+    /// The context of a vote request during a leadership transfer. Voters then consider the request
+    /// even though they have an active leader.
     static let transferContext = Array("transfer".utf8)
 }
 
-/// Elections: paper 5.2 and 5.4.1, thesis 9.6 (pre-vote) and 4.2.3 (voters that hear a leader).
+/// Elections. See the Raft paper, sections 5.2 and 5.4.1, and the Raft thesis, sections 9.6
+/// (pre-vote) and 4.2.3 (disruptive servers).
 extension RaftCore {
     mutating func campaignIfAllowed(_ campaign: Campaign) {
         guard role != .leader, isPromotable, !isHeldBack || configuration.isSingleVoter else {
             return
         }
-        // A change that is committed and not applied could mean that this is no voter any more.
+        // A committed but unapplied membership change might have removed this replica from the
+        // voters.
         guard !log.hasUnappliedChange(pageBytes: settings.committedBytesMax) else { return }
         self.campaign(campaign)
     }
@@ -37,7 +39,7 @@ extension RaftCore {
         let last = log.last
         for voter in configuration.voters.voters {
             guard voter != id else {
-                // Its own vote counts like any other: once it is durable.
+                // Like any other vote, the candidate's own vote counts only once it is durable.
                 let answer: Message.Kind = request == .vote ? .voteResponse : .preVoteResponse
                 sendAfterWrite(Message(answer, to: id, term: requestTerm))
                 continue
@@ -55,15 +57,14 @@ extension RaftCore {
         }
     }
 
-    /// Whether a vote request is to be passed over without an answer: this replica hears a leader.
+    /// Whether to ignore a vote request because this replica has recently heard from a leader.
     func protectsLeader(from message: Message) -> Bool {
         settings.checkQuorum && lead != .none && electionElapsed < settings.electionTicks
             && message.context != Campaign.transferContext
     }
 
-    /// Answers a vote or pre-vote request. A learner votes when asked: the candidate may know
-    /// better, and a group whose newest voter has not heard of its vote yet could otherwise be
-    /// stuck.
+    /// Responds to a vote or pre-vote request. Learners vote too, because a learner may have been
+    /// promoted without knowing it yet. The group could be stuck without its vote.
     mutating func receiveVoteRequest(_ message: Message) {
         let answer: Message.Kind = message.kind == .vote ? .voteResponse : .preVoteResponse
         let mayVote =
@@ -83,8 +84,8 @@ extension RaftCore {
             sendAfterWrite(rejection(answer, to: message.from))
             return
         }
-        // With the request's term: a pre-candidate would pass over an answer from its own, older
-        // one.
+        // Respond with the request's term. A pre-candidate would ignore a response with this
+        // replica's older term.
         sendAfterWrite(
             tellingCommit(Message(answer, to: message.from, term: message.term))
         )
@@ -95,12 +96,12 @@ extension RaftCore {
         }
     }
 
-    /// A no, in this replica's own term.
+    /// Builds a vote rejection that carries this replica's current term.
     func rejection(_ answer: Message.Kind, to candidate: NodeID) -> Message {
         tellingCommit(Message(answer, to: candidate, term: term, reject: true))
     }
 
-    /// An answer to a candidate, with what is committed: see `RaftConfiguration.tellsCommitToCandidates`.
+    /// Adds the commit index to a vote response. See `RaftConfiguration.tellsCommitToCandidates`.
     private func tellingCommit(_ answer: Message) -> Message {
         guard settings.tellsCommitToCandidates, let logTerm = log.term(at: log.committed) else {
             return answer
@@ -111,23 +112,24 @@ extension RaftCore {
         return answer
     }
 
-    /// Takes over from an answer, of whatever term, what is committed, if this log holds it: logs that share an
-    /// entry are equal up to it.
+    /// Adopts the commit index from a vote response of any term, if the local log contains that
+    /// entry. This is safe because logs that share an entry are identical up to it.
     mutating func learnCommit(from message: Message) {
         guard role != .leader, message.commit > log.committed,
             log.term(at: message.commit) == message.logTerm
         else { return }
         log.commit(to: message.commit)
-        // Who stands may be no voter any more, or need others' votes: see `campaignIfAllowed`.
+        // Stop campaigning if a membership change is now committed, because the set of voters may
+        // have changed. See `campaignIfAllowed`.
         guard role != .follower, log.hasUnappliedChange(pageBytes: settings.committedBytesMax)
         else { return }
         becomeFollower(term: term, lead: .none)
     }
 
-    /// Counts an answer, as candidate or pre-candidate.
+    /// Counts a vote or pre-vote response.
     mutating func receiveVoteAnswer(_ message: Message) {
         let expected: Message.Kind = role == .preCandidate ? .preVoteResponse : .voteResponse
-        // While standing, stale answers to the pre-vote may still come in.
+        // A candidate may still receive late responses to its pre-vote.
         guard message.kind == expected else { return }
         if votes[message.from] == nil { votes[message.from] = !message.reject }
         switch configuration.voters.voteResult({ votes[$0] }) {
@@ -135,21 +137,22 @@ extension RaftCore {
             if role == .preCandidate {
                 campaign(.election)
             } else if votes[id] == true {
-                // Not before its own vote is durable: after a crash it could lead this term once
-                // more.
+                // Become leader only once this replica's own vote is durable. Otherwise it could
+                // lead the same term again after a crash.
                 becomeLeader()
                 broadcastAppend()
             }
         case .lost:
-            // A rejected pre-vote carries the term asked for; the own one stays.
+            // Keep the current term, because a pre-vote response can carry the proposed future
+            // term.
             becomeFollower(term: term, lead: .none)
         case .pending:
             break
         }
     }
 
-    /// The leader asks this replica to take over. Without pre-vote: nobody comes back from a
-    /// partition.
+    /// Campaigns because the leader is transferring leadership to this replica. Pre-vote is
+    /// skipped, because the replica is not returning from a partition.
     mutating func receiveTimeoutNow() {
         guard role == .follower else { return }
         campaignIfAllowed(.transfer)

@@ -1,11 +1,12 @@
 import ClusterPrimitives
 
-/// The follower's side of replication: paper 5.3.
+/// The follower's side of log replication. See the Raft paper, section 5.3.
 extension RaftCore {
     mutating func receiveAppend(_ message: Message) {
         let previous = SnapshotID(index: message.index, term: message.logTerm)
         guard previous.index >= log.committed else {
-            // Overlaps what is committed, perhaps even compacted: nothing to compare.
+            // The append overlaps committed entries, which may be compacted. Respond with the
+            // commit index instead of comparing entries.
             sendAfterWrite(Message(.appendResponse, to: message.from, index: log.committed))
             return
         }
@@ -31,8 +32,9 @@ extension RaftCore {
     }
 
     mutating func receiveHeartbeat(_ message: Message) {
-        // A leader never names more than this log has acknowledged. If it does, the log lost
-        // something; to commit what happens to be here instead could commit entries that differ.
+        // A heartbeat's commit index never exceeds what this follower acknowledged. If it is past
+        // the log's end, the log has lost data. Ignore it then, because the local entries might
+        // differ from the leader's.
         #if CASECLUSTER_FAULTS
         if DeliberateFault.heartbeatCommitsUnmatched.isOn {
             log.commit(to: min(message.commit, log.lastIndex))
@@ -50,13 +52,14 @@ extension RaftCore {
         }
     }
 
-    /// Begins anew from a snapshot; false if it is of no use here.
+    /// Resets the log and membership from a snapshot. Returns false if the snapshot is unusable or
+    /// not needed.
     private mutating func restore(_ snapshot: Snapshot) -> Bool {
         guard snapshot.id.index > log.committed, role == .follower else { return false }
-        // A replica that the snapshot doesn't know would have no part in the group it describes.
+        // Reject a snapshot whose configuration does not include this replica.
         guard snapshot.configuration.contains(id) else { return false }
         if log.contains(snapshot.id) {
-            // The entries are here: no need to fetch the state.
+            // The log already has the snapshot's entries, so only advance the commit index.
             log.commit(to: snapshot.id.index)
             return false
         }

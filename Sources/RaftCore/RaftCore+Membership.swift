@@ -1,14 +1,15 @@
 import ClusterPrimitives
 
-/// Changes of the membership: paper 6, thesis 4. A change is in force from the moment it is
-/// applied.
+/// Membership changes. See section 6 of the Raft paper and chapter 4 of the thesis. A change takes
+/// effect when it is applied.
 extension RaftCore {
-    /// Why a change can't be appended now; nil if it can. Judged by what is in force here, which
-    /// may lag.
+    /// Returns the reason why a change cannot be appended now, or nil if it can. The check uses the
+    /// locally applied configuration, which may lag.
     func whyUnfit(_ entry: Entry) -> String? {
-        // Bytes that can't be read would be passed over by everybody who applies them.
+        // Every replica would skip a change that cannot be decoded.
         guard let change = ConfigurationChange(of: entry) else { return "it can't be read" }
-        // Until what it inherited is applied a leader can't know of the changes in it.
+        // A new leader must first apply the entries of earlier terms, because they may contain
+        // membership changes.
         if pendingChangeIndex > log.applied {
             return "a change at index \(pendingChangeIndex) may not be applied"
         }
@@ -23,12 +24,12 @@ extension RaftCore {
         return nil
     }
 
-    /// Whether this replica would vote no longer once `change` is in force.
+    /// Whether this replica would no longer be a voter after `change`.
     private func endsOwnVote(_ change: ConfigurationChange) -> Bool {
         do throws(ConfigurationChangeError) {
             return try !outcome(of: change).configuration.voters.contains(id)
         } catch {
-            return false  // It will be passed over.
+            return false  // An invalid change is skipped when it is applied.
         }
     }
 
@@ -43,14 +44,13 @@ extension RaftCore {
         return try changer.apply(change)
     }
 
-    /// Brings a change into force, as its entry is applied, and returns the configuration that
-    /// results.
+    /// Applies the membership change in `entry` and returns the resulting configuration.
     ///
-    /// To be called for those who keep the configuration with the state that `entry` leads to;
-    /// `.applied` brings into force what was not before. Repeated calls change nothing.
+    /// Call this if the configuration must be stored together with the applied state. Otherwise the
+    /// `.applied` event applies the change. Repeated calls have no effect.
     ///
-    /// A change that can't be read or doesn't fit is passed over: every replica has the same bytes
-    /// and the same configuration here, and so passes over the same ones.
+    /// An undecodable or invalid change is skipped. All replicas skip the same changes, because
+    /// they have the same entry and configuration at this point.
     @discardableResult
     package mutating func applyConfigurationChange(_ entry: Entry) -> Configuration {
         guard entry.kind == .configurationChange, entry.index > changesAppliedThrough else {
@@ -71,8 +71,9 @@ extension RaftCore {
         return configuration
     }
 
-    /// Appends an entry behind the way out of a joint configuration. Whoever holds it durably knows durably that the
-    /// way out is committed: the append brings both, and one write keeps them.
+    /// Appends an empty entry after leaving a joint configuration. A replica stores this entry and
+    /// the commit index in one write. Its acknowledgement therefore proves that it durably knows
+    /// that the change is committed.
     private mutating func settleMembership() {
         guard role == .leader, settings.strictChanges else { return }
         let refusal = appendOwn([Entry(term: .zero, index: .zero)])
@@ -84,24 +85,24 @@ extension RaftCore {
     private mutating func configurationChanged() {
         guard role == .leader else { return }
         guard let own = progress[id], !own.isLearner else {
-            // Removed or demoted. Until it steps down it leads without counting itself.
+            // This leader was removed or demoted. Until it steps down, it does not count towards
+            // the quorum.
             if settings.stepsDownOnRemoval { becomeFollower(term: term, lead: .none) }
             return
         }
         if advanceCommit() {
-            // Fewer voters may mean that more is committed.
+            // A smaller quorum may have committed more entries.
             releasePostponedReads()
             broadcastAppend()
         } else {
-            // New members need not wait for a heartbeat.
+            // Contact new members now instead of at the next heartbeat.
             for peer in progress.ids where peer != id { sendAppend(to: peer, evenEmpty: false) }
         }
         if transferee != .none, !configuration.voters.contains(transferee) { transferee = .none }
     }
 
-    /// Proposes to leave a joint configuration that asked for it, once nothing else is pending.
-    /// Tried again with each entry applied, and after a transfer of leadership that stood in the
-    /// way.
+    /// Proposes leaving an `autoLeave` joint configuration once no other change is pending. This is
+    /// retried after each applied entry, and after a leadership transfer that blocked the proposal.
     mutating func leaveJointIfDue() {
         guard configuration.autoLeave, role == .leader, log.applied >= pendingChangeIndex else {
             return
@@ -118,8 +119,9 @@ extension RaftCore {
         }
     }
 
-    /// Hands leadership to a voter of the next configuration, which will leave the joint one: to those that answer
-    /// and hold all that is committed, in turn, since the first may have died just now.
+    /// Transfers leadership to an incoming voter, which will then leave the joint configuration.
+    /// Prefers active voters that have all committed entries. Attempts rotate through them, because
+    /// a target may have just failed.
     private mutating func handOver() {
         guard transferee == .none else { return }
         let alive = configuration.voters.incoming.voters.filter {
@@ -136,7 +138,7 @@ extension RaftCore {
         _ = transferLeadership(to: next)
     }
 
-    /// Starts the progress of all members anew, as at a start or behind a snapshot.
+    /// Resets the progress of all members, at startup or after restoring a snapshot.
     mutating func rebuildProgress() {
         precondition(configuration.isValid, "a configuration is checked where it comes in")
         progress = progress.emptied()
@@ -152,7 +154,8 @@ extension RaftCore {
 }
 
 extension ConfigurationChange {
-    /// What an entry asks for; nil if it asks for nothing, or can't be read.
+    /// Decodes the change in an entry. Returns nil if the entry is not a configuration change or is
+    /// malformed.
     init?(of entry: Entry) {
         guard entry.kind == .configurationChange else { return nil }
         var reader = ByteReader(entry.payload)

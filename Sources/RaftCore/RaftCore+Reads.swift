@@ -1,6 +1,6 @@
 import ClusterPrimitives
 
-/// Linearizable reads without a log entry: thesis 6.4.
+/// Linearizable reads that need no log entry. See the Raft thesis, section 6.4.
 extension RaftCore {
     mutating func readIndex(from reader: NodeID, context: [UInt8]) -> Refusal? {
         guard role == .leader else {
@@ -14,9 +14,9 @@ extension RaftCore {
             return .tooManyReads(limit: settings.readsPendingMax)
         }
         let read = ReadRounds.Read(from: reader, context: context, index: log.committed)
-        // The commit index of a fresh leader may lag behind what its predecessor has acknowledged,
-        // also in a group of one voter that was restarted. Its first own entry, once committed,
-        // settles that.
+        // A new leader's commit index may lag behind what the previous leader acknowledged, even in
+        // a restarted single-voter group. Postpone the read until this leader commits an entry in
+        // its term.
         guard hasCommittedInTerm else {
             reads.postpone(read)
             return nil
@@ -38,7 +38,7 @@ extension RaftCore {
             return
         }
         reads.add(read)
-        // While a round is under way the reads gather for the next one.
+        // While a round is in flight, new reads are batched for the next round.
         if reads.latestRound == nil, let round = reads.startRound() {
             broadcastHeartbeat(round: round)
         }

@@ -1,10 +1,11 @@
 import ClusterPrimitives
 
-/// What comes in from other replicas, sorted by term and then by role.
+/// Dispatches incoming messages, first by term and then by role.
 extension RaftCore {
     mutating func receive(_ message: Message) -> Refusal? {
         guard message.to == id, message.isWellFormed else { return .malformed }
-        // What this replica says to itself never travels. Only a wish that it shall lead names it.
+        // Messages to self never use the network. Only a request to transfer leadership to this
+        // replica may have its ID in `from`.
         guard message.from != id || message.kind == .transferLeadership else { return .malformed }
         if message.kind.isResponse, progress[message.from] == nil {
             return .foreignPeer(message.from)
@@ -12,7 +13,7 @@ extension RaftCore {
         return accept(message)
     }
 
-    /// Takes a message whose form is checked, also those that this replica gave itself.
+    /// Processes a validated message from a peer or from this replica itself.
     mutating func accept(_ message: Message) -> Refusal? {
         if !message.kind.isTermless {
             if message.term > term {
@@ -50,16 +51,16 @@ extension RaftCore {
         return nil
     }
 
-    /// - Returns: false if the message is to be passed over.
+    /// - Returns: False if the message must be ignored.
     private mutating func takeHigherTerm(of message: Message) -> Bool {
         switch message.kind {
         case .vote where protectsLeader(from: message),
             .preVote where protectsLeader(from: message):
             return false
         case .preVote:
-            break  // Never changes the term: that is its point.
+            break  // A pre-vote never changes the term.
         case .preVoteResponse where !message.reject:
-            break  // Carries the term that was asked for; it counts only once a quorum agreed.
+            break  // The proposed term is adopted only once a quorum grants it.
         default:
             becomeFollower(
                 term: message.term,
@@ -72,27 +73,25 @@ extension RaftCore {
     private mutating func answerLowerTerm(of message: Message) {
         switch message.kind {
         case .heartbeat, .append:
-            // A leader that doesn't know that its term is over. With vote requests being passed
-            // over, this answer may be the only way to free a replica that is stuck in a higher
-            // term.
+            // Inform the stale leader of the higher term. Its followers ignore vote requests, so
+            // this response may be the only way for a replica with a higher term to rejoin.
             if settings.checkQuorum || settings.preVote {
                 sendAfterWrite(Message(.appendResponse, to: message.from))
             }
         case .preVote:
-            // Passing it over could leave two replicas waiting for each other while pre-vote is
-            // introduced.
+            // Reject explicitly. Ignoring the request could deadlock two replicas while pre-vote is
+            // being rolled out.
             sendAfterWrite(rejection(.preVoteResponse, to: message.from))
         case .preVoteResponse, .voteResponse:
-            // No vote any more; what was committed then is committed now.
+            // The vote is stale, but its commit index is still valid.
             learnCommit(from: message)
         default:
             break
         }
     }
 
-    /// Takes what the leader of this term says. A second leader in one term can't be; if one speaks
-    /// all the same, somebody lost a vote that was durable, and no replica may follow either into
-    /// it.
+    /// Handles a message from the current term's leader. If this replica is the leader itself, it
+    /// refuses the message: two leaders in one term mean that a replica has lost a durable vote.
     private mutating func receiveFromLeader(_ message: Message) -> Refusal? {
         switch role {
         case .leader:

@@ -1,7 +1,7 @@
 import ClusterPrimitives
 
-/// The leader's side of replication: paper 5.3 and 5.4.2, thesis 10.2 (pipelining, writing in
-/// parallel).
+/// The leader's side of log replication. See the Raft paper, sections 5.3 and 5.4.2, and the
+/// thesis, section 10.2 (pipelining and parallel writes).
 extension RaftCore {
     // MARK: Proposals
 
@@ -20,8 +20,8 @@ extension RaftCore {
         }
     }
 
-    /// A proposal that another replica passed on. It is not passed on again: two replicas that take
-    /// each other for the leader would play it back and forth.
+    /// Handles a forwarded proposal. It is never forwarded again, because it could loop between two
+    /// replicas that each consider the other the leader.
     mutating func receiveProposal(_ message: Message) -> Refusal? {
         guard role == .leader else {
             return .notLeader(term: term, hint: lead == .none ? nil : lead)
@@ -31,7 +31,7 @@ extension RaftCore {
 
     private mutating func proposeAsLeader(_ proposed: [Entry]) -> Refusal? {
         guard progress[id] != nil else { return .removed }
-        // Or the one who takes over would be behind again before it does.
+        // Refuse proposals during a leadership transfer, or the target would keep falling behind.
         guard transferee == .none else { return .transferring(to: transferee) }
         var entries = proposed
         var unfit: Refusal?
@@ -48,11 +48,12 @@ extension RaftCore {
         return unfit
     }
 
-    /// Appends to the leader's own log, unless too much waits already.
+    /// Appends to the leader's own log, unless that would exceed `uncommittedBytesMax`.
     mutating func appendOwn(_ proposed: [Entry]) -> Refusal? {
         let payloadBytes = proposed.payloadBytes
         let limit = settings.uncommittedBytesMax
-        // While nothing waits, any size may: a limit below one command would block for ever.
+        // Accept any size when nothing is pending. Otherwise a command larger than the limit could
+        // never be proposed.
         if uncommittedBytes > 0, payloadBytes > 0,
             uncommittedBytes.addingReportingOverflow(payloadBytes).overflow
                 || uncommittedBytes + payloadBytes > limit
@@ -66,8 +67,8 @@ extension RaftCore {
             return Entry(term: term, index: index, kind: entry.kind, payload: entry.payload)
         }
         log.append(entries)
-        // The leader acknowledges to itself like any follower: once it is durable. A single voter
-        // commits by this answer alone, and never before its disk.
+        // Like a follower, the leader acknowledges entries only once they are durable. Even a
+        // single voter therefore never commits before its disk has synced.
         sendAfterWrite(Message(.appendResponse, to: id, index: index))
         return nil
     }
@@ -78,15 +79,17 @@ extension RaftCore {
         for peer in progress.ids where peer != id { sendAppend(to: peer, evenEmpty: true) }
     }
 
-    /// Sends the next entries, or what replaces them; an append without entries only where its
-    /// commit index makes it worth sending (`evenEmpty`). Says whether something was sent.
+    /// Sends the peer its next entries, or a snapshot if they are compacted. With `evenEmpty`,
+    /// sends an append even without entries, to convey the commit index. Returns whether a message
+    /// was sent.
     @discardableResult
     mutating func sendAppend(to peer: NodeID, evenEmpty: Bool) -> Bool {
         guard let member = progress[peer], !member.isPaused else { return false }
         guard let previousTerm = log.term(at: member.next.previous) else {
             return sendSnapshot(to: peer)
         }
-        // Past a full window only empty appends go: they find out whether the window was lost.
+        // When the window is full, send only empty appends. They detect whether the in-flight
+        // messages were lost.
         var entries: [Entry] = []
         if member.state != .replicate || !member.inflights.isFull, member.next <= log.lastIndex {
             let next = log.entries(
@@ -117,10 +120,10 @@ extension RaftCore {
         return true
     }
 
-    /// Sends the newest snapshot, if there is one and the peer is there to receive it.
+    /// Sends the newest snapshot, if one exists and the peer was recently active.
     private mutating func sendSnapshot(to peer: NodeID) -> Bool {
         guard let member = progress[peer], member.recentActive else { return false }
-        // One from before the peer belonged to the group would be of no use to it.
+        // The peer cannot use a snapshot taken before it joined the group.
         guard let snapshot = log.unstable.snapshot ?? log.storage.snapshot,
             snapshot.id.index > .zero, snapshot.configuration.contains(peer)
         else {
@@ -132,8 +135,8 @@ extension RaftCore {
         return true
     }
 
-    /// Heartbeats to everybody, with the newest read round; reads that waited for a round get
-    /// theirs.
+    /// Sends heartbeats with the newest read round to all peers. Starts a new round first if reads
+    /// are waiting.
     mutating func beat() {
         let round = reads.startRound()
         broadcastHeartbeat(round: round ?? reads.latestRound)
@@ -143,7 +146,8 @@ extension RaftCore {
         let context = round?.context ?? []
         for peer in progress.ids where peer != id {
             guard let member = progress[peer] else { continue }
-            // No more than the peer has acknowledged: it may hold other entries beyond.
+            // Cap the commit index at what the peer has acknowledged, because its later entries may
+            // differ from the leader's.
             #if CASECLUSTER_FAULTS
             let isUnmatched = DeliberateFault.heartbeatCommitsUnmatched.isOn
             let commit = isUnmatched ? log.committed : min(member.match, log.committed)
@@ -176,12 +180,13 @@ extension RaftCore {
     }
 
     private mutating func takeAcknowledgement(_ message: Message) {
-        // Nobody can hold more of this log than there is.
+        // Ignore an acknowledgement past the end of the leader's log.
         guard message.index <= log.lastIndex else { return }
         let firstIndex = log.firstIndex
         let moved = progress.update(message.from) { member in
             let advanced = member.acknowledged(message.index)
-            // The same index once more still proves that a probe has found where the logs agree.
+            // Even a repeated acknowledgement of `match` proves that the probe found where the logs
+            // agree.
             guard advanced || (member.match == message.index && member.state == .probe) else {
                 return false
             }
@@ -189,7 +194,8 @@ extension RaftCore {
             case .probe:
                 member.becomeReplicate()
             case .snapshot where member.match.next >= firstIndex:
-                // Whatever snapshot it was that arrived: from here the log can do the rest.
+                // The follower can now catch up from the log, regardless of which snapshot it
+                // received.
                 member.becomeProbe()
                 member.becomeReplicate()
             case .snapshot:
@@ -209,7 +215,7 @@ extension RaftCore {
         {
             sendAppend(to: message.from, evenEmpty: true)
         }
-        // The answer may have made room for several messages.
+        // The acknowledgement may have freed window capacity for several messages.
         if message.from != id {
             while sendAppend(to: message.from, evenEmpty: false) {}
         }
@@ -218,8 +224,9 @@ extension RaftCore {
         }
     }
 
-    /// Commits what a quorum has made durable, if its last entry is of this term: an older one
-    /// could still be replaced, however many hold it (paper, 5.4.2).
+    /// Commits up to the highest entry that a quorum has stored, if that entry is from the current
+    /// term. An entry from an older term could still be overwritten, even if a quorum has it (Raft
+    /// paper, section 5.4.2).
     mutating func advanceCommit() -> Bool {
         assert(role == .leader, "only the leader counts")
         let held = configuration.voters.committedIndex { progress[$0]?.match }
@@ -248,7 +255,7 @@ extension RaftCore {
 
     mutating func peerUnreachable(_ peer: NodeID) {
         guard role == .leader, peer != id else { return }
-        // What was sent optimistically is probably lost.
+        // The pipelined appends are probably lost, so go back to probing.
         _ = progress.update(peer) { if $0.state == .replicate { $0.becomeProbe() } }
     }
 
@@ -258,7 +265,8 @@ extension RaftCore {
             guard member.state == .snapshot else { return }
             if !arrived { member.pendingSnapshot = .zero }
             member.becomeProbe()
-            // Arrived: its own answer is on its way. Failed: try again after a heartbeat.
+            // On success, wait for the follower's own response. On failure, retry after the next
+            // heartbeat.
             member.flowPaused = true
         }
     }

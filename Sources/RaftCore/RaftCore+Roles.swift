@@ -1,6 +1,6 @@
 import ClusterPrimitives
 
-/// Time, and the passages between the roles.
+/// Ticks and role transitions.
 extension RaftCore {
     mutating func tick() {
         if role == .leader { tickLeader() } else { tickWaiting() }
@@ -10,7 +10,8 @@ extension RaftCore {
         electionElapsed += 1
         guard isPromotable, electionElapsed >= electionTimeout else { return }
         electionElapsed = 0
-        // Who does not stand must not go on protecting a leader that is silent: others do stand.
+        // A held-back replica does not campaign, but it must forget the silent leader so that it
+        // can vote for other candidates.
         if isHeldBack { forgetLeader() }
         campaignIfAllowed(settings.preVote ? .preElection : .election)
     }
@@ -21,7 +22,7 @@ extension RaftCore {
         if electionElapsed >= settings.electionTicks {
             electionElapsed = 0
             if settings.checkQuorum { checkQuorum() }
-            // A transfer that took an election timeout has failed: accept proposals again.
+            // Abort a leadership transfer after one election timeout, and accept proposals again.
             if role == .leader, transferee != .none {
                 transferee = .none
                 leaveJointIfDue()
@@ -30,12 +31,13 @@ extension RaftCore {
         guard role == .leader, heartbeatElapsed >= settings.heartbeatTicks else { return }
         heartbeatElapsed = 0
         beat()
-        // A leader that is to go tries until somebody has taken over. The published scripts know nothing of it.
+        // An outgoing leader retries the transfer until another voter takes over. etcd's Raft test
+        // scripts do not expect this.
         if settings.strictChanges { leaveJointIfDue() }
     }
 
-    /// Steps down if no quorum was heard of since the last check; then everybody has to be heard of
-    /// anew.
+    /// Steps down unless a quorum has responded since the last check. Then marks all peers as
+    /// inactive for the next check.
     private mutating func checkQuorum() {
         let active = configuration.voters.voteResult { progress[$0]?.recentActive ?? false }
         if active != .won { becomeFollower(term: term, lead: .none) }
@@ -49,7 +51,7 @@ extension RaftCore {
         role = .follower
     }
 
-    /// Changes neither term nor vote: asking costs nothing that would have to be durable.
+    /// Becomes a pre-candidate. Term and vote do not change, so nothing has to be persisted.
     mutating func becomePreCandidate() {
         precondition(role != .leader, "a leader doesn't stand against itself")
         votes = [:]
@@ -74,12 +76,12 @@ extension RaftCore {
             $0.becomeReplicate()
             $0.recentActive = true
         }
-        // There may be a change among the entries inherited. To wait for all of them is cheaper
-        // than to search, and keeps the rule that no change is proposed before this term has
-        // committed.
+        // Existing entries may include a membership change, so block new changes until all are
+        // applied. This is cheaper than scanning the log, and upholds the rule that a leader
+        // proposes no change before it commits in its term.
         pendingChangeIndex = log.lastIndex
-        // The empty entry commits the older terms' entries; without it they can't be counted as
-        // committed.
+        // Append an empty entry, because entries of earlier terms can be committed only together
+        // with an entry of this term.
         let refusal = appendOwn([Entry(term: .zero, index: .zero)])
         precondition(refusal == nil, "an empty entry is never too large")
         settlingIndex = log.lastIndex
@@ -109,14 +111,14 @@ extension RaftCore {
     }
 
     mutating func forgetLeader() {
-        // With leases the leader may rely on this replica's silence: forgetting it would break its
-        // reads.
+        // Lease reads rely on followers not voting before the election timeout, so forgetting the
+        // leader would be unsafe.
         guard role == .follower, settings.readMode != .lease else { return }
         lead = .none
     }
 
-    /// Whether this replica may stand for election: it votes, and no snapshot stands between its
-    /// log and its state.
+    /// Whether this replica may campaign: it is a voter and has no snapshot waiting to be
+    /// installed.
     var isPromotable: Bool {
         guard let own = progress[id] else { return false }
         return !own.isLearner && log.unstable.snapshot == nil

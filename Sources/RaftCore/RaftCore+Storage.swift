@@ -1,12 +1,13 @@
 import ClusterPrimitives
 
-/// What storage and the state machine answer.
+/// Handles completion events from storage and from the state machine.
 extension RaftCore {
-    /// Storage has answered. Releases what waited for the write that the receipt names, and for
-    /// those before it: a log makes things durable in order.
+    /// Handles a storage receipt. Releases the messages held for the matching write and all earlier
+    /// writes, because the log persists in order.
     ///
-    /// The first write that matches counts. Two writes can look alike, such as a vote after a term;
-    /// to take the later one would release a vote that is not durable.
+    /// The oldest matching write is used. Two writes can have the same receipt, such as a term
+    /// change followed by a vote. Choosing the later one would release a vote that is not durable
+    /// yet.
     mutating func persisted(_ receipt: StorageReceipt) -> Refusal? {
         let place = writes.firstIndex { $0.last == receipt.last && $0.term == receipt.term }
         guard receipt.group == settings.group, let place else { return .unknownReceipt }
@@ -20,22 +21,22 @@ extension RaftCore {
         return nil
     }
 
-    /// Entries are durable. Told only within the term of their write: since then another leader may
-    /// have replaced them, and its write, still under way, would bring an older state back to
-    /// light.
+    /// Marks entries as durable, unless the term has changed since they were written. In that case,
+    /// an in-flight write from another leader might still overwrite them.
     mutating func entriesPersisted(_ last: SnapshotID, inTerm written: Term) {
         guard written == term else { return }
         log.confirm(last)
     }
 
-    /// A snapshot is installed. True in every term: what it contains is committed.
+    /// Marks a snapshot as installed. No term check is needed, because a snapshot contains only
+    /// committed state.
     mutating func snapshotPersisted(_ index: LogIndex) {
         log.confirm(snapshot: index)
         applied(index)
     }
 
-    /// The state machine has applied everything up to `index`; changes of the membership among it
-    /// come into force, if they have not been brought into force already.
+    /// Records that the state machine has applied all entries through `index`. Pending membership
+    /// changes among them take effect now.
     mutating func applied(_ index: LogIndex) {
         for change in changesApplying.prefix(while: { $0.index <= index }) {
             applyConfigurationChange(change)

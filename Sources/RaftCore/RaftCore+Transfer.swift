@@ -1,6 +1,6 @@
 import ClusterPrimitives
 
-/// Handing leadership over: thesis 3.10.
+/// Leadership transfer. See the Raft thesis, section 3.10.
 extension RaftCore {
     mutating func transferLeadership(to target: NodeID) -> Refusal? {
         switch role {
@@ -22,7 +22,7 @@ extension RaftCore {
         guard transferee != target else { return nil }
         transferee = .none
         guard target != id else { return nil }
-        // It has one election timeout to take over.
+        // The target has one election timeout to become leader.
         electionElapsed = 0
         transferee = target
         if member.match == log.lastIndex {

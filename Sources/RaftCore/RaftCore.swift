@@ -1,17 +1,18 @@
 import ClusterPrimitives
 
-/// One replica of one group: events in, effects out. A value without I/O, clock or threads; its
-/// only random source is seeded.
+/// The Raft algorithm for one replica of one group. It consumes events and produces effects. It
+/// uses no I/O, clock or threads, and its only source of randomness is seeded.
 ///
 /// Invariants, each asserted where it could break:
-/// - the commit index never falls, and never passes what a quorum has made durable;
-/// - an entry of an older term is committed only under one of the leader's own term;
-/// - at most one vote a term, and no vote or acknowledgement leaves before it is durable;
-/// - a candidate leads only after its own vote is durable, so that it can't lead the same term
-///   twice across a crash and put two different entries under one name.
+/// - The commit index never decreases, and never exceeds what a quorum has made durable.
+/// - An entry of an older term is committed only through a later entry of the leader's term.
+/// - A replica votes at most once per term, and sends no vote or acknowledgement before it is
+///   durable.
+/// - A candidate becomes leader only after its own vote is durable. Otherwise it could lead the
+///   same term again after a crash, and create two different entries with the same term and index.
 ///
-/// Source: Ongaro and Ousterhout's paper, Ongaro's thesis, and the behaviour that etcd's raft
-/// library specifies in its published scripts.
+/// Source: Ongaro and Ousterhout's paper, Ongaro's thesis, and the behaviour specified by the test
+/// scripts of etcd's raft library.
 package struct RaftCore: Sendable {
     let settings: RaftConfiguration
     var random: SeededGenerator
@@ -24,53 +25,55 @@ package struct RaftCore: Sendable {
 
     var configuration: Configuration
     var progress: ProgressTable
-    /// The answers of the election under way. Looked up by voter, never walked.
+    /// The votes received in the current election. It is never iterated, so its order does not
+    /// affect determinism.
     var votes: [NodeID: Bool] = [:]
 
-    /// See `Event.holdBack`.
+    /// Whether this replica must not campaign. See `Event.holdBack`.
     var isHeldBack = false
 
-    /// Ticks since the last election, or since the last word from the leader.
+    /// Ticks since the last election or the last message from the leader.
     var electionElapsed = 0
     var heartbeatElapsed = 0
-    /// The number of the last tick by whatever the driver counts, if it counts the same for all its
-    /// groups: those that lead then speak in the same tick. At 0 heartbeats go by the election.
+    /// The node-wide tick counter, if the driver supplies one. It makes all leaders on the node
+    /// send heartbeats in the same tick. If it stays 0, heartbeats are timed from the election.
     package var tickNumber = 0
     var electionTimeout: Int
 
-    /// To whom this replica wanted to hand over by itself: the next time it asks another voter.
+    /// The target of the last automatic leadership transfer. The next attempt picks another voter.
     var lastAsked = NodeID.none
     var transferee = NodeID.none
-    /// No further change of the membership before this index is applied.
+    /// The leader accepts no new membership change until this index is applied.
     var pendingChangeIndex = LogIndex.zero
-    /// The first entry that this leader appended with no joint configuration in force; see
+    /// The index of the first entry that this leader appended outside a joint configuration. See
     /// `RaftStatus.isMembershipSettled`.
     var settlingIndex = LogIndex.zero
-    /// Changes up to this index are in force.
+    /// Membership changes up to this index have taken effect.
     var changesAppliedThrough = LogIndex.zero
-    /// Changes that were handed out to be applied, oldest first.
+    /// Membership changes given to the driver but not yet applied, oldest first.
     var changesApplying: [Entry] = []
     /// Payload bytes in the leader's log that are not applied yet.
     var uncommittedBytes: UInt64 = 0
     var reads = ReadRounds()
 
-    // Effects that wait to be taken.
+    // Output buffered for the next `takeEffects`.
     var messages: [Message] = []
     var messagesAfterWrite: [Message] = []
     var readStates: [ReadState] = []
     var wantsSnapshot = false
     var takenSoftState: SoftState
     var takenHardState: HardState
-    /// Writes without a receipt, oldest first.
+    /// In-flight storage writes that have no receipt yet, oldest first.
     var writes: [StorageWrite] = []
 
-    /// Starts a replica from what it has made durable.
+    /// Starts a replica from its durable state.
     /// - Parameters:
-    ///   - settings: limits and times.
-    ///   - storage: the log, and the membership at `applied`.
-    ///   - hardState: as last persisted; a fresh one for a new replica.
-    ///   - applied: the last index that the state machine contains.
-    /// - Throws: when settings or durable state contradict themselves; the node must not start.
+    ///   - settings: The limits and timeouts.
+    ///   - storage: The log, and the membership at `applied`.
+    ///   - hardState: The last persisted hard state, or an empty one for a new replica.
+    ///   - applied: The last index that the state machine has applied.
+    /// - Throws: An error if the settings or the durable state are inconsistent. The node must not
+    ///   start.
     package init(
         configuration settings: RaftConfiguration,
         storage: MemoryLog,
@@ -91,7 +94,8 @@ package struct RaftCore: Sendable {
         self.settings = settings
         random = SeededGenerator(seed: settings.seed)
         log = RaftLog(storage: storage, applyingBytesMax: settings.committedBytesMax)
-        // The commit index is written lazily; what was applied was committed.
+        // The stored commit index may lag, because it is written lazily. Every applied entry is
+        // known to be committed.
         log.resume(committed: max(hardState.commit, applied), applied: applied)
         term = hardState.term
         vote = hardState.vote
@@ -114,11 +118,11 @@ package struct RaftCore: Sendable {
     /// This replica's node.
     package var id: NodeID { settings.id }
 
-    /// What the core reads the log from. The driver appends here what it takes, installs snapshots
-    /// and compacts; see `Effects`.
+    /// The in-memory log that the core reads. The driver appends entries to it, installs snapshots
+    /// and compacts it. See `Effects`.
     package var storage: MemoryLog {
         get { log.storage }
-        // In place: a set would first copy the whole tail.
+        // Modify in place, because a setter would copy the whole in-memory log.
         _modify { yield &log.storage }
     }
 
@@ -126,11 +130,11 @@ package struct RaftCore: Sendable {
 
     var hardState: HardState { HardState(term: term, vote: vote, commit: log.committed) }
 
-    /// Advances by one event.
+    /// Processes one event.
     ///
-    /// Total for whatever comes from other replicas; traps only when the driver breaks the contract
-    /// of `.applied` or of its storage.
-    /// - Returns: nil, or why the event led to nothing.
+    /// No message from a peer can make this trap. It traps only if the driver violates the contract
+    /// of `.applied` or of the storage.
+    /// - Returns: The reason if the event was refused, otherwise nil.
     @discardableResult
     package mutating func step(_ event: Event) -> Refusal? {
         switch event {
@@ -166,14 +170,14 @@ package struct RaftCore: Sendable {
 
     // MARK: Sending
 
-    /// Queues a message that depends on nothing that is not durable.
+    /// Queues a message that can be sent without waiting for a storage write.
     mutating func send(_ message: Message) {
         assert(message.to != id, "a replica speaks to itself through its log only")
         messages.append(stamped(message))
     }
 
-    /// Queues a message that may leave only when everything known now is durable: votes and
-    /// acknowledgements, also those that this replica gives itself.
+    /// Queues a message that is held until all current state is durable. Used for votes and
+    /// acknowledgements, including those addressed to this replica itself.
     mutating func sendAfterWrite(_ message: Message) {
         #if CASECLUSTER_FAULTS
         if DeliberateFault.acknowledgesBeforeDurable.isOn, message.to != id {
@@ -192,7 +196,7 @@ package struct RaftCore: Sendable {
 }
 
 extension Entry {
-    /// A change on its way into the log.
+    /// Creates the entry that proposes a membership change.
     init(_ change: ConfigurationChange) {
         self.init(
             term: .zero,

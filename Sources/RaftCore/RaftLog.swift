@@ -1,18 +1,20 @@
 import ClusterPrimitives
 
-/// One replica's log: storage, and in front of it what storage has not confirmed.
+/// One replica's log: the stored entries, followed by the unstable entries that storage has not
+/// confirmed yet.
 ///
-/// Invariants: `applied <= applying <= committed <= lastIndex`; `committed` never falls.
+/// Invariants: `applied <= applying <= committed <= lastIndex`, and `committed` never decreases.
 struct RaftLog: Sendable {
     var storage: MemoryLog
     private(set) var unstable: UnstableLog
     private(set) var committed: LogIndex
-    /// Up to here entries were handed out to be applied.
+    /// The highest index given to the driver to apply.
     private(set) var applying: LogIndex
-    /// Up to here they have been applied.
+    /// The highest index that the state machine has applied.
     private(set) var applied: LogIndex
 
-    /// Handed out and not reported as applied, oldest first.
+    /// A batch of entries given to the driver but not yet reported as applied. `batches` holds the
+    /// oldest first.
     private struct Batch: Sendable {
         var last: LogIndex
         var costBytes: UInt64
@@ -47,7 +49,7 @@ struct RaftLog: Sendable {
         return SnapshotID(index: index, term: term)
     }
 
-    /// Nil when compacted or not there yet.
+    /// Returns the term at `index`, or nil if the entry is compacted or past the end of the log.
     func term(at index: LogIndex) -> Term? {
         if let term = unstable.term(at: index) { return term }
         guard index.next >= firstIndex, index <= lastIndex else { return nil }
@@ -56,13 +58,14 @@ struct RaftLog: Sendable {
 
     func contains(_ id: SnapshotID) -> Bool { term(at: id.index) == id.term }
 
-    /// Whether a log that ends so holds at least what this one does.
+    /// Whether a log whose last entry is `other` is at least as up to date as this log.
     func isUpToDate(_ other: SnapshotID) -> Bool {
         let own = last
         return other.term > own.term || (other.term == own.term && other.index >= own.index)
     }
 
-    /// Entries from `first` on, limited; nil when `first` was compacted.
+    /// Returns the entries from `first` through `end`, limited to `bytesMax`. Returns nil if
+    /// `first` was compacted.
     func entries(from first: LogIndex, through end: LogIndex, bytesMax: UInt64) -> [Entry]? {
         guard first >= firstIndex else { return nil }
         guard first <= end else { return [] }
@@ -82,11 +85,12 @@ struct RaftLog: Sendable {
         return stored + rest
     }
 
-    /// The highest index up to `index` where a log, of which only one entry's term is known to be
-    /// `term`, may agree with this one; and the term there, zero if unknown.
+    /// Returns the last entry at or before `index` whose term is at most `term`. This is the
+    /// highest point where a peer's log with `term` at `index` can match. The returned term is zero
+    /// if unknown.
     ///
-    /// Terms never fall within a log, so every index above with a higher term is passed over at
-    /// once: probing takes a round for each term instead of one for each entry.
+    /// Terms never decrease within a log, so all entries with a higher term can be skipped. Probing
+    /// thus takes one round trip per term instead of one per entry.
     func conflictHint(at index: LogIndex, term: Term) -> SnapshotID {
         var guess = index
         while guess > .zero {
@@ -107,10 +111,10 @@ struct RaftLog: Sendable {
         unstable.append(entries)
     }
 
-    /// Appends what follows `previous`, from the first entry on that is not held already: entries
-    /// that agree stay, or a delayed message would cut off what came after it.
-    /// - Returns: the last index that is now known to agree; nil if the logs differ at `previous`,
-    ///   or if the sender contradicts what is committed.
+    /// Appends entries after `previous`, starting at the first one that is new or conflicts.
+    /// Matching entries are kept, so that a delayed message cannot truncate newer entries.
+    /// - Returns: The last index now known to match. Nil if the logs differ at `previous`, or if an
+    ///   entry conflicts with a committed one.
     mutating func append(_ entries: [Entry], after previous: SnapshotID) -> LogIndex? {
         guard contains(previous) else { return nil }
         #if CASECLUSTER_FAULTS
@@ -130,7 +134,7 @@ struct RaftLog: Sendable {
         return entries.last?.index ?? previous.index
     }
 
-    /// Moves the commit index up; false if it already is there.
+    /// Advances the commit index. Returns false if it is already at or past `index`.
     @discardableResult
     mutating func commit(to index: LogIndex) -> Bool {
         guard index > committed else { return false }
@@ -159,8 +163,8 @@ struct RaftLog: Sendable {
 
     // MARK: Applying
 
-    /// The last index that may be applied now; past what is durable only for a taker that writes
-    /// the entries of the same batch first.
+    /// Returns the last index that may be applied now. Set `beyondDurable` only if the driver
+    /// persists each batch's entries before it applies any.
     private func appliable(beyondDurable: Bool) -> LogIndex {
         #if CASECLUSTER_FAULTS
         if DeliberateFault.appliesBeforeDurable.isOn { return committed }
@@ -173,7 +177,7 @@ struct RaftLog: Sendable {
             && applying < appliable(beyondDurable: beyondDurable)
     }
 
-    /// What may be applied and was not handed out yet, within the bytes left.
+    /// Returns the next committed entries to apply, limited by the remaining byte budget.
     func nextCommitted(beyondDurable: Bool) -> [Entry] {
         guard hasNextCommitted(beyondDurable: beyondDurable) else { return [] }
         let next = entries(
@@ -185,8 +189,8 @@ struct RaftLog: Sendable {
         return next
     }
 
-    /// Notes that `entries` were handed out. Pauses when the outstanding bytes reach the limit, or
-    /// when the limit cut this batch short: nothing more until something has been applied.
+    /// Records that `entries` were given to the driver to apply. If the byte limit is reached or
+    /// truncated this batch, delivery pauses until the driver reports progress.
     mutating func accept(committed entries: [Entry], beyondDurable: Bool) {
         guard let last = entries.last?.index else { return }
         precondition(applying < last && last <= committed, "entries are handed out once, in order")
@@ -198,7 +202,8 @@ struct RaftLog: Sendable {
             applyingBytes >= applyingBytesMax || last < appliable(beyondDurable: beyondDurable)
     }
 
-    /// Notes what was applied; the payload bytes of the batches that are done with, counted once.
+    /// Advances the applied index. Returns the payload bytes of the batches that this call
+    /// completes.
     mutating func apply(through index: LogIndex) -> UInt64 {
         precondition(
             index >= applied && index <= committed,
@@ -217,7 +222,7 @@ struct RaftLog: Sendable {
         return payloadBytes
     }
 
-    /// Starts where an earlier run had arrived.
+    /// Restores the commit and applied indexes after a restart.
     mutating func resume(committed: LogIndex, applied: LogIndex) {
         self.committed = max(self.committed, committed)
         _ = apply(through: max(self.applied, applied))

@@ -1,68 +1,66 @@
 import ClusterPrimitives
 
-/// A view of a replica for people and metrics.
+/// A replica's current state, for diagnostics and metrics.
 package struct RaftStatus: Sendable {
     /// This replica's node.
     package var id: NodeID
     package var group: GroupID
-    /// The latest term it has seen.
+    /// The latest term that the replica has seen.
     package var term: Term
-    /// Whom it voted for.
+    /// The candidate that the replica voted for in this term.
     package var vote: NodeID
-    /// The leader, as far as known.
+    /// The current leader, or `NodeID.none` if it is unknown.
     package var lead: NodeID
-    /// Its part.
     package var role: RaftRole
-    /// Known to be held by a quorum.
+    /// The highest index known to be committed.
     package var commit: LogIndex
-    /// Applied by the state machine.
+    /// The highest index that the state machine has applied.
     package var applied: LogIndex
-    /// The log's end, durable or not.
+    /// The index of the last log entry, which may not be durable yet.
     package var lastIndex: LogIndex
-    /// Durable up to here.
+    /// The index of the last entry that is durable on this replica.
     package var durableIndex: LogIndex
-    /// Payload bytes in the leader's tail.
+    /// The size of the unapplied payloads in the leader's log.
     package var uncommittedBytes: UInt64
-    /// Reads that wait.
+    /// The number of reads waiting for a read index.
     package var readsPending: Int
-    /// Whom leadership is being handed to; `NodeID.none` if nobody.
+    /// The target of the current leadership transfer, or `NodeID.none`.
     package var transferee: NodeID
-    /// The membership.
+    /// The current membership.
     package var configuration: Configuration
-    /// This replica leads, and a quorum of its members has durably learnt that they are the members: whoever
-    /// leads after it needs nobody else, so that what those have who left may go. Before that they may be
-    /// needed: a voter that forgot that the change was committed asks them for their votes.
+    /// True on the leader once a quorum has durably recorded that the current membership is
+    /// committed. Only then may removed members delete their data. Until then, a voter that lost
+    /// the commit index may still need their votes.
     package var isMembershipSettled: Bool
-    /// What the leader knows of each member, ascending by id; empty elsewhere.
+    /// The replication progress of each member, sorted by ID. Empty unless this replica is the
+    /// leader.
     package var progress: [MemberProgress]
 
-    /// One member, as the leader sees it.
+    /// The leader's view of one member.
     package struct MemberProgress: Sendable {
-        /// The member.
         package var id: NodeID
-        /// How far it is.
         package var progress: Progress
     }
 }
 
-/// What a driver asks for with every batch of inputs. Unlike `RaftStatus` it costs nothing to put together.
+/// A subset of `RaftStatus` that is cheap enough for the driver to read after every batch of
+/// inputs.
 package struct RaftBrief: Sendable {
     /// The latest term seen.
     package var term: Term
-    /// The leader, as far as known.
+    /// The current leader, or `NodeID.none` if it is unknown.
     package var lead: NodeID
-    /// This replica's part.
     package var role: RaftRole
-    /// Known to be committed.
+    /// The highest index known to be committed.
     package var commit: LogIndex
-    /// Applied by the state machine.
+    /// The highest index that the state machine has applied.
     package var applied: LogIndex
-    /// The log's end, durable or not.
+    /// The index of the last log entry, which may not be durable yet.
     package var lastIndex: LogIndex
 }
 
 extension RaftCore {
-    /// The few facts that change with every step.
+    /// A cheap summary of the frequently changing state.
     package var brief: RaftBrief {
         RaftBrief(
             term: term,
@@ -74,19 +72,20 @@ extension RaftCore {
         )
     }
 
-    /// Who is taking over from this leader, which takes no proposals meanwhile; nil while nobody is.
+    /// The target of the current leadership transfer, or nil. The leader refuses proposals during a
+    /// transfer.
     package var successor: NodeID? { transferee == .none ? nil : transferee }
 
-    /// More is committed than may be handed out at once: the rest waits until some of it has been applied.
+    /// Whether delivery of committed entries is paused until the state machine applies some of
+    /// those already delivered.
     package var waitsForApply: Bool { log.applyPaused }
 
-    /// The membership in force here.
+    /// The membership currently in effect on this replica.
     package var membership: Configuration { configuration }
 
     /// A received snapshot that has not been reported as installed; nil if there is none.
     package var snapshotUnderWay: SnapshotID? { log.unstable.snapshot?.id }
 
-    /// What the replica looks like now.
     package var status: RaftStatus {
         RaftStatus(
             id: id,

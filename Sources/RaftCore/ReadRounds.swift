@@ -1,17 +1,16 @@
 import ClusterPrimitives
 
-/// The reads that wait on a leader, and the rounds of heartbeats that confirm that it still leads.
+/// Tracks a leader's pending reads and the heartbeat rounds that confirm its leadership.
 ///
-/// One round serves all reads that had arrived when it was sent; a read never joins a round that
-/// was sent before it arrived, because the answers to that one say nothing about the time since. A
-/// quorum that has answered round `n` has confirmed every round up to `n`, so a lost heartbeat is
-/// made good by the next.
+/// A round serves all reads that arrived before it was sent. A later read cannot join it, because
+/// the responses do not prove leadership at that later time. A quorum's response to round `n` also
+/// confirms all earlier rounds, so the next heartbeat makes up for a lost one.
 struct ReadRounds: Sendable {
-    /// The number of a round, from 1 on within one leadership.
+    /// A round number. Numbering starts at 1 each time the replica becomes leader.
     struct Round: Comparable, Sendable {
         let number: UInt64
 
-        /// As it travels in a heartbeat.
+        /// The round number, encoded as a heartbeat's context.
         var context: [UInt8] {
             var writer = ByteWriter()
             writer.write(fixed: number)
@@ -24,25 +23,27 @@ struct ReadRounds: Sendable {
     struct Read: Sendable {
         var from: NodeID
         var context: [UInt8]
-        /// The commit index when it arrived.
+        /// The commit index when the read arrived.
         var index: LogIndex
     }
 
-    /// Arrived before the leader had committed in its term: their index isn't known yet.
+    /// Reads that arrived before the leader committed an entry in its term. Their read index is not
+    /// known yet.
     private var postponed: [Read] = []
-    /// Arrived after the newest round was sent.
+    /// Reads that arrived after the newest round was sent.
     private var waiting: [Read] = []
     private var underWay: [(round: Round, reads: [Read])] = []
     private var newest = Round(number: 0)
-    /// The newest round that each member has answered. Looked up, never walked.
+    /// The newest round that each member has acknowledged. It is never iterated, so its order does
+    /// not affect determinism.
     private var answered: [NodeID: UInt64] = [:]
 
-    /// Reads that wait for anything.
+    /// The total number of pending reads.
     var count: Int {
         postponed.count + waiting.count + underWay.reduce(0) { $0 + $1.reads.count }
     }
 
-    /// The round that heartbeats have to carry; nil while none is under way.
+    /// The round to include in heartbeats, or nil if no round is in flight.
     var latestRound: Round? { underWay.isEmpty ? nil : newest }
 
     mutating func postpone(_ read: Read) { postponed.append(read) }
@@ -54,7 +55,7 @@ struct ReadRounds: Sendable {
 
     mutating func add(_ read: Read) { waiting.append(read) }
 
-    /// Gives the reads that wait a round of their own; nil if none does.
+    /// Starts a new round for the waiting reads. Returns nil if no read is waiting.
     mutating func startRound() -> Round? {
         guard !waiting.isEmpty else { return nil }
         newest = Round(number: newest.number + 1)
@@ -63,8 +64,8 @@ struct ReadRounds: Sendable {
         return newest
     }
 
-    /// Takes a heartbeat's answer and gives the reads that are confirmed by it. The leader itself,
-    /// `own`, answers at once.
+    /// Records a heartbeat response and returns the reads that it confirms. The leader, `own`,
+    /// counts as having acknowledged every round.
     mutating func answer(
         from peer: NodeID,
         context: [UInt8],

@@ -1,13 +1,13 @@
 import ClusterPrimitives
 
-/// A state that replaces the log up to `id.index`.
+/// A state machine snapshot that replaces the log up to `id.index`.
 package struct Snapshot: Hashable, Sendable {
-    /// Which state.
+    /// The index and term of the last entry that the snapshot includes.
     package var id: SnapshotID
-    /// The membership in force there.
+    /// The membership at `id.index`.
     package var configuration: Configuration
-    /// Where the receiver gets the state from, or the state itself where it is small. Opaque to the
-    /// core.
+    /// The location of the snapshot data, or the data itself if it is small. The core does not
+    /// interpret it.
     package var reference: [UInt8]
 
     package init(id: SnapshotID, configuration: Configuration, reference: [UInt8] = []) {
@@ -18,32 +18,30 @@ package struct Snapshot: Hashable, Sendable {
 }
 
 extension SnapshotID {
-    /// Before the first entry.
+    /// The position before the first log entry.
     package static let zero = SnapshotID(index: .zero, term: .zero)
 }
 
 extension SnapshotID: BinaryCodable {
-    /// Index, term.
+    /// Writes the index, then the term.
     public func encode(to writer: inout ByteWriter) {
         writer.write(index)
         writer.write(term)
     }
 
-    /// Reads what `encode` wrote.
+    /// Decodes a value written by `encode(to:)`.
     public init(from reader: inout ByteReader) throws(DecodingFault) {
         self.init(index: try reader.value(), term: try reader.value())
     }
 }
 
 extension Snapshot: BinaryCodable {
-    /// Name, configuration, reference.
     package func encode(to writer: inout ByteWriter) {
         writer.write(id)
         writer.write(configuration)
         writer.write(reference)
     }
 
-    /// Reads what `encode` wrote.
     package init(from reader: inout ByteReader) throws(DecodingFault) {
         self.init(
             id: try reader.value(),

@@ -1,18 +1,18 @@
 import ClusterPrimitives
 
-/// The part of the log that storage has not yet confirmed: waiting to be taken, or taken and being
-/// written.
+/// The part of the log that storage has not confirmed as durable. Its entries are waiting for the
+/// driver or are being written.
 ///
-/// It keeps what was taken until storage confirms it, and is read before storage: an append that is
-/// still under way must never be seen half-way.
+/// Entries stay here until storage confirms them. Reads check here before storage, so they never
+/// see a partly written append.
 ///
-/// Invariants: `entries` begin at `offset`; `offset <= taken <= offset + entries.count`.
+/// Invariants: `entries` begin at `offset`, and `offset <= taken <= offset + entries.count`.
 struct UnstableLog: Sendable {
     private(set) var entries: ArraySlice<Entry> = []
-    /// The index of the first of `entries`; storage is confirmed below it. It may lie below
-    /// storage's last index: the next write truncates there.
+    /// The index of the first element of `entries`. All earlier entries are durable. If it is below
+    /// storage's last index, the next write truncates storage there.
     private(set) var offset: LogIndex
-    /// Entries below this were taken.
+    /// Entries below this index have been given to the driver to write.
     private(set) var taken: LogIndex
     private(set) var snapshot: Snapshot?
     private(set) var snapshotTaken = false
@@ -31,14 +31,14 @@ struct UnstableLog: Sendable {
         return position(of: index).map { entries[$0].term }
     }
 
-    /// What was not taken yet.
+    /// The entries not yet given to the driver to write.
     var nextEntries: ArraySlice<Entry> {
         entries.dropFirst(Int(taken.rawValue - offset.rawValue))
     }
 
     var nextSnapshot: Snapshot? { snapshotTaken ? nil : snapshot }
 
-    /// Notes that everything was handed out for writing.
+    /// Records that all entries and the snapshot were given to the driver to write.
     mutating func take() {
         if let last = entries.last { taken = last.index.next }
         snapshotTaken = snapshot != nil
@@ -65,8 +65,8 @@ struct UnstableLog: Sendable {
         entries.append(contentsOf: fresh)
     }
 
-    /// Drops what storage holds now. Ignored unless the entry is the very one that is held: it may
-    /// have been replaced while it was being written.
+    /// Drops the entries through `last`, which are now durable. Does nothing unless index and term
+    /// match, because the entry may have been replaced during the write.
     mutating func confirm(_ last: SnapshotID) {
         guard last.index >= offset, term(at: last.index) == last.term else { return }
         entries = ArraySlice(entries.dropFirst(Int(last.index.rawValue - offset.rawValue) + 1))

@@ -1,36 +1,40 @@
 import ClusterPrimitives
 
-/// One look at another node's clock. A value: the shell reads the clocks.
+/// One sample of a peer's clock. This type never reads a clock itself: the caller supplies all
+/// times.
 package struct ClockReading: Hashable, Sendable {
-    /// Whose clock.
+    /// The node whose clock was sampled.
     package var node: NodeID
-    /// How far it is ahead of this node's, as seen in the middle of the exchange.
+    /// How far the peer's clock is ahead of the local clock, estimated at the midpoint of the round
+    /// trip.
     package var offset: TimeSpan
-    /// By how much that may be wrong, in milliseconds: half of the exchange's time.
+    /// The maximum error of `offset`, which is half the round-trip time.
     package var uncertaintyMilliseconds: Int64
-    /// When the answer came, by this node's monotonic clock in milliseconds.
+    /// The local monotonic time at which the response arrived, in milliseconds.
     package var takenAt: Int64
-    /// What this node's clock showed then.
+    /// The local wall-clock time at `takenAt`.
     package var wall: Timestamp
-    /// What the other clock showed at the first of the readings since when it has run on without a jump. A judge that
-    /// takes the reading sets it, and `watchedSince`, from those before.
+    /// The first sample of the peer's clock since its last jump. `ClockJudge` carries this and
+    /// `watchedSince` over from earlier readings.
     private var steadyFrom: Course
-    /// Since when the clock has been looked at without a pause; as `takenAt`.
+    /// The local monotonic time, in milliseconds, since which the peer's clock has been sampled
+    /// without a gap.
     private var watchedSince: Int64
 
-    /// By how much two clocks may differ at all, in milliseconds: whatever a peer shows, sums of it don't overflow.
+    /// Offsets are clamped to this value, so that arithmetic cannot overflow whatever time a peer
+    /// reports.
     static let offsetMaxMilliseconds: Int64 = 1 << 52
 
-    /// Where a clock stood at an instant of this node's monotonic clock.
+    /// The time that a clock showed at a given local monotonic time.
     private struct Course: Hashable {
         var shown: Timestamp
         var at: Int64
         var uncertaintyMilliseconds: Int64
     }
 
-    /// From one exchange: this node asked at `sentAt`, the other one answered with `peerWall`, the answer came
-    /// at `receivedAt`, when this node's clock showed `wall`. Both instants are this node's monotonic clock's,
-    /// in milliseconds.
+    /// Creates a reading from one request and response. `peerWall` is the time that the peer
+    /// reported, and `wall` is the local time when the response arrived. `sentAt` and `receivedAt`
+    /// are local monotonic times in milliseconds.
     package init(
         node: NodeID,
         peerWall: Timestamp,
@@ -54,7 +58,7 @@ package struct ClockReading: Hashable, Sendable {
         watchedSince = receivedAt
     }
 
-    /// Of this node's own clock, which nobody has to be asked for.
+    /// Creates a reading of the local clock.
     fileprivate init(own wall: Timestamp, at monotonic: Int64) {
         self.init(
             node: NodeID(0),
@@ -65,21 +69,23 @@ package struct ClockReading: Hashable, Sendable {
         )
     }
 
-    /// How far the other clock is ahead at `monotonic`, in milliseconds, when this node's shows `wall`: what the
-    /// latter did since then against the monotonic one is taken off. The other one is taken to run on.
+    /// Returns how many milliseconds the peer's clock is ahead at the given local wall and
+    /// monotonic times. It corrects for any jump or drift of the local wall clock since the
+    /// reading, and assumes that the peer's clock ran steadily.
     func offset(wall: Timestamp, monotonic: Int64) -> Int64 {
         let gained = (wall - self.wall).milliseconds - (monotonic - takenAt)
         return offset.milliseconds - gained
     }
 
-    /// Takes over what an earlier reading of the same clock knew of its course.
+    /// Carries over the history from an earlier reading of the same clock.
     fileprivate mutating func follow(_ earlier: ClockReading) {
         watchedSince = earlier.watchedSince
         if goesOn(from: earlier) { steadyFrom = earlier.steadyFrom }
     }
 
-    /// Whether the clock went on as this node's monotonic one did, as far as can be told, from where `earlier` says that
-    /// it has run on from. Not from `earlier` itself: a clock that stands still is off by little between two looks.
+    /// Whether the clock has kept pace with the local monotonic clock since `earlier.steadyFrom`,
+    /// within tolerance. Comparing only consecutive readings would miss a stopped clock, which
+    /// loses little time between two samples.
     fileprivate func goesOn(from earlier: ClockReading) -> Bool {
         let start = earlier.steadyFrom
         let gained = (wall + offset - start.shown).milliseconds - (takenAt - start.at)
@@ -87,28 +93,33 @@ package struct ClockReading: Hashable, Sendable {
         return abs(gained) - uncertainty <= TimeKeeper.jumpToleranceMilliseconds
     }
 
-    /// For how long it has run on without a jump, in milliseconds.
+    /// How long the clock has run without a jump.
     fileprivate var steadyMilliseconds: Int64 { takenAt - steadyFrom.at }
-    /// For how long it has been looked at, in milliseconds.
+    /// How long the clock has been sampled without a gap.
     fileprivate var watchedMilliseconds: Int64 { takenAt - watchedSince }
 }
 
-/// What the clocks of a group's voters say about this node's.
+/// The result of comparing the local clock with the clocks of a group's voters.
 package enum ClockVerdict: Hashable, Sendable {
-    /// Too few were seen of late to say anything.
+    /// There are too few recent readings to decide.
     case unknown
-    /// A majority was seen, and no majority agrees: some are away and one of the others is wrong, nobody knows which.
-    /// Who knew the time before goes by its monotonic clock. By how much each clock is ahead that has been seen to run
-    /// on for a while, ascending: one that is wrong for a moment must not be followed for ever. Empty while that is not
-    /// known of all.
+    /// A majority of clocks was sampled, but no majority agrees: some nodes are unreachable, and it
+    /// is unclear which remaining clock is wrong. A node that already knew the time advances it by
+    /// its monotonic clock.
+    ///
+    /// `clocks` holds the offsets of the steady clocks, in ascending order, so that a briefly wrong
+    /// clock is not followed forever. It is empty until the steadiness of every sampled clock is
+    /// known.
     case unsettled(clocks: [TimeSpan])
-    /// Within the bound. Time is the median: this node's clock plus `median`.
+    /// The local clock is within the bound. The agreed time is the local time plus `median`.
     case sound(median: TimeSpan)
-    /// Off by more than the bound: this node should not lead. `median` is how far the others are ahead.
+    /// The local clock is off by more than the bound, so this node should not lead. `median` is how
+    /// far the other clocks are ahead.
     case off(median: TimeSpan)
 
-    /// What to go by where several groups were asked: the first one in which a majority agrees, else the first that
-    /// saw one, and of those one that names clocks. Takes no more of them than it needs.
+    /// Picks the best verdict among several groups. Returns the first `sound` or `off` verdict
+    /// without evaluating the rest. Otherwise returns the first `unsettled` verdict, preferring one
+    /// with non-empty `clocks`.
     package static func best(of verdicts: some Sequence<ClockVerdict>) -> ClockVerdict {
         var best = ClockVerdict.unknown
         for verdict in verdicts {
@@ -123,30 +134,30 @@ package enum ClockVerdict: Hashable, Sendable {
     }
 }
 
-/// Judges this node's clock by the median of the voters'.
+/// Checks the local clock against the median of the voters' clocks.
 ///
-/// Why the median: it lies between two right clocks as long as most are right, so that one wrong clock, this
-/// one or another, neither moves it far nor is followed.
+/// While most clocks are correct, the median lies between two correct clocks. A single wrong clock,
+/// local or remote, therefore cannot move it far.
 package struct ClockJudge: Sendable {
-    /// How far from the median a leader's clock may be, in milliseconds. A second: ten times what NTP leaves
-    /// on a bad day, and nothing to a due time that is days away.
+    /// The maximum distance of a leader's clock from the median. One second is ten times the error
+    /// of a poor NTP sync, and negligible for due times that are days away.
     package static let boundMilliseconds: Int64 = 1_000
-    /// The age at which a reading says nothing any more, in milliseconds: several exchanges were lost.
+    /// Readings older than this are ignored. At this age, several samples in a row have been lost.
     package static let ageMaxMilliseconds: Int64 = 10_000
-    /// A reading that is less certain than this, in milliseconds, counts only where there is no better one of
-    /// the same node that is young enough.
+    /// A reading with a higher uncertainty is used only if the same node has no recent reading that
+    /// is more precise.
     package static let uncertaintyMaxMilliseconds: Int64 = 250
-    /// For how long a clock that keeps jumping is waited for, in milliseconds, before others are gone by.
+    /// How long to wait for a jumping clock to become steady before using the other clocks without
+    /// it.
     package static let jumpingMaxMilliseconds: Int64 = 6_000
 
     private var readings: [ClockReading] = []
     /// This node's own clock, as of the last reading.
     private var own: ClockReading?
 
-    /// Has seen no clock yet.
     package init() {}
 
-    /// Takes a reading over; of each node the newest counts that is certain enough.
+    /// Records a reading. For each node, the newest sufficiently precise reading is kept.
     package mutating func take(_ reading: ClockReading) {
         var reading = reading
         takeOwn(at: reading)
@@ -171,8 +182,9 @@ package struct ClockJudge: Sendable {
         own = now
     }
 
-    /// Which of a group's clocks have run on for as long as a jump must be seen to be believed. None before that is
-    /// known of each; one that keeps jumping is left out in time, unless all do.
+    /// Returns the sorted offsets of the voters' clocks that have not jumped for
+    /// `TimeKeeper.jumpConfirmMilliseconds`. The result is empty while any clock needs more
+    /// observation. A clock that keeps jumping is eventually excluded, unless all clocks do.
     private func steadyClocks(
         of voters: [NodeID],
         own id: NodeID,
@@ -205,11 +217,13 @@ package struct ClockJudge: Sendable {
         monotonic - reading.takenAt <= Self.ageMaxMilliseconds
     }
 
-    /// The verdict for a group of these voters, at `monotonic` milliseconds, when this node's clock shows `wall`.
-    /// That clock is one of them where the node votes; a majority must have been seen.
+    /// Checks the local clock against the clocks of `voters`, at the given wall time and monotonic
+    /// time in milliseconds. The local clock counts if this node is a voter. A verdict needs
+    /// readings from a majority.
     ///
-    /// Of an even number the lower middle counts: time that is late closes nothing early. A clock is off when it
-    /// surely is: a slow link must not look like a wrong clock.
+    /// With an even number of clocks, the lower median is used, so that nothing expires early. A
+    /// clock is reported as off only if the measurement uncertainty cannot explain the difference,
+    /// so a slow link does not look like a wrong clock.
     package func verdict(
         own: NodeID,
         voters: [NodeID],
@@ -243,10 +257,12 @@ package struct ClockJudge: Sendable {
             ? .off(median: span) : .sound(median: span)
     }
 
-    /// Which of several clocks to go by where no majority agrees and nothing is known from before: the earliest that is
-    /// not behind what stands in a log, `floor`, since most clocks had reached that; else the latest. A clock that is
-    /// right may be behind what another right one wrote, by the bound. Each is ahead of `wall` by one of `clocks`,
-    /// ascending; nil where there are none.
+    /// Chooses a clock when no majority agrees and no earlier time is known. `clocks` holds offsets
+    /// from `wall` in ascending order. Returns nil if it is empty.
+    ///
+    /// `floor` is a time from the log, which most clocks had already reached. The result is the
+    /// earliest clock that is not behind `floor`, or otherwise the latest clock. The comparison
+    /// allows for `boundMilliseconds`, because correct clocks may differ by that much.
     package static func guess(
         among clocks: [TimeSpan],
         wall: Timestamp,
@@ -256,8 +272,9 @@ package struct ClockJudge: Sendable {
         return clocks.first { wall + $0 >= floor } ?? clocks.last
     }
 
-    /// The nodes whose clocks are surely within the bound of the median, which is `median` ahead of this node's
-    /// clock: who else leads may give leadership to them. Arguments as those of `verdict`.
+    /// Returns the nodes whose clocks are certainly within the bound of the median, so that they
+    /// may receive leadership. `median` is an offset from the local clock. The other arguments are
+    /// the same as for `verdict`.
     package func agreeing(
         with median: TimeSpan,
         wall: Timestamp,

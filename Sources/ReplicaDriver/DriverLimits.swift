@@ -1,54 +1,62 @@
-/// The limits of one replica's driver. Times are in ticks, whatever the shell lets a tick be.
+/// The limits of one replica's driver. Times are in ticks, and the driver's owner defines the
+/// length of a tick.
 package struct DriverLimits: Sendable {
-    /// Proposals made here that have no result yet; more are refused as overload.
-    package var proposalsMax = 4_096
-    /// Bytes of payload gathered for one `flush`; more are refused as overload. A single one always fits.
-    /// As large as the core's uncommitted tail: what is above it would be refused there, all together.
-    package var proposalBytesMax = 64 << 20
-    /// Bytes of one payload; a larger one is refused, because the log takes no such record.
-    package var payloadBytesMax = 2 << 20
-    /// Reads that wait for their round, and as many that wait for the store to be there; more are refused as
+    /// The maximum number of local proposals that await a result. Further proposals are refused as
     /// overload.
+    package var proposalsMax = 4_096
+    /// The maximum payload bytes batched for one `flush`. Further proposals are refused as
+    /// overload, but the first is always accepted. It equals the core's limit on uncommitted bytes,
+    /// above which the core would refuse the whole batch.
+    package var proposalBytesMax = 64 << 20
+    /// The maximum size of one payload. The log cannot store a larger record.
+    package var payloadBytesMax = 2 << 20
+    /// The maximum number of reads waiting for a quorum round and, separately, of reads waiting for
+    /// the store to catch up. Further reads are refused as overload.
     package var readsMax = 8_192
 
-    /// Bytes of payload that the log keeps below the store's checkpoint, so that a follower that was away for
-    /// a moment catches up by the log. A group of one keeps none.
+    /// The payload bytes that the log retains before the store's checkpoint, so that a briefly
+    /// absent follower can catch up without a snapshot. A single-member group retains nothing.
     package var retainedBytes = 16 << 20
-    /// Entries kept so at most: small ones cost more by their number than by their bytes.
+    /// The maximum number of entries retained before the checkpoint. For small entries, the count
+    /// costs more than the bytes.
     package var retainedEntries = 65_536
-    /// Bytes kept so for a member that is there and behind, before it is left to a snapshot. Bounds memory; four
-    /// times what is kept in any case.
+    /// The maximum log bytes retained for an active but lagging member. A member that lags further
+    /// needs a snapshot. This bounds memory, and is four times `retainedBytes`.
     package var heldBytesMax = 64 << 20
-    /// Bytes kept so for a member while a snapshot is on its way to it, and for `progressTicksMax` behind that: what
-    /// comes in while a large store travels. Less, and the next snapshot would follow for ever. A node sends and takes
-    /// two at a time.
+    /// The maximum log bytes retained for a member during a snapshot transfer and for
+    /// `progressTicksMax` afterwards. It must cover the writes that arrive while a large store is
+    /// transferred, or the member would need one snapshot after another. A node sends and receives
+    /// two snapshots at a time.
     package var heldForSnapshotBytesMax = 512 << 20
-    /// Ticks without progress after which nothing is kept for a member any more: a minute of the server's.
+    /// The leader stops retaining extra entries for a member that makes no progress for this many
+    /// ticks (one minute on the server).
     package var progressTicksMax: UInt64 = 2_400
 
-    /// Whether followers learn what is committed with the next entries, or a tick later at most, instead of at once
-    /// by a message of its own: see `ReplicaDriver.holdNotices`.
+    /// Whether a new commit index is delayed by up to one tick, so that the next append can carry
+    /// it instead of a separate message. See `ReplicaDriver.holdNotices`.
     package var noticesAreHeld = true
 
-    /// After so many ticks without a receipt a leader's disk counts as stalled: it hands leadership over,
-    /// since its heartbeats would keep others from taking it while it can acknowledge nothing. Three seconds
-    /// of the server's ticks: a disk that is only slow is mostly slow for the other replicas as well.
+    /// A leader transfers leadership if its disk completes no write for this many ticks. Otherwise
+    /// its heartbeats would prevent an election while it cannot acknowledge anything. The default,
+    /// three seconds on the server, tolerates a merely slow disk, because the other replicas' disks
+    /// are then usually slow too.
     package var stalledWriteTicks = 120
-    /// For so many ticks the member that is to lead has to be fit before leadership goes back to it: five seconds of
-    /// the server's.
+    /// How long the preferred leader must be healthy before leadership returns to it (five seconds
+    /// on the server).
     package var returnTicks = 200
-    /// Between the first two times, where it did not keep it; twice as long each time, at most `returnPauseMax`.
+    /// The initial delay, in ticks, before returning leadership again to a preferred leader that
+    /// did not keep it. It doubles each time, up to `returnPauseMax`.
     package var returnPauseMin = 400
-    /// Ten minutes of the server's ticks.
+    /// The maximum delay between leadership returns, in ticks (ten minutes on the server).
     package var returnPauseMax = 24_000
-    /// A node's groups give leadership back one after the other, so many ticks apart.
+    /// Staggers the leadership returns of a node's groups by this many ticks.
     package var returnTicksApart = 10
-    /// A copy that nobody was sent for so many ticks goes: it takes as much disk as the store.
+    /// A snapshot that is not sent for this many ticks is deleted, because it uses as much disk
+    /// space as the store.
     package var snapshotUnusedTicks = 400
-    /// Ticks before a copy that could not be made is asked for again, and before one that did not arrive is sent
-    /// again: a receiver whose disk is full must not be sent the same file without end.
+    /// The delay before retrying after a snapshot could not be created or delivered. It avoids
+    /// continuously resending a file to a receiver whose disk is full.
     package var snapshotRetryTicks = 40
 
-    /// The defaults.
     package init() {}
 }

@@ -1,20 +1,22 @@
 import ClusterPrimitives
 import RaftCore
 
-/// The next step of a group's leader on the way from the members that the group has to those that it
-/// should have.
+/// Computes the leader's next step from the group's current membership towards the desired
+/// membership.
 ///
-/// Newcomers learn first; when all that should vote hold nearly everything, one joint change gives and takes
-/// votes together; who then has no part left goes. Each step is derived anew from what is in force, so
-/// that any leader can go on where another ended, and none ever lowers the number of replicas that are there.
+/// New nodes join as learners. Once all future voters have caught up, one joint change promotes and
+/// retires voters together. Unwanted nodes are removed last. Each step depends only on the current
+/// configuration, so any leader can continue the move, and replicas are added before any are
+/// removed.
 package enum MembershipMove {
-    /// Derives the change to propose now.
+    /// Returns the next membership change to propose.
     /// - Parameters:
-    ///   - status: the leader's own.
-    ///   - voters: who should vote; empty means that nobody knows, and nothing is done.
-    ///   - learners: who should follow without a vote.
-    /// - Returns: nil if the group is as it should be, or has to wait for a newcomer or for the end of a
-    ///   joint change.
+    ///   - status: The leader's status.
+    ///   - voters: The desired voters. An empty list means that they are unknown, so nothing
+    ///     changes.
+    ///   - learners: The desired learners.
+    /// - Returns: Nil if the membership is as desired, a new member is still catching up, or a
+    ///   joint change is in progress.
     package static func next(
         _ status: RaftStatus,
         voters: [NodeID],
@@ -40,7 +42,7 @@ package enum MembershipMove {
         return now.learners.first { !wanted.contains($0) }.map { single(.remove, $0) }
     }
 
-    /// It answers, and its vote would hold nothing up.
+    /// Whether the node is active and caught up, so that making it a voter would not delay commits.
     package static func mayVote(_ node: NodeID, _ status: RaftStatus) -> Bool {
         status.isCaughtUp(node) == true
             && status.progress.contains { $0.id == node && $0.progress.recentActive }

@@ -1,37 +1,37 @@
-/// When a leader gives leadership back to the member that is to lead.
+/// Decides when a leader returns leadership to the group's preferred leader.
 ///
-/// After elections whoever stayed leads everything, and goes on doing so when the others are back. Leadership goes
-/// back to a member that has been fit for a while: it answers, and keeps up. One that doesn't keep leadership,
-/// because its disk or its clock makes it hand over again, is given it less and less often, until it has led for
-/// long once.
+/// After a failure, the surviving nodes lead all groups, and would keep them after the other nodes
+/// recover. Leadership therefore returns once the preferred leader has been responsive and caught
+/// up for a while. If it keeps giving up leadership, because of its disk or clock, returns back off
+/// exponentially. A long period as leader resets the backoff.
 ///
-/// Rejected: campaigns of whoever should lead. A leader that is displaced fails what it is at; one that hands over
-/// finishes it.
+/// The preferred leader does not simply campaign: a deposed leader fails its in-flight requests,
+/// whereas a transfer lets them finish.
 struct PreferredLeader {
-    /// How the member that is to lead is, as of one tick.
+    /// The preferred leader's condition at one tick.
     enum Standing {
         case leads
-        /// This replica leads; the member answered lately and keeps up.
+        /// This replica leads, and the preferred leader is caught up and has responded recently.
         case fit
-        /// It keeps up, but was not heard of since the last check of the quorum.
+        /// The preferred leader is caught up, but has not responded since the last quorum check.
         case silent
-        /// It doesn't keep up, or has no vote.
+        /// The preferred leader is lagging or is not a voter.
         case unfit
     }
 
-    /// For how many ticks the member has to be fit.
+    /// The number of ticks for which the preferred leader must be `fit` before leadership returns.
     private let fitTicksMin: Int
-    /// Between two returns, after the first one; doubled with each.
+    /// The initial delay between two leadership returns, in ticks. It doubles after each return.
     private let pauseMin: Int
     private let pauseMax: Int
-    /// It is not fit any more after so many ticks of silence.
+    /// `fitTicks` is reset if the preferred leader does not respond for more than this many ticks.
     private let silentTicksMax: Int
     private var pause = 0
     private var fitTicks = 0
     private var silentTicks = 0
-    /// Since the last return, counted up to the longest pause.
+    /// Ticks since the last leadership return, capped at `pauseMax`.
     private var sinceReturn = 0
-    /// For so long the member has led without a break, counted up to the longest pause.
+    /// Consecutive ticks for which the preferred leader has led, capped at `pauseMax`.
     private var ledTicks = 0
 
     init(fitTicks: Int, pauseMin: Int, pauseMax: Int, silentTicksMax: Int) {
@@ -41,10 +41,10 @@ struct PreferredLeader {
         self.silentTicksMax = silentTicksMax
     }
 
-    /// One tick has passed.
-    /// - Parameter standing: of the member that is to lead; nil where a third one leads, or nobody does, or this
-    ///   replica is to lead itself.
-    /// - Returns: whether leadership goes back now.
+    /// Advances by one tick.
+    /// - Parameter standing: The preferred leader's condition. Nil if a third node leads, there is
+    ///   no leader, or this replica is the preferred leader.
+    /// - Returns: Whether to transfer leadership now.
     mutating func tick(_ standing: Standing?) -> Bool {
         sinceReturn = min(sinceReturn + 1, pauseMax)
         ledTicks = standing == .leads ? min(ledTicks + 1, pauseMax) : 0

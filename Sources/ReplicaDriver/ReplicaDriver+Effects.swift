@@ -1,15 +1,15 @@
 import ClusterPrimitives
 import RaftCore
 
-/// From the core's effects to the ports, in the order that stands at their type.
+/// Performs the core's effects through the ports, in the order documented on `Effects`.
 extension ReplicaDriver {
-    /// Performs what the inputs since the last call led to. Call it after each batch of inputs.
+    /// Performs the effects of all inputs since the last call. Call it after each batch of inputs.
     package mutating func flush() {
         proposeGathered()
         startRound()
         while let effects = raft.takeEffects() { perform(effects) }
         updateLeadership()
-        // A round that was answered at once may have left the next one waiting.
+        // If a read round has just completed, more reads may be waiting for the next round.
         startRound()
         while let effects = raft.takeEffects() { perform(effects) }
     }
@@ -82,8 +82,10 @@ extension ReplicaDriver {
         for message in messages where message.kind == .snapshot { sendCopy(message) }
     }
 
-    /// A heartbeat's commit index is what its receiver holds of it. Who reads there has to know what it lacks. A
-    /// leader who has not committed in its term knows less than its predecessor, and says nothing.
+    /// Stores the leader's real commit index in each heartbeat's `index`, so that followers can
+    /// tell how stale they are. The `commit` field cannot serve, because it is capped at what the
+    /// follower has. A leader that has not committed in its term omits the index, because it may be
+    /// outdated.
     private func sayingCommit(_ messages: [Message]) -> [Message] {
         guard messages.contains(where: { $0.kind == .heartbeat }), raft.hasCommittedInTerm else {
             return messages
@@ -103,7 +105,8 @@ extension ReplicaDriver {
         for entry in entries {
             var item = DeliveredEntry(entry: entry, ticket: takeTicket(for: entry))
             if entry.kind == .configurationChange {
-                // In force from here: it is committed and durable, and the store keeps it with this index.
+                // The change takes effect now, because it is committed and durable. The store saves
+                // the new configuration with this index.
                 item.entry.configuration = raft.applyConfigurationChange(entry).encodedBytes
                 hasChangedMembership = true
             }
@@ -112,8 +115,8 @@ extension ReplicaDriver {
         ports.apply(delivered)
     }
 
-    /// The ticket that waits for this entry. Tickets below it, or of another term, wait for entries that a
-    /// newer leader has replaced.
+    /// Removes and returns the ticket that waits for this entry. Fails tickets with a lower index
+    /// or a different term, because a newer leader has replaced their entries.
     private mutating func takeTicket(for entry: Entry) -> Ticket? {
         while pendingStart < pending.count {
             let first = pending[pendingStart]
@@ -153,9 +156,11 @@ extension ReplicaDriver {
         let lost = leadership.leader == id && (now.leader != id || now.term != leadership.term)
         leadership = now
         if lost || now.leader == nil { failReads(.notLeader(leader: now.leader)) }
-        // Granted, but its store may hang, and others' do not.
+        // Also fail reads that only wait for the local store. It may be stalled, while other
+        // replicas can serve them.
         if lost { failGrantedReads(.notLeader(leader: now.leader)) }
-        // Whether they are carried out is the next leader's to say, and may take for ever to be known here.
+        // The next leader decides whether pending proposals commit. This replica might never find
+        // out, so their outcome is reported as unknown.
         #if CASECLUSTER_FAULTS
         if DeliberateFault.answersOtherTerm.isOn { return ports.leadershipChanged(now) }
         #endif

@@ -1,17 +1,17 @@
 import ClusterPrimitives
 import RaftCore
 
-/// What says nothing but how far is committed: it is held for what follows it, a tick at most.
+/// Delays messages and writes that carry only a new commit index by up to one tick, so that the
+/// next append can carry the index instead.
 ///
-/// Why: a commit index follows each entry on its own, in a message to each follower, an answer to that, and a
-/// write at each replica, though nobody waits for any of it: the next entries carry it along. With one
-/// command under way that was half of all that a group's replicas said and did.
+/// Otherwise each commit causes an extra message, response and write per replica, which no caller
+/// waits for. With one command in flight, that was half of a group's messages and work.
 ///
-/// Nothing that is held may be needed for anything but speed: a message that is late, or that gives way to a newer
-/// one, is one that a network might have lost, and a commit index that is not written is one that a crash
-/// takes away.
+/// Correctness must never depend on delayed data. A delayed or replaced message is equivalent to
+/// network loss, and an unwritten commit index is equivalent to one lost in a crash.
 extension ReplicaDriver {
-    /// What is to be sent now: everything but appends that carry nothing, unless followers wait for them.
+    /// Returns the messages to send now. Empty appends are held back, unless a follower read is
+    /// waiting for the commit index.
     mutating func holdNotices(of messages: [Message]) -> [Message] {
         guard limits.noticesAreHeld, !noticesAreAwaited else { return messages }
         guard messages.contains(where: { $0.kind == .append }) else { return messages }
@@ -19,7 +19,7 @@ extension ReplicaDriver {
         now.reserveCapacity(messages.count)
         for message in messages {
             if message.kind == .append {
-                // What came before it says less than this one, whether it is held or sent.
+                // This append supersedes any held append for the same follower.
                 notices.removeAll { $0.to == message.to }
                 if message.entries.isEmpty {
                     notices.append(message)
@@ -31,14 +31,14 @@ extension ReplicaDriver {
         return now
     }
 
-    /// Somebody is about to read at another replica, which must know how far is committed: until the next tick
-    /// nothing is held.
+    /// Sends the held commit updates and stops holding them until the next tick. A read on another
+    /// replica is about to need the commit index.
     mutating func awaitNotices() {
         noticesAreAwaited = true
         sendNotices()
     }
 
-    /// What has been held for long enough: a tick has passed.
+    /// Sends the held commit updates and writes the pending commit index. Called on every tick.
     mutating func tellHeld() {
         noticesAreAwaited = false
         sendNotices()
@@ -53,12 +53,12 @@ extension ReplicaDriver {
         let held = notices
         notices = []
         let status = raft.brief
-        // Another term's leader has said something else by now.
+        // Drop the held messages if this replica no longer leads in their term.
         guard status.role == .leader, held[0].term == status.term else { return }
         ports.send(held)
     }
 
-    /// The hard state that the log was not told, if it still holds.
+    /// Returns and clears the hard state that has not been written to the log yet.
     mutating func takeUnwritten() -> HardState? {
         defer { unwritten = nil }
         return unwritten

@@ -1,10 +1,10 @@
 import ClusterPrimitives
 import RaftCore
 
-/// Changes of the membership, and who leads.
+/// Membership changes and leadership transfers.
 extension ReplicaDriver {
-    /// Proposes a change of the membership, now. Its ticket is answered by the store like any proposal's,
-    /// when the change is in force; leaving a joint configuration follows by itself.
+    /// Proposes a membership change immediately. The store completes the ticket when the change is
+    /// applied, as for any proposal. A joint configuration is then left automatically.
     package mutating func propose(_ change: ConfigurationChange, ticket: Ticket) {
         guard !isStopped else { return ports.failed(ticket, .stopping) }
         let inFlight = proposalsInFlight
@@ -12,7 +12,7 @@ extension ReplicaDriver {
             let failure = ReplicaFailure.overloaded(inFlight: inFlight, limit: limits.proposalsMax)
             return ports.failed(ticket, failure)
         }
-        proposeGathered()  // What came before keeps its place.
+        proposeGathered()  // Keep earlier proposals ahead of the change.
         if let refusal = raft.step(.proposeConfigurationChange(change)) {
             return ports.failed(ticket, failure(for: refusal))
         }
@@ -20,8 +20,9 @@ extension ReplicaDriver {
         pending.append(Pending(index: now.lastIndex, term: now.term, ticket: ticket))
     }
 
-    /// Begins to hand leadership to `node`.
-    /// - Returns: nil if it was begun; whether it comes about is seen by who leads.
+    /// Starts transferring leadership to `node`.
+    /// - Returns: Nil if the transfer has started. Watch for a leader change to see whether it
+    ///   succeeds.
     package mutating func transferLeadership(to node: NodeID) -> ReplicaFailure? {
         guard !isStopped else { return .stopping }
         guard leads else {
@@ -34,11 +35,11 @@ extension ReplicaDriver {
         }
     }
 
-    /// Begins to hand leadership to a voter that was heard of lately: to one of those that hold nearly
-    /// everything, else to any, the furthest first; in turn, so that a node's groups don't all go to the same one and
-    /// a second try goes to another. Does nothing on a replica that doesn't lead.
-    /// - Returns: false where there is no such voter now. Each time that a leader looks who is there, it takes the answers
-    ///   of a moment later to know: try again with the next tick.
+    /// Starts transferring leadership to a recently active voter. Prefers caught-up voters, then
+    /// those with the most entries. The choice rotates, so that a node's groups spread out and a
+    /// retry picks another target. Does nothing unless this replica leads.
+    /// - Returns: False if no voter qualifies. Retry on the next tick, because each quorum check
+    ///   briefly marks all peers as inactive.
     @discardableResult
     package mutating func handOver() -> Bool {
         let status = raft.status
@@ -56,7 +57,8 @@ extension ReplicaDriver {
         return true
     }
 
-    /// Gives leadership back to who is to lead, once that member has been fit for a while: see `PreferredLeader`.
+    /// Returns leadership to the preferred leader once it has been healthy long enough. See
+    /// `PreferredLeader`.
     mutating func giveBackIfFit() {
         let standing = standingOfPreferred()
         guard leaderPreference.tick(standing), let preferredLeader else { return }
@@ -64,14 +66,15 @@ extension ReplicaDriver {
         beginTransfer(to: preferredLeader)
     }
 
-    /// Nil where there is nothing to say of it.
+    /// Returns the preferred leader's condition, or nil if it is unknown or irrelevant here.
     private mutating func standingOfPreferred() -> PreferredLeader.Standing? {
         guard let node = preferredLeader, node != id, !isStopped else { return nil }
         guard leads else { return raft.brief.lead == node ? .leads : nil }
         guard !isHandingOver else { return nil }
         let status = raft.status
         defer { committedBefore = (committedBefore.1, status.commit) }
-        // Who is behind by more than two ticks would lead with a slow disk, or over a slow link.
+        // A member that lags by more than two ticks has a slow disk or link, and would be a poor
+        // leader.
         guard !status.configuration.isJoint,
             let member = status.progress.first(where: { $0.id == node })?.progress,
             !member.isLearner, member.state == .replicate, member.match > .zero,
@@ -80,16 +83,18 @@ extension ReplicaDriver {
         return member.recentActive ? .fit : .silent
     }
 
-    /// What was given before is proposed before: afterwards it would be refused.
+    /// Starts a leadership transfer. Batched proposals are submitted first, because the core
+    /// refuses them during a transfer.
     @discardableResult
     private mutating func beginTransfer(to node: NodeID) -> Refusal? {
         proposeGathered()
         return raft.step(.transferLeadership(to: node))
     }
 
-    /// Once the membership has changed, nobody may be brought up by the log from its first entry: a newcomer
-    /// has no membership to apply the changes to, it needs a snapshot, which the log's beginning would make
-    /// unnecessary. The founders of a group of whose members none was ever changed follow the log alone.
+    /// Compacts the first log entry after a membership change, which forces empty replicas to start
+    /// from a snapshot. A new member cannot replay the log from the start, because it lacks the
+    /// initial membership that the changes apply to. While the membership has never changed, the
+    /// initial members need only the log.
     mutating func forgetFirstEntry() {
         guard raft.storage.base.index == .zero, applied >= LogIndex(1) else { return }
         raft.storage.compact(through: LogIndex(1))
@@ -97,11 +102,12 @@ extension ReplicaDriver {
 }
 
 extension RaftStatus {
-    /// Entries that a member may lack and still count as caught up: what a round trip brings.
+    /// The number of entries by which a member may lag and still count as caught up. It is about
+    /// one round trip's worth.
     package static let caughtUpEntriesMax: UInt64 = 1_000
 
-    /// Whether a member, a learner mostly, holds nearly all that is committed, so that its vote would hold
-    /// nothing up. Nil where it is no member, or this replica doesn't lead.
+    /// Whether a member, usually a learner, has nearly all committed entries, so that it would not
+    /// delay commits as a voter. Nil if the node is not a member or this replica is not the leader.
     package func isCaughtUp(_ node: NodeID) -> Bool? {
         guard let member = progress.first(where: { $0.id == node }) else { return nil }
         let isLogEnough = member.progress.state != .snapshot
@@ -112,8 +118,8 @@ extension RaftStatus {
 }
 
 extension MemoryLog {
-    /// The log that a replica begins with: of a group whose membership has changed (the store keeps one)
-    /// without its first entry.
+    /// Returns the log to start a replica with. If the membership has ever changed (the store then
+    /// holds a configuration), the first entry is compacted. See `ReplicaDriver.forgetFirstEntry`.
     package func asRecovered(applied: LogIndex, hasChanged: Bool) -> MemoryLog {
         guard hasChanged, base.index == .zero, applied >= LogIndex(1) else { return self }
         var log = self

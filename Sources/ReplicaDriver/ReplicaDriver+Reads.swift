@@ -1,7 +1,8 @@
 import ClusterPrimitives
 import RaftCore
 
-/// The reads of one replica: gathered, in a round, and waiting for the store.
+/// A replica's pending reads. Each read is batched, confirmed by a quorum round, and then waits for
+/// the store to catch up.
 struct ReadQueue<Ticket: Sendable> {
     struct Round {
         let context: [UInt8]
@@ -10,20 +11,22 @@ struct ReadQueue<Ticket: Sendable> {
 
     struct Read {
         let ticket: Ticket
-        /// Wants to know the index alone: another replica's store will be read.
+        /// True if the caller needs only the read index, because it will read another replica's
+        /// store.
         let wantsIndex: Bool
     }
 
-    /// Came since the last round was sent.
+    /// Reads that arrived after the last round was sent.
     var gathered: [Read] = []
-    /// The round under way.
+    /// The round in flight.
     var round: Round?
     private var rounds: UInt64 = 0
-    /// Waiting for the store to reach an index, ascending.
+    /// Reads waiting for the store to apply an index, sorted by that index.
     private var forStore: [(index: LogIndex, tickets: [Ticket])] = []
     private(set) var waitingForStore = 0
 
-    /// The next round's name: never the same twice for one node in one life.
+    /// Returns the identifier for the next round. It is unique for this node until the replica
+    /// restarts.
     mutating func nextContext(of node: NodeID) -> [UInt8] {
         rounds += 1
         var writer = ByteWriter()
@@ -32,7 +35,7 @@ struct ReadQueue<Ticket: Sendable> {
         return writer.bytes
     }
 
-    /// Takes over whoever wants to read at `index` once it is applied.
+    /// Queues reads until `index` is applied.
     mutating func wait(for index: LogIndex, _ tickets: [Ticket]) {
         waitingForStore += tickets.count
         if let last = forStore.last, last.index == index {
@@ -44,7 +47,7 @@ struct ReadQueue<Ticket: Sendable> {
         forStore.insert((index, tickets), at: place)
     }
 
-    /// Those whose index is applied.
+    /// Removes and returns the reads whose index has been applied.
     mutating func take(through applied: LogIndex) -> [Ticket] {
         guard let first = forStore.first, first.index <= applied else { return [] }
         let done = forStore.prefix { $0.index <= applied }
@@ -62,7 +65,7 @@ struct ReadQueue<Ticket: Sendable> {
         return forStore.flatMap { $0.tickets }
     }
 
-    /// All that wait for a round, or for its answer.
+    /// Removes and returns all reads that a quorum round has not confirmed yet.
     mutating func takeUnanswered() -> [Ticket] {
         defer {
             gathered = []
@@ -73,13 +76,14 @@ struct ReadQueue<Ticket: Sendable> {
 }
 
 extension ReplicaDriver {
-    /// Asks, with the next round, when the store may be read linearizably. Answered by `readable`.
+    /// Queues a linearizable read for the next round. The `readable` port is called when the store
+    /// may be read.
     package mutating func read(ticket: Ticket) {
         gather(ReadQueue.Read(ticket: ticket, wantsIndex: false))
     }
 
-    /// Asks, with the next round, for the index that any replica's store must have applied to be read
-    /// linearizably. Answered by `readIndexKnown`.
+    /// Requests the index that any replica must apply before it serves a linearizable read. The
+    /// `readIndexKnown` port is called after the next round.
     package mutating func readIndex(ticket: Ticket) {
         awaitNotices()
         gather(ReadQueue.Read(ticket: ticket, wantsIndex: true))
@@ -100,7 +104,8 @@ extension ReplicaDriver {
         reads.gathered.append(read)
     }
 
-    /// Waits until this replica's store has applied `index`, which a leader has named. Answered by `readable`.
+    /// Calls the `readable` port once this replica's store has applied `index`, a read index
+    /// obtained from the leader.
     package mutating func waitUntilApplied(_ index: LogIndex, ticket: Ticket) {
         guard !isStopped else { return ports.failed(ticket, .stopping) }
         #if CASECLUSTER_FAULTS
@@ -115,8 +120,9 @@ extension ReplicaDriver {
         ports.storeAwaited(through: index)
     }
 
-    /// A read joins only a round that starts after it came: while one is out, reads gather for the next.
-    /// Only a leader asks: a follower's question could get lost on the way, and hold up all that come after.
+    /// Starts a quorum round for the batched reads, unless one is in flight. A read may only join a
+    /// round that starts after it arrived. Only the leader starts rounds, because a follower's
+    /// request could be lost and would block all later reads.
     mutating func startRound() {
         guard reads.round == nil, !reads.gathered.isEmpty else { return }
         let status = raft.brief
@@ -161,7 +167,7 @@ extension ReplicaDriver {
         for ticket in reads.takeUnanswered() { ports.failed(ticket, failure) }
     }
 
-    /// Ends those that only wait for the store.
+    /// Fails the reads that have a read index and only wait for the store.
     mutating func failGrantedReads(_ failure: ReplicaFailure) {
         for ticket in reads.takeWaitingForStore() { ports.failed(ticket, failure) }
     }

@@ -1,46 +1,49 @@
 import ClusterPrimitives
 import RaftCore
 
-/// The copies of the store that a leader makes for followers that the log can't help any more.
+/// Tracks the store snapshots that a leader creates for followers that need compacted entries.
 struct SnapshotCopies {
-    /// Asked for, not answered.
+    /// True while a requested snapshot is being created.
     var isBeingMade = false
-    /// Ticks before another is asked for.
+    /// Ticks to wait before requesting another snapshot.
     var pauseTicks = 0
-    /// Who did not take one just now, and ticks before it is sent another.
+    /// Nodes whose snapshot transfer recently failed, with the ticks left until a retry.
     var refusals: [(node: NodeID, ticks: Int)] = []
-    /// Made, and not dropped; the last one is what the core sends.
+    /// The snapshots that currently exist. The core sends the last one.
     var made: [Copy] = []
-    /// Until which tick more is kept for whom one was sent to: `.max` while it is on its way.
+    /// For each snapshot receiver, the tick until which extra log entries are retained. It is
+    /// `.max` during the transfer.
     var receivers: [NodeID: UInt64] = [:]
-    /// Up to where each member that lags has come, and when it last got further, in ticks.
+    /// The match index of each lagging member, and the tick at which that member last made
+    /// progress.
     var progress: [NodeID: (match: LogIndex, tick: UInt64)] = [:]
 
     struct Copy {
         let id: SnapshotID
-        /// Sends under way.
+        /// The number of transfers in flight.
         var sends = 0
         var ticksUnused = 0
-        /// The core has no use for it any more.
+        /// True if the core no longer needs this snapshot.
         var isStale = false
     }
 }
 
-/// Snapshots made, sent, received and installed.
+/// Creates, sends, receives and installs snapshots.
 extension ReplicaDriver {
     // MARK: Making and sending
 
-    /// The core asks with every heartbeat's answer, until there is one.
+    /// Requests a snapshot, unless one is being created or a retry delay is running. The core
+    /// repeats its request on every heartbeat response until it has a snapshot.
     mutating func makeCopyIfNone() {
         guard !copies.isBeingMade, copies.pauseTicks == 0, !isStopped else { return }
         copies.isBeingMade = true
         ports.makeSnapshot()
     }
 
-    /// Answers `makeSnapshot`.
+    /// Reports the result of `makeSnapshot`.
     /// - Parameters:
-    ///   - id: the copy's last entry; nil if it could not be made, and is to be asked for again later.
-    ///   - configuration: the membership at that entry.
+    ///   - id: The snapshot's last entry, or nil if creation failed and should be retried later.
+    ///   - configuration: The membership at that entry.
     package mutating func snapshotMade(_ id: SnapshotID?, configuration: Configuration) {
         copies.isBeingMade = false
         guard let id else {
@@ -80,12 +83,13 @@ extension ReplicaDriver {
         ports.sendSnapshot(message)
     }
 
-    /// More of a snapshot has arrived at a member: it is worth waiting for.
+    /// Records progress in a snapshot transfer, so that the leader keeps retaining entries for the
+    /// member.
     package mutating func snapshotProgressed(to node: NodeID) {
         copies.progress[node]?.tick = ticks
     }
 
-    /// Answers one `sendSnapshot`: whether the receiver has taken it.
+    /// Reports whether the receiver accepted a snapshot sent with `sendSnapshot`.
     package mutating func snapshotSent(_ id: SnapshotID, to node: NodeID, arrived: Bool) {
         raft.step(.reportSnapshot(node, arrived: arrived))
         copies.receivers[node] = arrived ? ticks + limits.progressTicksMax : nil
@@ -120,7 +124,7 @@ extension ReplicaDriver {
 
     private mutating func dropStaleCopies() {
         for copy in copies.made where copy.isStale {
-            // Not offered again, whether or not it is still on its way.
+            // Stop offering a stale snapshot, even if a transfer of it is still in flight.
             if raft.storage.snapshot?.id == copy.id { raft.storage.snapshot = nil }
             if copy.sends == 0 { ports.dropSnapshot(copy.id) }
         }
@@ -129,8 +133,9 @@ extension ReplicaDriver {
 
     // MARK: Receiving
 
-    /// A message of kind `snapshot` came, and its file is complete and durable where the ports keep it.
-    /// - Returns: whether it will be installed, by a `write` that carries it; if not, the file is of no use.
+    /// Handles a `snapshot` message whose file has been fully received and is durable.
+    /// - Returns: True if a later `write` will install the snapshot. If false, the file is not
+    ///   needed.
     package mutating func receiveSnapshot(_ message: Message) -> Bool {
         guard !isStopped, let id = message.snapshot?.id, installing == nil else { return false }
         raft.step(.received(message))
@@ -139,10 +144,10 @@ extension ReplicaDriver {
         return true
     }
 
-    /// The core wants a received state in place of log and store: the log in memory begins behind it.
+    /// Resets the in-memory log to start after a received snapshot that the core has accepted.
     mutating func take(_ snapshot: Snapshot) {
         raft.storage.applySnapshot(snapshot)
-        // Its file becomes the store: it is not there to be sent.
+        // The snapshot's file becomes the store, so it cannot be sent to other replicas.
         raft.storage.snapshot = nil
     }
 
@@ -157,9 +162,9 @@ extension ReplicaDriver {
 
     // MARK: Compaction
 
-    /// A completed checkpoint has made the store durable up to `index`: the log's tail may go, but for what
-    /// followers may still need.
-    /// - Returns: the index up to which the durable log may be cut.
+    /// Compacts the in-memory log after a checkpoint has made the store durable up to `index`.
+    /// Keeps the entries that followers may still need.
+    /// - Returns: The index up to which the durable log may be compacted.
     package mutating func compact(through index: LogIndex) -> LogIndex {
         #if CASECLUSTER_FAULTS
         let safe = DeliberateFault.compactsAheadOfCheckpoint.isOn ? applied : min(index, applied)
@@ -176,8 +181,8 @@ extension ReplicaDriver {
         return min(base, safe)
     }
 
-    /// Where to cut: as far below `safe` as is kept for everybody, and further, within their limits, for those who are
-    /// there, behind, and getting on.
+    /// Returns the index to compact through. It keeps the standard retention before `safe`, and
+    /// more (within limits) for active members that lag but are making progress.
     private mutating func indexToKeepBehind(_ safe: LogIndex) -> LogIndex {
         let status = raft.status
         guard status.configuration.members.count > 1 else { return safe }
@@ -200,7 +205,7 @@ extension ReplicaDriver {
         return end
     }
 
-    /// Whether a member that lags has come further within `progressTicksMax`.
+    /// Whether a lagging member has made progress within `progressTicksMax`.
     private mutating func isGettingOn(_ node: NodeID, _ match: LogIndex) -> Bool {
         guard let known = copies.progress[node], match <= known.match else {
             copies.progress[node] = (match, ticks)
@@ -209,7 +214,8 @@ extension ReplicaDriver {
         return ticks - known.tick <= limits.progressTicksMax
     }
 
-    /// The entry before the longest run that ends with `last` and stays within the limits.
+    /// Counts entries backwards from `last` until a limit is reached, and returns the index just
+    /// before the counted entries.
     private func index(before last: LogIndex, bytesMax: Int, entriesMax: Int) -> LogIndex {
         let base = raft.storage.base.index
         guard last > base else { return last }

@@ -1,12 +1,14 @@
 import ClusterPrimitives
 import RaftCore
 
-/// Performs one replica's effects on a log, a store and a network behind `ReplicaPorts`.
+/// Performs one replica's Raft effects on the log, store and network through `ReplicaPorts`.
 ///
-/// Promises: what is handed to `apply` is durable here and committed; a ticket is answered exactly once,
-/// by the store's result or by `failed`; a proposal that may have happened never fails as if it had not.
-/// No NIO, no threads and no clock of its own: the server and a simulator run this same code. Confined to
-/// whoever owns it (in the server: one event loop).
+/// Guarantees: entries passed to `apply` are committed and locally durable. Each ticket is
+/// completed exactly once, by the store's result or by `failed`. A proposal that may have committed
+/// is never reported as a definite failure.
+///
+/// The driver has no NIO dependency, threads or clock, so the server and the simulator run the same
+/// code. It is not thread-safe. The server confines it to one event loop.
 package struct ReplicaDriver<Ports: ReplicaPorts> {
     /// See `ReplicaPorts.Ticket`.
     package typealias Ticket = Ports.Ticket
@@ -23,10 +25,10 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
     let id: NodeID
     var raft: RaftCore
 
-    /// Proposed in this term and not yet committed, by index, ascending.
+    /// Uncommitted proposals of the current term, sorted by index.
     var pending: [Pending] = []
     var pendingStart = 0
-    /// Given since the last `flush`.
+    /// Proposals batched since the last `flush`.
     var proposals: [(payload: [UInt8], ticket: Ticket)] = []
     var proposalBytes = 0
     var reads = ReadQueue<Ticket>()
@@ -34,44 +36,49 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
     var inStore = 0
     var leadership = Leadership(term: .zero, leader: nil, isReady: false)
     var isStopped = false
-    /// Hand-overs begun by `handOver`, so that each tries another successor than the one before it.
+    /// The number of transfers started by `handOver`. It makes each attempt pick a different
+    /// target.
     var handOvers: UInt64 = 0
     var copies = SnapshotCopies()
-    /// Since the start.
+    /// Ticks since the driver started.
     var ticks: UInt64 = 0
     /// A received snapshot whose write has no receipt yet.
     var installing: SnapshotID?
-    /// The group's membership has changed in this replica's life here, so that who has nothing yet can't be
-    /// brought up by the log alone: see `forgetFirstEntry`.
+    /// True if the membership has changed since this replica started. An empty replica then needs a
+    /// snapshot to catch up. See `forgetFirstEntry`.
     var hasChangedMembership = false
-    /// Writes without a receipt.
+    /// The number of log writes that await a receipt.
     var writesUnderWay = 0
-    /// Ticks since the last receipt, while there are any.
+    /// Ticks since the last receipt, counted only while writes are in flight.
     var ticksWithoutReceipt = 0
-    /// Appends without entries, one for each follower at most: see `holdNotices`.
+    /// Held appends that carry only a commit index, at most one per follower. See `holdNotices`.
     var notices: [Message] = []
-    /// They are not held before the next tick.
+    /// If true, commit updates are sent without delay until the next tick.
     var noticesAreAwaited = false
-    /// Who is to lead, all being well; nil where it is all the same, and while the shell knows that it is not well.
+    /// The node that should normally lead. Nil if there is no preference, or while the driver's
+    /// owner knows that the node is unhealthy.
     package var preferredLeader: NodeID?
     var leaderPreference: PreferredLeader
-    /// What was committed two ticks and one tick ago, while somebody else is to lead.
+    /// The commit index two ticks ago and one tick ago. It is tracked while another node is the
+    /// preferred leader.
     var committedBefore: (LogIndex, LogIndex) = (.zero, .zero)
-    /// How often this replica began to give leadership back to it.
+    /// The number of transfers to the preferred leader that this replica has started.
     package internal(set) var leaderReturns: UInt64 = 0
-    /// A new commit index, and nothing else that is new, which the log was not told yet.
+    /// A hard state that has not been written to the log yet, because only its commit index
+    /// changed.
     var unwritten: HardState?
 
-    /// Starts from what the log and the store hold.
+    /// Starts a replica from the contents of its log and store.
     /// - Parameters:
-    ///   - settings: the core's.
-    ///   - log: the durable entries behind the store's checkpoint, with the membership at `applied`. A log
-    ///     that begins with entry 1 says that the membership never changed: see `MemoryLog.asRecovered`.
-    ///   - hardState: as the log holds it.
-    ///   - applied: the store's applied index.
-    ///   - limits: the driver's own.
-    ///   - ports: what effects are performed on.
-    /// - Throws: when log and store contradict each other; the node must not start.
+    ///   - settings: The Raft core's settings.
+    ///   - log: The durable entries after the store's checkpoint, with the membership at `applied`.
+    ///     A log that starts at entry 1 implies that the membership never changed. See
+    ///     `MemoryLog.asRecovered`.
+    ///   - hardState: The hard state stored in the log.
+    ///   - applied: The store's applied index.
+    ///   - limits: The driver's limits.
+    ///   - ports: The interface to the log, store and network.
+    /// - Throws: An error if the log and the store are inconsistent. The node must not start.
     package init(
         settings: RaftConfiguration,
         log: MemoryLog,
@@ -100,15 +107,16 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
         )
     }
 
-    /// Which of 16 turns a group has: spread by multiplication (Knuth, TAOCP 3, 6.4), because the groups of one node
-    /// are mostly those with one remainder.
+    /// Assigns a group one of 16 time slots for returning leadership. Uses multiplicative hashing
+    /// (Knuth, TAOCP 3, 6.4) rather than modulo, because the IDs of one node's groups usually share
+    /// a remainder.
     private static func returnTurn(of group: GroupID) -> Int {
         Int(group.rawValue &* 2_654_435_769 >> 28)
     }
 
     // MARK: Inputs
 
-    /// Proposes a payload with the next `flush`.
+    /// Queues a payload to be proposed at the next `flush`.
     package mutating func propose(_ payload: [UInt8], ticket: Ticket) {
         if let failure = refusal(of: payload) { return ports.failed(ticket, failure) }
         proposals.append((payload, ticket))
@@ -132,8 +140,9 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
         pending.count - pendingStart + proposals.count + inStore
     }
 
-    /// One tick has passed.
-    /// - Parameter number: of the node's ticks, by which heartbeats then go; nil: they go by their group's election.
+    /// Advances by one tick.
+    /// - Parameter number: The node-wide tick counter, which aligns heartbeats across groups. If
+    ///   nil, heartbeats are timed from the group's election.
     package mutating func tick(_ number: Int? = nil) {
         if let number { raft.tickNumber = number }
         ticks += 1
@@ -143,35 +152,37 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
         giveBackIfFit()
         guard writesUnderWay > 0 else { return }
         ticksWithoutReceipt += 1
-        // Again and again: a hand-over that did not come about is over after an election timeout.
+        // Retry periodically while the disk is stalled, because an unfinished transfer is aborted
+        // after one election timeout.
         if ticksWithoutReceipt.isMultiple(of: limits.stalledWriteTicks) { handOver() }
     }
 
-    /// Asks for votes now instead of after a time without a leader. With pre-vote whoever hears a leader does not answer,
-    /// so that one whom a quorum hears is not deposed by it.
+    /// Campaigns immediately instead of waiting for the election timeout. With pre-vote, voters
+    /// that have an active leader ignore the request, so a healthy leader is not deposed.
     package mutating func campaign() { raft.step(.campaign) }
 
-    /// Whether this replica stands for election no more: see `Event.holdBack`.
+    /// Sets whether this replica is prevented from campaigning. See `Event.holdBack`.
     package mutating func holdBack(_ isHeld: Bool) { raft.step(.holdBack(isHeld)) }
 
-    /// A message of this group came from a peer; one of kind `snapshot` goes to `receiveSnapshot`.
+    /// Handles a message from a peer. Pass snapshot messages to `receiveSnapshot` instead.
     package mutating func receive(_ message: Message) {
         assert(message.kind != .snapshot, "a snapshot comes with its file")
         guard !isStopped, !isBeyond(message) else { return }
         raft.step(.received(message))
     }
 
-    /// Who has no membership yet can't follow the log from its beginning: changes in it would be applied to
-    /// nothing. A snapshot brings the membership along.
+    /// Whether this is an append from the start of the log while the replica has no membership yet.
+    /// The replica could not apply the log's membership changes, so it must wait for a snapshot,
+    /// which includes the membership.
     private func isBeyond(_ message: Message) -> Bool {
         message.kind == .append && message.index == .zero
             && raft.membership.members.isEmpty
     }
 
-    /// What was sent to this node is probably lost.
+    /// Reports that recent messages to `node` were probably lost.
     package mutating func reportUnreachable(_ node: NodeID) { raft.step(.reportUnreachable(node)) }
 
-    /// The log has answered one `write`.
+    /// Reports that the log has made one `write` durable.
     package mutating func persisted(_ receipt: StorageReceipt) {
         writesUnderWay = max(0, writesUnderWay - 1)
         ticksWithoutReceipt = 0
@@ -179,10 +190,10 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
         finishInstallation()
     }
 
-    /// The store has applied everything up to `index`.
+    /// Reports that the store has applied all entries through `index`.
     /// - Parameters:
-    ///   - index: the last one applied.
-    ///   - tickets: how many of the applied entries carried a ticket.
+    ///   - index: The last applied index.
+    ///   - tickets: The number of applied entries that carried a ticket.
     package mutating func applied(through index: LogIndex, tickets: Int) {
         precondition(index >= applied, "the store goes back")
         precondition(tickets <= inStore, "the store answers more than it was given")
@@ -193,8 +204,8 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
         releaseReads()
     }
 
-    /// Ends everything that waits, and refuses what comes; the node stops. What the store has been given is
-    /// answered by the store still.
+    /// Fails all pending requests and refuses new ones, because the node is stopping. The store
+    /// still completes the tickets that it has already received.
     package mutating func stop() {
         isStopped = true
         for proposal in proposals { ports.failed(proposal.ticket, .stopping) }
@@ -207,39 +218,41 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
 
     // MARK: Views
 
-    /// What the replica looks like now.
     package var status: RaftStatus { raft.status }
 
-    /// The membership in force here.
+    /// The membership currently in effect on this replica.
     package var membership: Configuration { raft.membership }
 
-    /// Whether this replica leads, ready or not.
+    /// Whether this replica is the leader, even if it is not yet ready to serve.
     package var leads: Bool { raft.brief.role == .leader }
 
-    /// How far is committed, as this replica knows it.
+    /// The highest index that this replica knows to be committed.
     package var commitIndex: LogIndex { raft.brief.commit }
 
-    /// This replica leads and is handing over: until that has come about or failed it takes no proposals.
+    /// Whether this leader is transferring leadership. It refuses proposals until the transfer
+    /// succeeds or fails.
     package var isHandingOver: Bool { leads && raft.successor != nil }
 
-    /// The store gets no more before it has said what it applied.
+    /// Whether delivery of committed entries is paused until the store reports progress.
     package var waitsForStore: Bool { raft.waitsForApply }
 
     /// The last entry that the store has applied.
     package var appliedIndex: LogIndex { applied }
 
-    /// Who leads, as this replica knows it.
+    /// This replica's view of the group's leadership.
     package var currentLeadership: Leadership { leadership }
 }
 
 extension RaftCore {
-    /// An entry of the present term has been applied: time may be stamped, and a read may be served.
+    /// Whether an entry of the current term has been applied. Only then may the leader assign
+    /// timestamps and serve reads.
     var hasAppliedInTerm: Bool {
         let brief = brief
         return storage.term(at: brief.applied) == brief.term
     }
 
-    /// An entry of the present term is committed: its leader knows of all that its predecessors committed.
+    /// Whether an entry of the current term is committed. The leader's commit index then covers
+    /// everything that earlier leaders committed.
     var hasCommittedInTerm: Bool {
         let brief = brief
         return storage.term(at: brief.commit) == brief.term

@@ -1,16 +1,17 @@
 import ClusterPrimitives
 import RaftCore
 
-/// What one round of a replica wants written, in this order, before it is told that it is durable.
+/// One batch of a replica's state for the log to write, in order, before it issues a receipt.
 package struct ReplicaWrite: Sendable {
     package var group: GroupID
-    /// To be found again after a crash; nil if unchanged.
+    /// The hard state to persist, or nil if it is unchanged.
     package var hardState: HardState?
-    /// Replace whatever the log holds from the first one's index on.
+    /// The entries to append. They replace all existing entries from their first index onward.
     package var entries: [Entry]
-    /// A snapshot that the log begins behind from now on; nil if none came. `entries` follow it.
+    /// A received snapshot to install, or nil. The log then starts after the snapshot, with
+    /// `entries`.
     package var snapshot: Snapshot?
-    /// The core waits for a receipt of exactly this write.
+    /// Whether the core expects a receipt for this write.
     package var needsReceipt: Bool
 
     package init(
@@ -28,55 +29,59 @@ package struct ReplicaWrite: Sendable {
     }
 }
 
-/// A committed entry on its way to the store, with whoever waits for its result on this node.
+/// A committed entry for the store to apply, with the ticket of any local caller that waits for the
+/// result.
 package struct DeliveredEntry<Ticket: Sendable>: Sendable {
-    /// What to apply.
     package var entry: Entry
-    /// The proposer, if it was proposed here in this entry's term.
+    /// The proposer's ticket, if the entry was proposed on this node in the entry's term.
     package var ticket: Ticket?
 }
 
-/// What a replica's effects are performed on. The server's ports hop to the log's and the store's threads;
-/// a simulator's put them on a queue of events.
+/// The driver's interface to the log, store and network. The server's implementation dispatches to
+/// the log and store threads. The simulator's implementation queues events.
 ///
-/// Contract: each call returns at once. What is to be answered is answered later, by the driver's input of
-/// the name given; `write` and `apply` in the order given.
+/// Every method must return immediately. Results are reported later, through the driver method
+/// named in each comment. Calls to `write` and `apply` must complete in order.
 package protocol ReplicaPorts<Ticket> {
-    /// Names whoever waits for a proposal or a read.
+    /// Identifies the caller that waits for a proposal or a read.
     associatedtype Ticket: Sendable
 
-    /// Makes durable; answered by `persisted` if a receipt is needed.
+    /// Makes the write durable. If it needs a receipt, report completion with `persisted`.
     ///
-    /// With a snapshot, the receipt says more: that the log durably names the snapshot (and its
-    /// configuration), and that it has then taken the store's place, behind everything that was given to
-    /// `apply` before.
+    /// For a write with a snapshot, the receipt guarantees two more steps. First, the log has
+    /// durably recorded the snapshot and its configuration. Then the snapshot has replaced the
+    /// store, after all earlier `apply` calls.
     func write(_ write: ReplicaWrite)
 
-    /// Applies, and answers the tickets; answered by `applied` when readers of the store see it, which may be
-    /// later.
+    /// Applies the entries and completes their tickets. Report `applied` once the changes are
+    /// visible to the store's readers, which may be later.
     func apply(_ entries: [DeliveredEntry<Ticket>])
 
-    /// Somebody waits until the store shows everything up to `index`: nothing should be put off.
+    /// Signals that a reader is waiting for `index`, so the store should make it visible without
+    /// delay.
     func storeAwaited(through index: LogIndex)
 
-    /// Sends to peers; may lose, delay, repeat. None of them is a snapshot.
+    /// Sends messages other than snapshots to peers. Messages may be lost, delayed or duplicated.
     func send(_ messages: [Message])
 
-    /// Copies the store as it is now, its configuration with it; answered once by `snapshotMade`. Asked for
-    /// again only after that. Of two copies of one index the ports keep one.
+    /// Creates a snapshot of the current store and its configuration. Report the result once with
+    /// `snapshotMade`. The driver makes no further request until then. Keep only one snapshot per
+    /// index.
     func makeSnapshot()
 
-    /// Sends a message of kind `snapshot` and the copy that it names; answered once by `snapshotSent`.
+    /// Sends a `snapshot` message and its file. Report the result once with `snapshotSent`.
     func sendSnapshot(_ message: Message)
 
-    /// Nobody needs that copy any more: it may be removed. Never while it is being sent.
+    /// Signals that a snapshot is no longer needed and may be deleted. It is never called while
+    /// that snapshot is being sent.
     func dropSnapshot(_ id: SnapshotID)
 
-    /// A linearizable read may look at the store now: all these tickets at once. Also: the store has reached
-    /// the index that was waited for.
+    /// Signals that these tickets may now read the store linearizably. It also completes
+    /// `waitUntilApplied` requests.
     func readable(_ tickets: [Ticket])
 
-    /// A linearizable read may look at any replica's store that has applied `index`.
+    /// Delivers a read index. These tickets may read linearizably from any replica that has applied
+    /// `index`.
     func readIndexKnown(_ tickets: [Ticket], _ index: LogIndex)
 
     /// A proposal or read ended without a result.
@@ -87,16 +92,17 @@ package protocol ReplicaPorts<Ticket> {
 }
 
 extension ReplicaPorts {
-    /// For stores that put nothing off.
+    /// Does nothing by default, which suits stores that make changes visible immediately.
     package func storeAwaited(through index: LogIndex) {}
 }
 
-/// Who leads a group, as one of its replicas knows it.
+/// One replica's view of its group's leadership.
 package struct Leadership: Equatable, Sendable {
     package var term: Term
     /// The leader, if known.
     package var leader: NodeID?
-    /// This replica leads and has applied an entry of its own term: it may stamp time and serve reads.
+    /// True if this replica leads and has applied an entry of its own term. It may then assign
+    /// timestamps and serve reads.
     package var isReady: Bool
 
     package init(term: Term, leader: NodeID?, isReady: Bool) {

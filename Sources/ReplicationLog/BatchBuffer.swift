@@ -1,20 +1,20 @@
 import ClusterPrimitives
 import RaftCore
 
-/// The open batch: one piece of memory, used again for every batch, so that a record costs a copy
-/// and nothing else.
+/// The buffer for the batch being built. It is reused for every batch, so appending a record costs
+/// one copy and no allocation.
 final class BatchBuffer {
     private let buffer: RawBuffer
-    /// Where the batch will stand.
+    /// The log position at which the batch will be written.
     private(set) var position = LogPosition(generation: 0, offset: 0)
     private(set) var records = 0
-    /// Header and records so far.
+    /// The bytes used so far, including the batch header.
     private(set) var count = LogFormat.batchHeaderBytes
 
     init(bytesMax: Int) { buffer = RawBuffer(count: bytesMax) }
 
     var isEmpty: Bool { records == 0 }
-    /// Bytes that records can still take.
+    /// The bytes still available for records.
     var room: Int { buffer.count - count }
     var capacity: Int { buffer.count - LogFormat.batchHeaderBytes }
 
@@ -38,7 +38,7 @@ final class BatchBuffer {
         }
     }
 
-    /// Appends any record but an entry.
+    /// Appends a record of any kind except `.entry`.
     func append(_ record: LogRecord, group: GroupID) -> EntryLocation {
         switch record {
         case .entry: preconditionFailure("an entry comes with its payload")
@@ -92,7 +92,8 @@ final class BatchBuffer {
         )
     }
 
-    /// The finished batch. Can be asked again if writing it was refused.
+    /// Completes the header and padding, and returns the batch's bytes. It can be called again if
+    /// the write was refused.
     func sealed() -> UnsafeRawBufferPointer {
         let bytes = LogFormat.aligned(count)
         buffer.clear(count, bytes - count)
@@ -101,7 +102,7 @@ final class BatchBuffer {
         return buffer.slice(0, bytes)
     }
 
-    /// The record at `location` if it still stands here.
+    /// Returns the record at `location` if it is still in this buffer.
     func bytes(at location: EntryLocation) -> UnsafeRawBufferPointer? {
         guard !isEmpty, UInt64(location.generation) == position.generation,
             UInt64(location.offset) >= position.offset

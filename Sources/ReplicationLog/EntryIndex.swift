@@ -1,9 +1,10 @@
 import ClusterPrimitives
 
-/// Where an entry's record stands: 12 bytes an entry, since a log holds millions.
+/// The location of an entry's record on disk. It takes only 12 bytes, because a log holds millions
+/// of entries.
 struct EntryLocation: Equatable {
-    /// The segment's generation, cut to 32 bits: 2^32 segments of 64 MiB are more than a disk's
-    /// life.
+    /// The segment's generation, truncated to 32 bits. No disk survives writing 2^32 segments of 64
+    /// MiB.
     let generation: UInt32
     let offset: UInt32
     /// The record's length, header included.
@@ -15,17 +16,18 @@ struct EntryLocation: Equatable {
     }
 }
 
-/// The places and terms of one group's entries, in order, without gaps.
+/// The locations and terms of one group's entries, in order and without gaps.
 ///
-/// Terms are kept as runs: they change with elections, not with entries.
+/// Terms are run-length encoded, because they change only with elections.
 struct EntryIndex {
-    /// The index of the first entry; also of the one to come if there is none.
+    /// The index of the first entry, or of the next entry to append if there are none.
     private(set) var first: UInt64
     private var locations: [EntryLocation] = []
-    /// Dropped ones at the front of `locations`, given back when they are half of it.
+    /// The number of compacted elements at the front of `locations`. They are removed once they
+    /// make up half of the array.
     private var dropped = 0
     private var runs: [(from: UInt64, term: UInt64)] = []
-    /// The records' bytes, headers included.
+    /// The total size of the records, including their headers.
     private(set) var bytes: UInt64 = 0
 
     init(first: UInt64) { self.first = first }
@@ -57,7 +59,7 @@ struct EntryIndex {
         bytes += UInt64(location.bytes)
     }
 
-    /// Drops `index` and all above it.
+    /// Drops the entry at `index` and all later entries.
     mutating func truncate(from index: UInt64) {
         assert(index >= first)
         while end > index {
@@ -66,7 +68,7 @@ struct EntryIndex {
         while let run = runs.last, run.from >= index { runs.removeLast() }
     }
 
-    /// Drops all up to `index`.
+    /// Drops all entries up to and including `index`.
     mutating func compact(through index: UInt64) {
         assert(index < end)
         while first <= index {

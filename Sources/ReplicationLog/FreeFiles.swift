@@ -1,20 +1,21 @@
 import ClusterPrimitives
 
-/// Segment files that hold nothing: retired ones, and new ones filled with zeros.
+/// The pool of spare segment files: retired segments and new zero-filled files.
 ///
-/// Writing into them needs neither space nor metadata, so a batch's sync is one flush of data. They
-/// are also the reserve: the last `reserveSegments` of them are not for entries.
+/// Writing to them allocates no space and changes no metadata, so syncing a batch is a single data
+/// flush. The last `reserveSegments` files are a reserve that entries cannot use.
 ///
-/// Rejected: reserving space without writing zeros; the first sync of each fresh extent would then
-/// go through the file system's journal.
+/// Preallocating without writing zeros is not enough, because the first sync of each new extent
+/// would go through the file system's journal.
 final class FreeFiles {
     struct File: Equatable {
         var name: String
-        /// Held an earlier generation.
+        /// True if the file was used for an earlier segment.
         var isReused: Bool
     }
 
-    /// Bytes of zeros that one step writes. 1 MiB: a fraction of a millisecond beside a sync.
+    /// The number of zero bytes written per step. Writing 1 MiB adds only a fraction of a
+    /// millisecond to a sync.
     static let stepBytes = 1 << 20
     private static let prefix = "free-"
     private static let zeroedSuffix = ".zero"
@@ -23,10 +24,10 @@ final class FreeFiles {
     private let fileSystem: any LogFileSystem
     private let directory: String
     private let segmentBytes: UInt64
-    /// Files to have: the reserve, and one that is ready for the next roll.
+    /// The target number of spare files: the reserve, plus one for the next segment.
     let wanted: Int
-    /// Files to keep: one more, so that a segment that retires just after its successor's successor
-    /// was made ready is used again all the same.
+    /// The maximum number of spare files. It is one more than `wanted`, so that a segment can be
+    /// reused even if it retires just after the pool was refilled.
     private var keptMax: Int { wanted + 1 }
     private(set) var files: [File] = []
     private var nextNumber: UInt64 = 1
@@ -48,7 +49,8 @@ final class FreeFiles {
         return UInt64(name.dropFirst(prefix.count).dropLast(zeroedSuffix.count))
     }
 
-    /// Takes over what an earlier life left; removes what has another size.
+    /// Adopts the spare files from a previous run. Deletes surplus files and files of the wrong
+    /// size.
     func adopt(_ names: [String]) throws(LogError) {
         for name in names.sorted() {
             guard let number = Self.number(of: name) else { continue }
@@ -64,7 +66,7 @@ final class FreeFiles {
         }
     }
 
-    /// Gives a retired segment's file back; removes it if enough are there.
+    /// Returns a retired segment's file to the pool, or deletes it if the pool is full.
     func give(back name: String, bytes: UInt64) throws(LogError) {
         guard bytes == segmentBytes, files.count < keptMax else {
             try fileSystem.remove(path(name))
@@ -76,17 +78,18 @@ final class FreeFiles {
         files.append(File(name: free, isReused: true))
     }
 
-    /// Removes a retired segment for good.
+    /// Deletes a retired segment's file instead of reusing it.
     func remove(_ name: String) throws(LogError) { try fileSystem.remove(path(name)) }
 
-    /// Steps at a time in which new files replace used ones.
+    /// The maximum number of zero-fill steps per call to `replaceUsed`.
     private static let stepsMax = 4
 
     private var newFiles: Int { files.count { !$0.isReused } }
 
-    /// Goes on with making new files, and then removes those that held an earlier generation: the next writes must not wait
-    /// for files. Where the disk has no room for both, the used ones are overwritten in their place: they are the reserve.
-    /// - Returns: whether it is done.
+    /// Incrementally replaces reused spare files with zero-filled ones. It creates the new files
+    /// before deleting the old ones, so that writes never wait for a file. If the disk is full, it
+    /// zeroes the old files in place to preserve the reserve.
+    /// - Returns: Whether the replacement is complete.
     func replaceUsed() throws(LogError) -> Bool {
         do {
             for _ in 0..<Self.stepsMax where newFiles < wanted { try step() }
@@ -101,7 +104,8 @@ final class FreeFiles {
         return true
     }
 
-    /// Fills a free file with zeros where it stands, which needs no space. It holds nothing live, so a crash does no harm.
+    /// Zeroes a spare file in place, which needs no extra space. A crash is harmless, because the
+    /// file holds no live data.
     private func overwrite(_ place: Int) throws(LogError) {
         let old = files[place].name
         let file = try fileSystem.open(path(old))
@@ -118,7 +122,7 @@ final class FreeFiles {
         files[place] = File(name: name, isReused: false)
     }
 
-    /// Removes files until `count` are there, and one that is half made.
+    /// Deletes spare files in excess of `count`, including a partly built file.
     func trim(to count: Int) throws(LogError) {
         if let spare = building, files.count >= count {
             building = nil
@@ -128,16 +132,16 @@ final class FreeFiles {
         while files.count > count { try fileSystem.remove(path(files.removeLast().name)) }
     }
 
-    /// Takes the one that is ready longest.
+    /// Removes and returns the oldest spare file.
     func take() -> File? { files.isEmpty ? nil : files.removeFirst() }
 
-    /// Makes files until `count` are there.
+    /// Creates spare files until the pool has `count` of them.
     func fill(to count: Int) throws(LogError) {
         while files.count < count { try step() }
     }
 
-    /// One step towards another file. `LogError.diskFull` if there is no space; nothing is left
-    /// behind.
+    /// Writes the next chunk of a new spare file. If the disk is full, deletes the partial file and
+    /// throws `LogError.diskFull`.
     func step() throws(LogError) {
         do {
             try advance()
@@ -145,8 +149,8 @@ final class FreeFiles {
             if let broken = building {
                 building = nil
                 broken.file.close()
-                // Not after another error than a full disk: the log stops there, and starts by
-                // cleaning.
+                // Clean up only after a full disk. Any other error stops the log, and the next
+                // startup deletes the file.
                 if case .diskFull = error { try fileSystem.remove(path(broken.name + ".new")) }
             }
             throw error
@@ -164,7 +168,7 @@ final class FreeFiles {
         let count = min(UInt64(Self.stepBytes), segmentBytes - filled)
         try file.write(zeros.slice(0, Int(count)), at: filled)
         building?.filled += count
-        // With each step: all of it at once would keep the next batch waiting for as long as the disk takes.
+        // Sync after each step, because syncing the whole file at once would stall the next batch.
         try file.synchronize()
         guard filled + count == segmentBytes else { return }
         file.close()

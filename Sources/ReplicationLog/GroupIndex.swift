@@ -1,24 +1,26 @@
 import ClusterPrimitives
 import RaftCore
 
-/// What the log knows of one group: the outcome of its records, and where the live ones stand.
+/// The log's in-memory index for one group: its current state and the locations of its live
+/// records.
 ///
-/// Writing and recovery run the same `apply`, so that they can't come to different ends.
+/// Writing and recovery use the same `apply` method, so they always produce the same state.
 ///
-/// Invariants: entries follow `base` without a gap; their terms never fall; none at or below the
-/// commit index is ever replaced; nothing live stands in a segment before `oldestGeneration`.
+/// Invariants: entries follow `base` without gaps, and their terms never decrease. Committed
+/// entries are never replaced. No segment before `oldestGeneration` holds a live record.
 final class GroupIndex {
     let group: GroupID
     private(set) var hardState = HardState()
     private(set) var snapshot: SnapshotID?
     private(set) var configuration: [UInt8]?
-    /// The entry before the first one.
+    /// The index and term that precede the first retained entry.
     private(set) var base = SnapshotID.none
     private(set) var entries = EntryIndex(first: 1)
-    /// While recovering a log whose first segments retired: what this group had there is not known,
-    /// and the record that says where its log starts may stand behind its entries, moved forward.
+    /// True while the group's start index is unknown during recovery of a log whose first segments
+    /// were retired. The record with the start index may have been moved forward, so it can appear
+    /// after the group's entries.
     private(set) var isProvisional: Bool
-    /// Whether a receipt is due.
+    /// Whether the next sync must issue a receipt for this group.
     var isTouched = false
 
     private var hardStateGeneration: UInt64?
@@ -42,7 +44,7 @@ final class GroupIndex {
         return entries.term(of: index).map { Term($0) }
     }
 
-    /// The oldest generation of the records besides entries.
+    /// The oldest segment generation that holds one of the group's live non-entry records.
     var stateGeneration: UInt64? {
         [hardStateGeneration, snapshotGeneration, configurationGeneration, baseGeneration]
             .compactMap { $0 }.min()
@@ -54,12 +56,13 @@ final class GroupIndex {
             .compactMap { $0 }.min()
     }
 
-    /// Whether entries stand in this segment or before it.
+    /// Whether the group has live entries in segment `generation` or earlier.
     func holdsEntries(through generation: UInt64) -> Bool {
         entries.firstLocation.map { UInt64($0.generation) <= generation } ?? false
     }
 
-    /// Why the record can't follow what is there; nil if it can.
+    /// Validates a record against the current state. Returns the reason if it is invalid, otherwise
+    /// nil.
     func objection(to record: LogRecord) -> String? {
         switch record {
         case .entry(let term, let index): objection(toEntry: index.rawValue, term: term)
@@ -112,7 +115,7 @@ final class GroupIndex {
         return nil
     }
 
-    /// Takes a record without objection. Returns whether it replaced entries.
+    /// Applies a record that has passed `objection(to:)`. Returns whether it replaced entries.
     @discardableResult
     func apply(_ record: LogRecord, at location: EntryLocation) -> Bool {
         assert(objection(to: record) == nil)
@@ -162,7 +165,8 @@ final class GroupIndex {
         if !keepsSuffix { isProvisional = false }
     }
 
-    /// The end of recovery: why the records don't make a whole; nil if they do.
+    /// Finishes recovery. Returns the reason if the recovered records are inconsistent, otherwise
+    /// nil.
     func settle() -> String? {
         isProvisional = false
         if entries.first != base.index.rawValue + 1 {
@@ -184,7 +188,8 @@ final class GroupIndex {
         configurationGeneration = state.configuration.map { _ in generation }
     }
 
-    /// What is moved forward when the group's older records retire.
+    /// Returns the state to rewrite at the end of the log when the group's older records are
+    /// retired.
     func state(resets: Bool) -> GroupState {
         GroupState(
             resets: resets,

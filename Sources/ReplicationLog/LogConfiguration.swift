@@ -1,13 +1,13 @@
 import ClusterPrimitives
 
-/// Whose log it is. Written into every file of it, so that a mixed-up volume is refused.
+/// Identifies the cluster and node that own a log. It is written into every log file, so that a
+/// wrong volume is rejected.
 package struct LogIdentity: Hashable, Sendable {
     /// The cluster's id: exactly `clusterBytes` bytes.
     package let cluster: [UInt8]
-    /// The node's id.
     package let node: NodeID
 
-    /// The length of a cluster's id: that of a UUID.
+    /// The size of a cluster ID, which is the size of a UUID.
     package static let clusterBytes = 16
 
     package init(cluster: [UInt8], node: NodeID) {
@@ -16,45 +16,50 @@ package struct LogIdentity: Hashable, Sendable {
     }
 }
 
-/// Whether a log may come into being.
+/// Specifies whether opening a log may create it.
 package enum LogOpening: Hashable, Sendable {
-    /// The node's first start: makes the log if there is none.
+    /// Creates the log if it does not exist. Used on a node's first start.
     case createIfMissing
-    /// Every later start: `LogError.missing` if there is none, because a voter must not forget.
+    /// Throws `LogError.missing` if the log does not exist, because a voter must not lose its
+    /// state. Used on every restart.
     case existing
 }
 
 /// The log's limits.
 package struct LogConfiguration: Hashable, Sendable {
-    /// Bytes in one segment file; a multiple of 4,096, at most 1 GiB. Default 64 MiB: a roll costs
-    /// four syncs, so it should be rare; and a segment is the unit in which space comes back.
-    /// Segments of another size stay readable.
+    /// The size of one segment file: a multiple of 4,096, at most 1 GiB. The default of 64 MiB is a
+    /// trade-off: starting a segment costs four syncs, but space is reclaimed only in whole
+    /// segments. Existing segments of another size stay readable.
     package var segmentBytes: Int
-    /// Bytes in one batch, header included. Default 4 MiB: what is not yet durable never exceeds
-    /// it, and the end of a segment wastes at most as much.
+    /// The maximum size of a batch, including its header. The default is 4 MiB. It bounds both the
+    /// unsynced data and the space wasted at the end of a segment.
     package var batchBytesMax: Int
-    /// Bytes of payload in one entry or configuration. Default 2 MiB, above the 1 MiB that a
-    /// command may have; header and payload must fit in a batch.
+    /// The maximum payload size of an entry or configuration. The default of 2 MiB exceeds the 1
+    /// MiB limit for commands. Header and payload must fit in one batch.
     package var recordBytesMax: Int
-    /// Free segments that entries can't use. Default 1: on a full disk there is still room for
-    /// terms, votes and compaction, which is what makes space again. 0 turns it off.
+    /// The number of spare segments that entries cannot use. On a full disk, they leave space for
+    /// terms, votes and the compaction records that free space again. The default is 1, and 0
+    /// disables the reserve.
     package var reserveSegments: Int
-    /// Bytes of one group's live records that are moved forward to free the oldest segment. Default
-    /// 1 MiB; they must fit in one batch, because a move is atomic.
+    /// The maximum bytes of one group's live records that are copied forward to free the oldest
+    /// segment. The default is 1 MiB. The records must fit in one batch, because the move must be
+    /// atomic.
     package var moveGroupBytesMax: Int
-    /// Bytes of all groups' live records that are moved to free one segment. Default 16 MiB: a
-    /// quarter of a segment, so that retiring always frees more than it writes.
+    /// The maximum bytes of live records, across all groups, that are copied forward to free one
+    /// segment. The default of 16 MiB is a quarter of a segment, so retiring always frees more than
+    /// it writes.
     package var moveBytesMax: Int
-    /// Segments, the open one included, from which live records are moved while others are written.
-    /// Default 3: younger ones will mostly be freed by compaction without copying.
+    /// A busy log copies live records forward only once it has this many segments, including the
+    /// open one. The default is 3, because compaction usually frees newer segments without copying.
     package var moveSegmentsMin: Int
-    /// Segments that the log may have, the open one included, before `compactionWanted` names the
-    /// groups that hold the oldest back. Default 15: nearly 1 GiB.
+    /// If the log has more segments than this, including the open one, `compactionWanted` lists the
+    /// groups that pin the oldest segments. The default is 15, or nearly 1 GiB.
     package var segmentsMax: Int
-    /// The same while nothing is written, when a checkpoint costs nobody anything. Default 4.
+    /// Replaces `segmentsMax` while the log is idle, because a checkpoint then delays no writes.
+    /// The default is 4.
     package var segmentsIdleMax: Int
 
-    /// The limits; each has a default that suits a server.
+    /// Creates a configuration. The defaults suit a server.
     package init(
         segmentBytes: Int = 64 << 20,
         batchBytesMax: Int = 4 << 20,
@@ -77,8 +82,8 @@ package struct LogConfiguration: Hashable, Sendable {
         self.segmentsIdleMax = segmentsIdleMax
     }
 
-    /// Limits in proportion to a smaller segment (tests, demonstrations): a batch is an eighth of
-    /// it, a record a quarter of a batch.
+    /// Returns limits scaled to a small segment, for tests and demos. A batch is an eighth of a
+    /// segment, and a record is a quarter of a batch.
     package static func small(segmentBytes: Int) -> LogConfiguration {
         LogConfiguration(
             segmentBytes: segmentBytes,
@@ -89,7 +94,7 @@ package struct LogConfiguration: Hashable, Sendable {
         )
     }
 
-    /// The largest segment: offsets in the index have 32 bits, with room to spare.
+    /// The maximum segment size. It keeps offsets well within the 32 bits that the index uses.
     static let segmentBytesMax = 1 << 30
 
     func validate() throws(LogError) {

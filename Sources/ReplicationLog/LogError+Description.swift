@@ -1,7 +1,7 @@
 import Glibc
 
 extension LogError: CustomStringConvertible {
-    /// For the operator: what happened, where, and what to do.
+    /// A message that tells the operator what happened, where, and what to do.
     package var description: String {
         switch self {
         case .corrupted(let file, let offset, let reason):

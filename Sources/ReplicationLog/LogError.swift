@@ -1,61 +1,57 @@
 import ClusterPrimitives
 
-/// What was asked of the file system when it failed.
+/// The file system operation that failed.
 package enum LogOperation: String, Hashable, Sendable {
-    /// Making, opening or locking a file, or making a directory.
+    /// Creating, opening or locking a file, or creating a directory.
     case open
     /// Reading a file, its size, or a directory.
     case read
-    /// Writing bytes.
     case write
-    /// Making a file's bytes durable.
+    /// Syncing a file's contents to disk.
     case synchronize
-    /// Making a directory's names durable.
+    /// Syncing a directory's entries to disk.
     case synchronizeDirectory
     /// Reserving space.
     case preallocate
     /// Setting a file's length.
     case truncate
-    /// Giving a file another name.
     case rename
-    /// Removing a file.
     case remove
 }
 
-/// Why the log did not do what was asked. Every case says what the caller should do.
+/// An error from the log. Each case documents how the caller should react.
 package enum LogError: Error, Hashable, Sendable {
-    /// What was durable is damaged or gone. Never start this node again with this log: it has
-    /// forgotten acknowledgements. It comes back under a new node id.
+    /// Durable data is damaged or missing. Never restart the node with this log, because it has
+    /// lost acknowledged writes. The node must rejoin under a new node ID.
     case corrupted(file: String, offset: UInt64, reason: String)
-    /// No space is left. Nothing of the call was taken; the log stays usable: read, compact, then
-    /// retry.
+    /// The disk is full, and the call had no effect. The log can still be read and compacted. Retry
+    /// after compacting.
     case diskFull(file: String)
-    /// The operating system failed. The log is stopped for good where it was writing.
+    /// A system call failed. If this happened during a write, the log stops permanently.
     case io(LogOperation, errno: Int32, file: String)
-    /// A newer program wrote it. Start that program instead.
+    /// A newer version of the program wrote this log. Run that version instead.
     case newerFormat(file: String, version: UInt32, known: UInt32)
-    /// Not a log, or the log of another cluster or node. Look at the directory's path.
+    /// The file is not a log, or it belongs to another cluster or node. Check the directory path.
     case foreign(file: String, reason: String)
     /// Another process has this log open.
     case locked(file: String)
-    /// There is no log where one was expected (`LogOpening.existing`): a wiped disk, or a wrong
-    /// path.
+    /// `LogOpening.existing` found no log. The disk was wiped, or the path is wrong.
     case missing(directory: String)
     /// An earlier error stopped the log; the page cache can't be trusted. Restart the process.
     indirect case poisoned(by: LogError)
-    /// `close` was called before. A bug of the caller.
+    /// The log was used after `close`. This is a bug in the caller.
     case closed(directory: String)
-    /// A record is larger than `LogConfiguration.recordBytesMax`. Nothing of the call was taken.
+    /// A record exceeds `LogConfiguration.recordBytesMax`. The call had no effect.
     case recordTooLarge(group: GroupID, bytes: Int, max: Int)
-    /// The caller broke a rule of the log: a bug there. Writes before it in the same call stay
-    /// buffered.
+    /// A write violates the log's rules, which is a bug in the caller. Earlier writes in the same
+    /// call stay buffered.
     case invalidWrite(group: GroupID, reason: String)
-    /// The log does not hold that entry: compacted, or not yet there.
+    /// The requested entry is compacted or has not been appended yet.
     case unavailable(group: GroupID, index: LogIndex, first: LogIndex, last: LogIndex)
-    /// The configuration contradicts itself.
+    /// The `LogConfiguration` is invalid.
     case invalidConfiguration(reason: String)
 
-    /// Whether the log must not be written to after it: what is on the disk is no longer known.
+    /// Whether this error forbids further writes, because the state on disk is no longer known.
     var stopsTheLog: Bool {
         switch self {
         case .corrupted, .io, .poisoned, .closed: true

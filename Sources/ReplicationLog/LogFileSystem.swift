@@ -1,11 +1,11 @@
-/// An open file. Confined to the log's caller, like the log.
+/// An open log file. Like the log itself, it is not thread-safe.
 ///
-/// An implementation answers `ENOSPC` and `EDQUOT` with `LogError.diskFull`, all else with
-/// `LogError.io`.
+/// Implementations must throw `LogError.diskFull` for `ENOSPC` and `EDQUOT`, and `LogError.io` for
+/// all other errors.
 package protocol LogFile: AnyObject {
     /// The file's length in bytes.
     func size() throws(LogError) -> UInt64
-    /// Reads at `offset` until `buffer` is full or the file ends; the count of bytes read.
+    /// Reads at `offset` until `buffer` is full or the file ends. Returns the number of bytes read.
     func read(into buffer: UnsafeMutableRawBufferPointer, at offset: UInt64) throws(LogError) -> Int
     /// Writes all of `bytes` at `offset`. After an error any part of them may be in the file.
     func write(_ bytes: UnsafeRawBufferPointer, at offset: UInt64) throws(LogError)
@@ -14,30 +14,30 @@ package protocol LogFile: AnyObject {
     /// Sets the length to at least `bytes` and reserves the space, so that writing can't run out of
     /// it.
     func preallocate(bytes: UInt64) throws(LogError)
-    /// Sets the length.
+    /// Sets the file's length.
     func truncate(bytes: UInt64) throws(LogError)
-    /// Gives the handle up; further calls fail. Called once.
+    /// Closes the file. Call it only once. Later operations fail.
     func close()
 }
 
-/// The files of a log: real ones, or a simulator's.
+/// The file system that a log uses, either real or simulated.
 package protocol LogFileSystem {
-    /// Makes the directory and its parents, durably, unless it is there.
+    /// Durably creates the directory and its parents if they do not exist.
     func makeDirectory(_ path: String) throws(LogError)
     /// The names in a directory, in any order; empty if it does not exist.
     func list(_ directory: String) throws(LogError) -> [String]
-    /// Makes an empty file, or empties one.
+    /// Creates an empty file, or truncates an existing file.
     func create(_ path: String) throws(LogError) -> any LogFile
     /// Opens a file for reading and writing.
     func open(_ path: String) throws(LogError) -> any LogFile
-    /// Removes a name. Durable after `synchronizeDirectory`.
+    /// Removes a file. The removal is durable after `synchronizeDirectory`.
     func remove(_ path: String) throws(LogError)
-    /// Renames within a directory, replacing what had the name. Durable after
-    /// `synchronizeDirectory`.
+    /// Renames a file within its directory, replacing any file at `newPath`. The rename is durable
+    /// after `synchronizeDirectory`.
     func rename(_ path: String, to newPath: String) throws(LogError)
-    /// Returns when the directory's names are on stable storage.
+    /// Returns when the directory's entries are on stable storage.
     func synchronizeDirectory(_ path: String) throws(LogError)
-    /// Takes the lock that the file at `path` stands for, until the handle is closed or the process
-    /// ends; `LogError.locked` if another holder has it.
+    /// Locks the file at `path` until the handle is closed or the process exits. Throws
+    /// `LogError.locked` if the file is already locked.
     func lock(_ path: String) throws(LogError) -> any LogFile
 }

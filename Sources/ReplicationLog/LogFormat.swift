@@ -1,25 +1,26 @@
 import ClusterPrimitives
 
-/// The numbers of the format; `Protocol/log.md` is their specification.
+/// The constants of the on-disk format, which is specified in `Protocol/log.md`.
 enum LogFormat {
     static let version: UInt32 = 1
-    /// `CCLOGSEG` and `CCLOGMET` as they stand in the file.
+    /// The magic numbers that appear in the files as `CCLOGSEG` and `CCLOGMET`.
     static let segmentMagic: UInt64 = 0x4745_5347_4F4C_4343
     static let metadataMagic: UInt64 = 0x5445_4D47_4F4C_4343
-    /// `CCBT`.
+    /// The magic number that appears in the file as `CCBT`.
     static let batchMagic: UInt32 = 0x5442_4343
-    /// A page of its own: rewriting the header of a reused segment can't tear a batch.
+    /// The header has its own page, so that rewriting it in a reused segment cannot damage a batch.
     static let segmentHeaderBytes = 4096
     static let batchHeaderBytes = 32
     static let recordHeaderBytes = 16
-    /// The largest fixed part of a record, header included: that of a group's state.
+    /// The largest fixed size of any record, including its header. The group state record is the
+    /// largest.
     static let recordBytesOverheadMax = recordHeaderBytes + GroupState.fixedBytes
     static let entryFixedBytes = 16
-    /// Batches start at multiples of it.
+    /// Batches start at offsets that are multiples of this value.
     static let alignment = 8
 
-    /// The start of a checksum: bound to the place, so that what was written elsewhere, or there in
-    /// an earlier life of the segment, does not check.
+    /// Returns the checksum seed for a position. Misplaced data, and old data in a reused segment
+    /// file, therefore fail the checksum.
     static func seed(generation: UInt64, offset: UInt64) -> UInt32 {
         withUnsafeBytes(of: (generation.littleEndian, offset.littleEndian)) { CRC32C.checksum($0) }
     }
@@ -27,9 +28,9 @@ enum LogFormat {
     static func aligned(_ count: Int) -> Int { (count + alignment - 1) / alignment * alignment }
 }
 
-/// A place in the log: a segment's generation and a byte offset in it.
+/// A position in the log: a segment's generation and a byte offset in that segment.
 package struct LogPosition: Hashable, Comparable, Sendable, CustomStringConvertible {
-    /// The segment; generations only grow and are never used twice.
+    /// Identifies the segment. Generations only increase and are never reused.
     package var generation: UInt64
     /// Bytes from the segment's start.
     package var offset: UInt64
@@ -39,7 +40,7 @@ package struct LogPosition: Hashable, Comparable, Sendable, CustomStringConverti
         self.offset = offset
     }
 
-    /// Orders by age.
+    /// Orders positions from oldest to newest.
     package static func < (left: LogPosition, right: LogPosition) -> Bool {
         (left.generation, left.offset) < (right.generation, right.offset)
     }
@@ -47,9 +48,8 @@ package struct LogPosition: Hashable, Comparable, Sendable, CustomStringConverti
     package var description: String { "\(generation):\(offset)" }
 }
 
-/// The first 16 bytes of every file of the log, the same in all versions: magic, version, checksum.
-/// Only a version whose checksum is right is believed, or a flipped bit would look like a newer
-/// program.
+/// The first 16 bytes of every log file: magic, version and checksum. The layout is the same in all
+/// format versions. The checksum keeps a flipped bit from being mistaken for a newer version.
 enum Prologue {
     static let bytes = 16
 
@@ -59,7 +59,8 @@ enum Prologue {
         buffer.put(CRC32C.checksum(buffer.slice(offset, 12)), at: offset + 12)
     }
 
-    /// Whether it is whole; throws if it is whole and of a newer version.
+    /// Returns whether the prologue is intact. Throws if it is intact but has a newer format
+    /// version.
     static func check(
         _ bytes: UnsafeRawBufferPointer,
         magic: UInt64,
@@ -103,12 +104,13 @@ extension LogIdentity {
 struct SegmentHeader: Equatable {
     var generation: UInt64
     var segmentBytes: UInt64
-    /// Where the segment before ends; all of that was durable before this header was written. 0 for
-    /// the first one.
+    /// The end offset of the previous segment, which was fully durable before this header was
+    /// written. It is 0 in the first segment.
     var previousEnd: UInt64
-    /// No batch of this segment is larger, so what may be torn is at most this long.
+    /// The maximum batch size in this segment, which bounds the length of a torn write.
     var batchBytesMax: UInt64
-    /// The file held an earlier generation: behind the end stand old bytes, not zeros.
+    /// True if the file was used for an earlier segment. The space after the last batch then holds
+    /// old data instead of zeros.
     var isReused: Bool
     var identity: LogIdentity
 
@@ -127,7 +129,7 @@ struct SegmentHeader: Equatable {
         buffer.put(CRC32C.checksum(buffer.slice(16, end - 16), seed: seed), at: end)
     }
 
-    /// Reads the header of the segment that its name says is `generation`.
+    /// Parses a segment header. `generation` is the expected generation, taken from the file name.
     init(
         _ bytes: UnsafeRawBufferPointer,
         generation: UInt64,
@@ -171,15 +173,17 @@ struct SegmentHeader: Equatable {
     }
 }
 
-/// The start of a batch: the unit that is written, synced and found again whole or not at all.
+/// The header of a batch. A batch is written and synced as a unit, and is recovered either
+/// completely or not at all.
 struct BatchHeader: Equatable {
-    /// Header, records and padding.
+    /// The total size of the header, records and padding.
     var bytes: Int
     var records: Int
-    /// Everything in the segment below it was durable before this batch was written.
+    /// All data in the segment before this offset was durable before this batch was written.
     var durableBefore: UInt64
 
-    /// Completes the batch whose records stand in `buffer` behind the header's room.
+    /// Writes the header and checksum at the start of `buffer`, which must already contain the
+    /// records.
     func write(to buffer: RawBuffer, position: LogPosition) {
         buffer.put(LogFormat.batchMagic, at: 4)
         buffer.put(UInt32(bytes), at: 8)
@@ -190,7 +194,8 @@ struct BatchHeader: Equatable {
         buffer.put(CRC32C.checksum(buffer.slice(4, bytes - 4), seed: seed), at: 0)
     }
 
-    /// The whole batch that starts at `offset` of a segment's bytes; nil if there is none.
+    /// Parses the batch header at `offset`. Returns nil unless a complete, valid batch starts
+    /// there.
     init?(_ segment: UnsafeRawBufferPointer, at offset: Int, generation: UInt64, bytesMax: Int) {
         guard Self.claims(segment, at: offset, generation: generation) else { return nil }
         bytes = Int(segment.word32(at: offset + 8))
@@ -218,7 +223,7 @@ struct BatchHeader: Equatable {
         self.durableBefore = durableBefore
     }
 
-    /// Whether a batch of this generation was at least begun there.
+    /// Whether a batch of this generation starts at `offset`, even if it is incomplete.
     static func claims(
         _ segment: UnsafeRawBufferPointer,
         at offset: Int,

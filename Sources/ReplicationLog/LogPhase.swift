@@ -1,32 +1,33 @@
-/// What the log is doing, for tests that kill the process in the middle of it.
+/// A step in the log's work. Crash tests use it to kill the process during a specific step.
 package enum LogPhase: String, CaseIterable, Hashable, Sendable {
-    /// Records go into the open batch; memory only.
+    /// Records are appended to the open batch in memory.
     case append
-    /// The open batch goes to the file.
+    /// The open batch is written to the file.
     case write
     /// The file's bytes are made durable.
     case sync
-    /// The next segment becomes the open one.
+    /// The log switches to a new segment.
     case roll
-    /// The oldest segment is given up, its last live records moved forward.
+    /// The oldest segment is released after its remaining live records are copied forward.
     case retire
-    /// A group's suffix is replaced by entries of a newer leader.
+    /// A group's last entries are replaced by entries from a newer leader.
     case truncate
-    /// A group's prefix is dropped.
+    /// A group's oldest entries are dropped.
     case compact
-    /// The mark and the first live generation go to the metadata file.
+    /// The durable position and the first live generation are written to the metadata file.
     case checkpoint
     /// Bytes of an unfinished batch are wiped when the log is opened.
     case tailCut
 }
 
-/// Which side of a phase.
+/// The start or end of a `LogPhase`.
 package enum LogPhaseEdge: Hashable, Sendable {
-    /// Before anything of it was done.
+    /// The phase is about to start.
     case begin
-    /// After all of it was done.
+    /// The phase has completed.
     case end
 }
 
-/// Told of every phase on the thread that runs it. It must not call the log.
+/// Called at the start and end of every phase, on the thread that runs the phase. It must not call
+/// back into the log.
 package typealias LogPhaseObserver = (LogPhase, LogPhaseEdge) -> Void

@@ -1,12 +1,12 @@
 import ClusterPrimitives
 import RaftCore
 
-/// What is moved forward for a group whose older records retire.
+/// A group's state, which is rewritten at the end of the log when its older records are retired.
 struct GroupState: Equatable {
-    /// The group's entries follow in the same batch; what it had before is void. Otherwise the
-    /// entries above `base` stay.
+    /// If true, the group's earlier entries are discarded, and its live entries follow in the same
+    /// batch. If false, the entries after `base` are kept.
     var resets: Bool
-    /// The entry before the first one.
+    /// The index and term that precede the first retained entry.
     var base: SnapshotID
     var hardState: HardState?
     var snapshot: SnapshotID?
@@ -15,12 +15,13 @@ struct GroupState: Equatable {
     static let fixedBytes = 56
 }
 
-/// One record: the effect of a write, not the decision, so that replaying needs nothing that
-/// retired.
+/// A log record. It stores the result of a write rather than the request, so replay never depends
+/// on retired records.
 enum LogRecord: Equatable {
     case entry(term: Term, index: LogIndex)
     case hardState(HardState)
-    /// The log starts after it; entries above it stay or go.
+    /// The group's log now starts after this snapshot. `keepsSuffix` determines whether later
+    /// entries are kept.
     case snapshot(SnapshotID, keepsSuffix: Bool)
     case compaction(SnapshotID)
     case removal
@@ -38,17 +39,17 @@ enum LogRecord: Equatable {
     }
 }
 
-/// The fixed start of a record.
+/// The fixed-size header of a record.
 struct RecordHeader: Equatable {
     var kind: LogRecord.Kind
-    /// An entry's kind, or the record's flags.
+    /// The payload kind in an entry record. Flag bits in other records.
     var flags: UInt8
     var group: GroupID
     var bodyBytes: Int
 
     static let bytes = LogFormat.recordHeaderBytes
 
-    /// Completes the record whose body stands in `buffer` behind the header's room at `offset`.
+    /// Writes the header and checksum at `offset`. `buffer` must already contain the record's body.
     func write(to buffer: RawBuffer, at offset: Int, position: LogPosition) {
         buffer.put(kind.rawValue, at: offset + 4)
         buffer.put(flags, at: offset + 5)
@@ -60,7 +61,8 @@ struct RecordHeader: Equatable {
         buffer.put(sum, at: offset)
     }
 
-    /// Reads a header at the front of `bytes`; nil if it is none, or its body passes their end.
+    /// Parses the header at the start of `bytes`. Returns nil if it is invalid or its body extends
+    /// past the end.
     init?(_ bytes: UnsafeRawBufferPointer) {
         guard bytes.count >= Self.bytes, let kind = LogRecord.Kind(rawValue: bytes[4]) else {
             return nil
@@ -79,7 +81,7 @@ struct RecordHeader: Equatable {
         self.bodyBytes = bodyBytes
     }
 
-    /// Whether the record's own checksum is right: needed when a record is read without its batch.
+    /// Verifies the record's own checksum. This is needed when a record is read without its batch.
     func checks(_ bytes: UnsafeRawBufferPointer, position: LogPosition) -> Bool {
         let seed = LogFormat.seed(generation: position.generation, offset: position.offset)
         return bytes.word32(at: 0)
@@ -88,7 +90,8 @@ struct RecordHeader: Equatable {
 }
 
 extension LogRecord {
-    /// Reads the record that `header` starts at the front of `bytes`; nil if its body is not one.
+    /// Parses the record at the start of `bytes`, given its header. Returns nil if the body is
+    /// invalid.
     init?(_ header: RecordHeader, _ bytes: UnsafeRawBufferPointer) {
         let body = bytes.part(RecordHeader.bytes, header.bodyBytes)
         switch header.kind {

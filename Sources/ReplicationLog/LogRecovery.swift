@@ -1,10 +1,11 @@
 import ClusterPrimitives
 
-/// Opens a log's directory: makes it, or finds again what was durable and refuses if any of it is
-/// gone.
+/// Opens a log directory. It creates a new log or recovers the existing one, and fails if any
+/// durable data is missing.
 ///
-/// Order of the first start: metadata with generation 0 as its mark, the first segment, metadata
-/// twice with the segment as its mark, so that neither slot alone can make the log look new again.
+/// A new log is created in three steps: write metadata with a `mark` of generation 0, create the
+/// first segment, then write that segment's mark to both metadata slots. Losing one slot therefore
+/// cannot make the log look new.
 struct LogRecovery {
     let fileSystem: any LogFileSystem
     let directory: String
@@ -15,7 +16,7 @@ struct LogRecovery {
     private static let lockName = "log.lock"
     private static let unfinishedSuffix = ".new"
 
-    /// The open parts of a log.
+    /// The open files and recovered state of a log.
     struct Parts {
         var lock: any LogFile
         var metadata: MetadataFile
@@ -95,7 +96,8 @@ struct LogRecovery {
         return try MetadataFile.create(in: directory, fileSystem: fileSystem, identity: identity)
     }
 
-    /// Opens the live segments without a gap, and gives back the files of retired ones.
+    /// Opens the live segments, checks that none is missing, and deletes the files of retired
+    /// segments.
     private func openSegments(
         _ names: [String],
         _ metadata: Metadata,
@@ -104,7 +106,8 @@ struct LogRecovery {
         var generations: [UInt64] = []
         for generation in names.compactMap(Segment.generation(of:)).sorted() {
             if generation < metadata.firstGeneration {
-                // Its retirement was durable, the removal of its name was not.
+                // The segment was durably retired, but the removal of its file did not reach the
+                // disk.
                 try fileSystem.remove("\(directory)/\(Segment.name(of: generation))")
             } else {
                 generations.append(generation)
@@ -173,8 +176,8 @@ struct LogRecovery {
         parts.report.bytes = scan.bytes
     }
 
-    /// Makes durable what was found: after a crash of the process alone it may stand in the page
-    /// cache only, and from here on it counts as acknowledged.
+    /// Syncs the recovered data, because from now on it counts as acknowledged. After a process
+    /// crash, it may exist only in the page cache.
     private func settle(_ parts: inout Parts, isNew: Bool) throws(LogError) {
         guard let last = parts.segments.last else { return }
         if parts.report.tornTail != nil { observer?(.tailCut, .begin) }
@@ -191,7 +194,8 @@ struct LogRecovery {
         do {
             try parts.free.fill(to: configuration.reserveSegments)
         } catch {
-            // A full disk does not keep a node down: it can read, vote and compact.
+            // A full disk must not prevent startup, because the node can still read, vote and
+            // compact.
             guard case .diskFull = error else { throw error }
         }
     }

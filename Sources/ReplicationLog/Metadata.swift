@@ -1,16 +1,18 @@
 import ClusterPrimitives
 
-/// What stands beside the segments.
+/// The contents of the log's metadata file.
 struct Metadata: Equatable {
-    /// Grows with each write; the larger of the two slots holds.
+    /// Incremented on each write. The slot with the higher sequence number is the current one.
     var sequence: UInt64
-    /// Segments before it have retired.
+    /// The oldest live segment. All earlier segments are retired.
     var firstGeneration: UInt64
-    /// Everything before it was durable: the mark. Generation 0 while the log is being made.
+    /// All data before this position is known to be durable. Its generation is 0 while the log is
+    /// being created.
     var mark: LogPosition
 }
 
-/// The metadata file: two slots, written in turn, so that a torn write leaves the other.
+/// The metadata file. Its two slots are written alternately, so that a torn write leaves one slot
+/// intact.
 final class MetadataFile {
     static let name = "log.meta"
     static let slotBytes = 512
@@ -24,7 +26,8 @@ final class MetadataFile {
     private let buffer = RawBuffer(count: slotBytes)
     private(set) var current: Metadata
 
-    /// Makes the file whole under another name first: it is never there without a good slot.
+    /// Creates the file under a temporary name and then renames it, so that it never exists without
+    /// a valid slot.
     static func create(
         in directory: String,
         fileSystem: any LogFileSystem,
@@ -45,7 +48,7 @@ final class MetadataFile {
         return metadata
     }
 
-    /// Reads the newer good slot.
+    /// Opens the file and reads the newest valid slot.
     static func open(
         in directory: String,
         fileSystem: any LogFileSystem,
@@ -74,8 +77,8 @@ final class MetadataFile {
         guard let best else {
             throw .corrupted(file: path, offset: 0, reason: "neither slot has a right checksum")
         }
-        // After a crash of the process alone the slot may stand in the page cache only, and what
-        // follows from it (that retired segments are removed) must not become durable before it.
+        // After a process crash, the slot may exist only in the page cache. Sync it before recovery
+        // deletes the segments that it marks as retired.
         try file.synchronize()
         return MetadataFile(file: file, path: path, identity: identity, current: best)
     }

@@ -1,18 +1,17 @@
 import Glibc
 
-/// The operating system's files.
+/// A `LogFileSystem` backed by the operating system's files.
 package struct POSIXFileSystem: LogFileSystem, Sendable {
     #if CASECLUSTER_FAULTS
-    /// A control build for crash tests: with `CASECLUSTER_SKIP_SYNC=1` nothing is ever made
-    /// durable, so that a test that finds no loss without syncs is known to be blind. Not in the
-    /// product's build.
+    /// `CASECLUSTER_SKIP_SYNC=1` disables all syncs, as a negative control for crash tests: a test
+    /// that then finds no data loss is ineffective. Production builds do not include this switch.
     static let skipsSync = getenv("CASECLUSTER_SKIP_SYNC").map { String(cString: $0) } == "1"
     #endif
 
-    /// The one file system of this machine.
     package init() {}
 
-    /// Makes the directory and its parents (0700), and syncs the parent of each one made.
+    /// Creates the directory and its parents with mode 0700, and syncs the parent of each new
+    /// directory.
     package func makeDirectory(_ path: String) throws(LogError) {
         var made = path.hasPrefix("/") ? "/" : ""
         for part in path.split(separator: "/") {
@@ -26,7 +25,7 @@ package struct POSIXFileSystem: LogFileSystem, Sendable {
         }
     }
 
-    /// The names but `.` and `..`.
+    /// Lists the directory's entries, excluding `.` and `..`.
     package func list(_ directory: String) throws(LogError) -> [String] {
         guard let stream = opendir(directory) else {
             guard errno == ENOENT else { throw failure(.read, directory) }
@@ -57,12 +56,10 @@ package struct POSIXFileSystem: LogFileSystem, Sendable {
         try POSIXFile(path: path, flags: O_RDWR)
     }
 
-    /// Calls unlink.
     package func remove(_ path: String) throws(LogError) {
         guard unlink(path) == 0 else { throw failure(.remove, path) }
     }
 
-    /// Calls rename.
     package func rename(_ path: String, to newPath: String) throws(LogError) {
         guard Glibc.rename(path, newPath) == 0 else { throw failure(.rename, path) }
     }
@@ -78,7 +75,7 @@ package struct POSIXFileSystem: LogFileSystem, Sendable {
         guard fsync(descriptor) == 0 else { throw failure(.synchronizeDirectory, path) }
     }
 
-    /// Calls flock, without waiting.
+    /// Takes an exclusive `flock` without blocking.
     package func lock(_ path: String) throws(LogError) -> any LogFile {
         let file = try POSIXFile(path: path, flags: O_RDWR | O_CREAT)
         guard flock(file.descriptor, LOCK_EX | LOCK_NB) == 0 else {
@@ -89,8 +86,8 @@ package struct POSIXFileSystem: LogFileSystem, Sendable {
     }
 }
 
-/// Opens a file, and waits while the process or the machine has no descriptor left: that passes, and says nothing about the
-/// disk.
+/// Opens a file, retrying while the process or the system is out of descriptors. That condition is
+/// temporary and is not a disk failure.
 private func openWhenPossible(_ path: String, _ flags: Int32) -> Int32 {
     let pauseMicroseconds: UInt32 = 10_000
     while true {
@@ -106,7 +103,7 @@ private func failure(_ operation: LogOperation, _ path: String) -> LogError {
         ? .diskFull(file: path) : .io(operation, errno: code, file: path)
 }
 
-/// A file descriptor.
+/// A `LogFile` backed by a file descriptor.
 private final class POSIXFile: LogFile {
     private let path: String
     private(set) var descriptor: Int32
@@ -121,7 +118,8 @@ private final class POSIXFile: LogFile {
 
     func close() {
         guard descriptor >= 0 else { return }
-        // Nothing to learn from its result: what must last was synced before.
+        // Ignore errors from `close`, because all data that must be durable has already been
+        // synced.
         _ = Glibc.close(descriptor)
         descriptor = -1
     }
@@ -162,14 +160,15 @@ private final class POSIXFile: LogFile {
         }
     }
 
-    /// Never repeated after a failure, not even for EINTR: the kernel may have dropped the pages.
+    /// Calls fdatasync. A failure is never retried, not even EINTR, because the kernel may have
+    /// dropped the dirty pages.
     func synchronize() throws(LogError) {
         #if CASECLUSTER_FAULTS
         if POSIXFileSystem.skipsSync { return }
         #endif
         guard fdatasync(descriptor) == 0 else {
-            // ENOSPC here means that bytes are lost (delayed allocation): not a refusal, a failed
-            // sync.
+            // Report even ENOSPC as an I/O error. With delayed allocation, it means that written
+            // data was lost.
             throw .io(.synchronize, errno: errno, file: path)
         }
     }

@@ -2,7 +2,7 @@
 final class RawBuffer {
     let bytes: UnsafeMutableRawBufferPointer
 
-    /// Zeroed memory.
+    /// Allocates `count` zeroed bytes.
     init(count: Int) {
         precondition(count > 0)
         bytes = .allocate(byteCount: count, alignment: 4096)
@@ -13,12 +13,12 @@ final class RawBuffer {
 
     var count: Int { bytes.count }
 
-    /// A part of it, to read.
+    /// Returns a read-only view of a byte range.
     func slice(_ start: Int, _ count: Int) -> UnsafeRawBufferPointer {
         UnsafeRawBufferPointer(rebasing: bytes[start..<start + count])
     }
 
-    /// A part of it, to fill.
+    /// Returns a writable view of a byte range.
     func room(_ start: Int, _ count: Int) -> UnsafeMutableRawBufferPointer {
         UnsafeMutableRawBufferPointer(rebasing: bytes[start..<start + count])
     }
@@ -51,7 +51,7 @@ extension UnsafeRawBufferPointer {
         UnsafeRawBufferPointer(rebasing: self[start..<start + count])
     }
 
-    /// The end of the last byte that is not zero; 0 if all are.
+    /// The offset just past the last non-zero byte, or 0 if all bytes are zero.
     var lastUsed: Int {
         var end = count
         while end >= 8, end % 8 == 0, word64(at: end - 8) == 0 { end -= 8 }

@@ -1,67 +1,70 @@
 import ClusterPrimitives
 import RaftCore
 
-/// What a log held when it was opened.
+/// The state recovered when a log was opened.
 package struct RecoveredLog: Hashable, Sendable {
-    /// The groups, by id.
+    /// The groups, sorted by ID.
     package var groups: [RecoveredGroup]
-    /// What was found and done.
+    /// Statistics about the recovery and any repair that it made.
     package var report: RecoveryReport
 
-    /// The group's state; nil if the log knows nothing of it.
+    /// The group's state, or nil if the log has no records for the group.
     package subscript(group: GroupID) -> RecoveredGroup? {
         groups.first { $0.group == group }
     }
 }
 
-/// One group as the log holds it.
+/// One group's state as stored in the log.
 package struct RecoveredGroup: Hashable, Sendable {
     package var group: GroupID
-    /// Term, vote and commit. The term is never below the last entry's: when a call was too large
-    /// for one batch, entries may be durable before the term that they came with; no vote was given
-    /// in it then.
+    /// The term, vote and commit index. If the last entry has a higher term than the stored hard
+    /// state, that term is used. This happens after a crash in a write that spans several batches.
+    /// No vote can have been sent in that term.
     package var hardState: HardState
-    /// The last snapshot that was named to the log.
+    /// The last snapshot recorded in the log.
     package var snapshot: SnapshotID?
-    /// The membership at the log's start, as it was given.
+    /// The encoded membership at the start of the log.
     package var configuration: [UInt8]?
-    /// The entry before the first one; zero and zero if nothing was ever dropped.
+    /// The index and term that precede the first retained entry. Both are zero if nothing was
+    /// compacted.
     package var base: SnapshotID
     /// The last entry; `base` if there is none.
     package var last: SnapshotID
 
-    /// The indexes held; nil if none.
+    /// The index range of the stored entries, or nil if there are none.
     package var entries: ClosedRange<LogIndex>? {
         base.index < last.index ? base.index.next...last.index : nil
     }
 }
 
-/// What recovery saw, for the node's log and metrics.
+/// A summary of log recovery, for logging and metrics.
 package struct RecoveryReport: Hashable, Sendable {
-    /// The log was made by this call.
+    /// True if opening the log created it.
     package var isNew = false
-    /// Segments read.
+    /// The number of segments read.
     package var segments = 0
-    /// Batches read.
+    /// The number of batches read.
     package var batches = 0
-    /// Bytes of them.
+    /// The total size of the batches read.
     package var bytes: UInt64 = 0
-    /// An unfinished batch at the end that was cut; none of it had been acknowledged.
+    /// The incomplete final batch that recovery discarded, if any. None of its records had been
+    /// acknowledged.
     package var tornTail: TornTail?
 
-    /// Where an unfinished batch was cut.
+    /// The location of an incomplete batch that recovery discarded.
     package struct TornTail: Hashable, Sendable {
-        /// The segment.
+        /// The path of the segment file.
         package var file: String
-        /// Where the log now ends.
+        /// The offset at which the log now ends.
         package var offset: UInt64
-        /// How much was wiped: exact in a new file; in a reused one what the batch says of itself.
+        /// The number of bytes wiped. It is exact for a new file. For a reused file, it comes from
+        /// the batch's header.
         package var bytes: UInt64
     }
 }
 
 extension ReplicationLog {
-    /// A group as the log holds it now; nil if it knows nothing of it.
+    /// Returns the group's current state, or nil if the log has no records for the group.
     package func state(of group: GroupID) -> RecoveredGroup? { groups[group]?.recovered }
 }
 

@@ -2,14 +2,14 @@ import ClusterPrimitives
 import RaftCore
 
 extension ReplicationLog {
-    /// Puts records into the open batch. Nothing is durable, and nothing may be said about it,
-    /// before `sync` has returned.
+    /// Appends records to the open batch. The caller must not acknowledge them until `sync` has
+    /// made them durable.
     ///
-    /// The writes of one call become durable together if they fit in a batch; a larger call becomes
-    /// durable in order, batch by batch (`sync` still returns the receipts).
+    /// The writes of one call become durable atomically if they fit in one batch. A larger call
+    /// becomes durable in order, batch by batch, and `sync` still returns the receipts.
     ///
-    /// - Throws: `.diskFull` and `.recordTooLarge` before anything was taken; `.invalidWrite` for a
-    ///   caller's bug; what a write or sync throws when the open batch was full.
+    /// - Throws: `.diskFull` or `.recordTooLarge` before any record is appended. `.invalidWrite`
+    ///   for a bug in the caller. Any write or sync error from flushing a full batch.
     package func append(_ writes: [LogWrite]) throws(LogError) {
         try writing { () throws(LogError) in
             try admit(writes)
@@ -19,7 +19,7 @@ extension ReplicationLog {
         }
     }
 
-    /// Refuses, before anything is taken, what would fail half way.
+    /// Checks record sizes and disk space up front, so that an append does not fail halfway.
     private func admit(_ writes: [LogWrite]) throws(LogError) {
         var bytes = 0
         var hasEntries = false
@@ -38,7 +38,7 @@ extension ReplicationLog {
                 bytes += LogFormat.recordBytesOverheadMax
             }
         }
-        // The reserve must be whole before entries are taken; making it so finds out about space.
+        // Accept entries only if the reserve is complete. Refilling it also detects a full disk.
         if hasEntries { try free.fill(to: configuration.reserveSegments) }
         if !batch.isEmpty, bytes > batch.room, bytes <= batch.capacity { try commitBatch() }
         if bytes > 0 { try openBatch(takesReserve: !hasEntries) }
@@ -54,7 +54,7 @@ extension ReplicationLog {
         RecordHeader.bytes + LogFormat.entryFixedBytes + entry.payload.count
     }
 
-    /// Makes sure that a batch is open, in a segment that holds it whatever its size becomes.
+    /// Ensures that a batch is open in a segment with enough space for a maximum-size batch.
     func openBatch(takesReserve: Bool) throws(LogError) {
         guard batch.isEmpty else { return }
         if current.room < UInt64(configuration.batchBytesMax)
@@ -144,10 +144,11 @@ extension ReplicationLog {
         }
     }
 
-    /// Makes room for a record: a full batch becomes durable on the way.
+    /// Ensures that the open batch has space for a record. A full batch is written and synced
+    /// first.
     private func makeRoom(_ bytes: Int) throws(LogError) {
         if !batch.isEmpty, bytes > batch.room { try commitBatch() }
-        // The reserve: a call that was admitted is carried to its end.
+        // Allow use of the reserve, because an admitted append must complete.
         try openBatch(takesReserve: true)
     }
 

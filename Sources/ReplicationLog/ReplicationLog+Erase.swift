@@ -1,30 +1,31 @@
 import ClusterPrimitives
 
-/// Erased words must not stay in the log's files: neither in segments, however little of them is live, nor in retired
-/// ones that wait to be used again.
+/// Removes erased data from the log's files, both from live segments and from retired segments that
+/// await reuse.
 extension ReplicationLog {
     /// Whether `overwrite` has something left to do.
     package var isBeingOverwritten: Bool { erasedGeneration != nil }
 
-    /// Everything that stands in the log now has to leave the disk. Compact first what is erased: live records are written
-    /// anew.
+    /// Starts purging all current log files from the disk. Compact the erased entries first,
+    /// because live records are copied to new segments.
     package func beginOverwriting() {
         erasedGeneration = current.generation
         replacesUsedFiles = true
     }
 
-    /// Does a part of what `beginOverwriting` asks for: call it until `isBeingOverwritten` is false, and compact the groups
-    /// that `compactionWanted` names.
+    /// Performs the next step of the purge started by `beginOverwriting`. Call it until
+    /// `isBeingOverwritten` is false, and compact the groups that `compactionWanted` returns.
     ///
-    /// How far it came is not written down: after a restart the caller has it begin anew.
+    /// Progress is not persisted, so the caller must begin again after a restart.
     package func overwrite() throws(LogError) {
         try writing { () throws(LogError) in
             guard erasedGeneration != nil else { return }
             if replacesUsedFiles {
-                // Retired before: they hold what was erased, too.
+                // Spare files from previously retired segments may also contain erased data.
                 guard try free.replaceUsed() else { return }
                 replacesUsedFiles = false
-                // Meanwhile the log may have gone on in one of them, with old words behind its end.
+                // Purge the current segment too. The log may have moved to a reused file meanwhile,
+                // with old data after its last batch.
                 erasedGeneration = current.generation
                 try commitBatch()
                 try roll(takesReserve: true)

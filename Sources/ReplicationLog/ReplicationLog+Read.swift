@@ -2,10 +2,11 @@ import ClusterPrimitives
 import RaftCore
 
 extension ReplicationLog {
-    /// The groups that the log knows, by id.
+    /// The IDs of all groups in the log, sorted.
     package var groupIDs: [GroupID] { groups.keys.sorted() }
 
-    /// The first index held, or that would be; 1 for a group that the log does not know.
+    /// Returns the index of the group's first retained entry, or of its next entry if it has none.
+    /// Returns 1 for an unknown group.
     package func firstIndex(_ group: GroupID) -> LogIndex {
         groups[group]?.base.index.next ?? LogIndex(1)
     }
@@ -15,25 +16,29 @@ extension ReplicationLog {
         LogIndex(groups[group]?.lastIndex ?? 0)
     }
 
-    /// The term of an entry held, or of the one before the first; nil for any other.
+    /// Returns the term of a stored entry or of the last compacted entry. Returns nil for any other
+    /// index.
     package func term(_ group: GroupID, at index: LogIndex) -> Term? {
         guard let held = groups[group] else { return index == .zero ? .zero : nil }
         return held.term(at: index.rawValue)
     }
 
-    /// Bytes of a group's entries, headers included: what compaction could give back.
+    /// Returns the size of a group's entries, including headers. This is the space that compaction
+    /// could free.
     package func entryBytes(_ group: GroupID) -> UInt64 { groups[group]?.entries.bytes ?? 0 }
 
-    /// Reads entries, appended or durable.
+    /// Reads entries, including those that are not durable yet.
     ///
     /// - Parameters:
-    ///   - group: The group.
-    ///   - from: The first one, held by the log.
-    ///   - through: The last one, held by the log; below `from` for none.
-    ///   - bytesMax: Payload bytes to stop before; the first entry comes whatever its size.
-    /// - Returns: At least one entry of a range that is not empty.
-    /// - Throws: `.unavailable` (compacted: send a snapshot); `.corrupted` if an entry's checksum
-    ///   is wrong.
+    ///   - group: The group to read.
+    ///   - from: The first index, which must be in the log.
+    ///   - through: The last index, which must be in the log. A value below `from` selects no
+    ///     entries.
+    ///   - bytesMax: The limit on payload bytes. The first entry is returned regardless of its
+    ///     size.
+    /// - Returns: At least one entry, unless the range is empty.
+    /// - Throws: `.unavailable` if the entries are compacted (send a snapshot instead), or
+    ///   `.corrupted` if an entry's checksum is wrong.
     package func entries(
         _ group: GroupID,
         from: LogIndex,
@@ -66,7 +71,8 @@ extension ReplicationLog {
         return Int(index.entries.location(of: entry)?.bytes ?? 0) - overhead
     }
 
-    /// Reads entries that are known to be held, neighbours in one read.
+    /// Reads entries that are known to be in the log. Nearby entries are fetched with one file
+    /// read.
     func load(_ index: GroupIndex, from: UInt64, through: UInt64) throws(LogError) -> [Entry] {
         var found: [Entry] = []
         var next = from
@@ -88,7 +94,7 @@ extension ReplicationLog {
         return found
     }
 
-    /// The last entry that one read reaches, together with the first.
+    /// Returns the last entry that can be fetched in the same file read as `from`.
     private func lastOfRun(_ index: GroupIndex, from: UInt64, through: UInt64) -> UInt64 {
         guard let start = index.entries.location(of: from) else { return from }
         var last = from

@@ -2,9 +2,9 @@ import ClusterPrimitives
 import RaftCore
 
 extension ReplicationLog {
-    /// The groups that hold the oldest segment back while there are more than `segmentsMax`, or than
-    /// `segmentsIdleMax` while nothing is written, with the bytes of their entries: the caller should
-    /// checkpoint and compact them.
+    /// Returns the groups that pin the oldest segment, with the size of their entries, if the log
+    /// exceeds `segmentsMax` (`segmentsIdleMax` when idle). The caller should checkpoint and
+    /// compact these groups.
     package func compactionWanted(
         isIdle: Bool = false
     ) -> [(group: GroupID, entryBytes: UInt64)] {
@@ -13,20 +13,22 @@ extension ReplicationLog {
             segments.count > most || isBeingOverwritten
         else { return [] }
         let last = max(oldest, erasedGeneration ?? 0)
-        // Who has only its state there is moved as soon as the others let go.
+        // Skip groups that have only state records there. Those records are copied forward once the
+        // other groups have compacted.
         return groups.values.filter { $0.holdsEntries(through: last) }
             .sorted { $0.group < $1.group }
             .map { (group: $0.group, entryBytes: $0.entries.bytes) }
     }
 
-    /// Lets every segment go that may: for when nothing waits. `sync` lets one go at a time.
+    /// Retires every segment that can be retired. Call it when no writes are waiting. `sync`
+    /// retires only one segment per call.
     package func retireAll() throws(LogError) {
         try writing { () throws(LogError) in try retireAll(isIdle: false) }
     }
 
-    /// Lets segments go down to the open one, moving what is live in them, and removes free files
-    /// that the next writes don't need: for when the log has been idle for long, since a load with
-    /// pauses would use them again.
+    /// Retires as many segments as possible by copying their live records forward, and deletes
+    /// unneeded spare files. Call it only after a long idle period, because a bursty load would
+    /// reuse those files.
     package func shrink() throws(LogError) {
         try writing { () throws(LogError) in
             retirementIsDue = true
@@ -49,11 +51,10 @@ extension ReplicationLog {
             .sorted { $0.group < $1.group }
     }
 
-    /// Lets the oldest segment go if nothing live stands in it, or so little that it is moved
-    /// forward.
+    /// Retires the oldest segment if it has no live records, or few enough to copy forward.
     ///
-    /// Order: moved records durable, then metadata that names the next segment as the first, then
-    /// the file is free. A crash between leaves records twice, never not at all.
+    /// The order is: sync the copied records, record the new first segment in the metadata, then
+    /// free the file. A crash between these steps can duplicate records, but cannot lose them.
     func retireOldest(isIdle: Bool = false) throws(LogError) {
         guard retirementIsDue, segments.count > 1, let oldest = segments.first else { return }
         #if CASECLUSTER_FAULTS
@@ -106,8 +107,8 @@ extension ReplicationLog {
         return true
     }
 
-    /// Writes a group's state again, and all its entries if the first of them stand in `segment`.
-    /// In one batch: half of it would be a group without its end.
+    /// Rewrites a group's state, and all its entries if the first is in `segment`. The move uses
+    /// one batch, because a partial move would lose the group's last entries.
     private func move(_ index: GroupIndex, from segment: Segment) throws(LogError) {
         let resets = entriesMove(index, from: segment)
         let entries =

@@ -2,15 +2,16 @@ import ClusterPrimitives
 @_spi(StableStorage) import RaftCore
 
 extension ReplicationLog {
-    /// Makes everything that was appended durable, and proves it.
+    /// Makes all appended records durable and issues their receipts.
     ///
-    /// One write and one fdatasync. Now and then it also prepares the next segment, in steps, and
-    /// lets the oldest go: after `acknowledge`, since nobody has to wait for that.
+    /// This takes one write and one fdatasync. Occasionally it also prepares part of the next
+    /// segment or retires the oldest one. That work runs after `acknowledge`, so that it does not
+    /// delay the receipts.
     ///
-    /// - Parameter acknowledge: Gets the receipts as soon as they are earned.
-    /// - Returns: One receipt for each group that was written to since the last call, by group.
-    /// - Throws: `.diskFull` if the file system had no room even for a reserved place (call again
-    ///   when it has; nothing is lost); any other error stops the log: stop the node.
+    /// - Parameter acknowledge: Called with the receipts as soon as the records are durable.
+    /// - Returns: One receipt for each group written since the last call, sorted by group.
+    /// - Throws: `.diskFull` if even a write to preallocated space fails. Nothing is lost, so retry
+    ///   when space is free. Any other error stops the log, and the node must stop.
     @discardableResult
     package func sync(
         acknowledge: ([StorageReceipt]) -> Void = { _ in }
@@ -25,11 +26,11 @@ extension ReplicationLog {
         }
     }
 
-    /// Syncs, then writes and syncs where the durable end is. Call it when the log goes idle:
-    /// damage below a mark is known for corruption, whereas the last batch after it may pass for a
-    /// torn tail.
+    /// Syncs, then records the durable end of the log in the metadata file. Call it when the log
+    /// goes idle. Recovery reports damage before this mark as corruption, whereas a damaged last
+    /// batch after it could be mistaken for a torn write.
     ///
-    /// - Returns: As `sync`.
+    /// - Returns: The same receipts as `sync`.
     package func mark() throws(LogError) -> [StorageReceipt] {
         let receipts = try sync()
         try writing { () throws(LogError) in
@@ -83,7 +84,7 @@ extension ReplicationLog {
         observe(.checkpoint, .end)
     }
 
-    /// Opens the next segment. All batches before are durable.
+    /// Opens the next segment. All earlier batches must already be durable.
     func roll(takesReserve: Bool) throws(LogError) {
         precondition(batch.isEmpty)
         observe(.roll, .begin)
@@ -124,15 +125,16 @@ extension ReplicationLog {
         )
     }
 
-    /// In the second half of a segment.
+    /// Whether the current segment is more than half full, so that the next one should be prepared.
     var isNextSegmentDue: Bool { current.room < current.header.segmentBytes / 2 }
 
-    /// What can wait until the receipts are earned. A full disk is no error here: it shows when it
-    /// matters.
+    /// Performs housekeeping after the receipts are issued. A full disk is ignored here, because a
+    /// later write reports it if it needs the space.
     private func tidy(after bytes: Int) throws(LogError) {
         do {
             try retireOldest()
-            // Twice what was written: the next one is ready in time.
+            // Prepare twice as many bytes as were just written, so that the next segment is ready
+            // in time.
             guard isNextSegmentDue else { return }
             for _ in 0...(2 * bytes / FreeFiles.stepBytes)
             where free.files.count < free.wanted {

@@ -3,33 +3,33 @@ import ClusterPrimitives
 
 /// One change to one group's part of the log.
 package enum LogWrite: Hashable, Sendable {
-    /// Appends entries. The first may be at or below the last entry: that one and all above it go.
+    /// Appends entries. If the first index is already in the log, the existing entries from that
+    /// index onward are replaced.
     case entries(GroupID, [Entry])
-    /// Term, vote and commit. Its commit may not pass the last entry: write entries first.
+    /// Stores the term, vote and commit index. The commit index must not exceed the last entry, so
+    /// write entries first.
     case hardState(GroupID, HardState)
-    /// A snapshot replaces everything up to its index. Entries above it stay if the log holds the
-    /// snapshot's last entry with its term; otherwise all go.
+    /// Records a snapshot, which replaces all entries up to its index. Later entries are kept only
+    /// if the log has an entry with the snapshot's index and term.
     case snapshot(GroupID, SnapshotID)
-    /// Drops all entries up to `through`; no effect if that was done before.
+    /// Drops all entries up to and including `through`. Repeating it has no effect.
     case compact(GroupID, through: LogIndex)
-    /// The group's membership at the log's start, opaque; replaces the one before.
+    /// Sets the group's membership at the start of the log. The log does not interpret the bytes.
     case configuration(GroupID, [UInt8])
-    /// Forgets the group.
+    /// Removes the group from the log.
     case removeGroup(GroupID)
 }
 
-/// One write-ahead log for all replication groups of a node: segmented, checksummed, group-
-/// committed.
+/// The write-ahead log shared by all replication groups of a node. It is segmented, checksummed and
+/// uses group commit.
 ///
-/// Synchronous; confined by its caller to one thread at a time. `append` puts records into memory,
-/// `sync` makes them durable with one write and one fdatasync and returns the receipts without
-/// which no message that depends on them can be built. The module's notes say how it survives what.
+/// The API is synchronous and not thread-safe. `append` buffers records in memory. `sync` makes
+/// them durable with one write and one fdatasync, and returns the receipts that Raft needs before
+/// it sends dependent messages. The module documentation describes failure recovery.
 ///
-/// Invariants: at most one batch is not durable; segments' generations follow each other without a
-/// gap; nothing live stands in a retired segment; after an error of the operating system nothing is
-/// written.
+/// Invariants: at most one batch is not durable. Segment generations are consecutive. Retired
+/// segments hold no live records. Nothing is written after an operating system error.
 package final class ReplicationLog {
-    /// The limits it runs with.
     package let configuration: LogConfiguration
     let fileSystem: any LogFileSystem
     let directory: String
@@ -40,37 +40,40 @@ package final class ReplicationLog {
     let batch: BatchBuffer
     let lock: any LogFile
     let scratch = RawBuffer(count: LogFormat.segmentHeaderBytes)
-    /// By generation; the last one is open for writing.
+    /// The live segments, sorted by generation. The last one is open for writing.
     var segments: [Segment]
     var current: Segment
     var groups: [GroupID: GroupIndex]
-    /// Groups to which the next receipts belong.
+    /// The groups written since the last sync. Each gets a receipt at the next sync.
     var touched: [GroupIndex] = []
-    /// The oldest segment may be free to go.
+    /// Whether to check if the oldest segment can be retired.
     var retirementIsDue = true
-    /// The last segment that must leave the disk: it holds what was erased.
+    /// The newest segment that may hold erased data. It and all older segments must be deleted
+    /// rather than reused.
     var erasedGeneration: UInt64?
-    /// Free files that were segments before still hold old words.
+    /// True while reused spare files still have to be replaced, because they may hold erased data.
     var replacesUsedFiles = false
     /// The first error that stopped the log.
     var poison: LogError?
     private(set) lazy var readBuffer = RawBuffer(count: Self.readBytesMax)
 
-    /// Bytes of one read of a segment. 256 KiB: a peer that lags gets batches of that order.
+    /// The maximum size of one segment read. 256 KiB is roughly the size of the batches sent to a
+    /// lagging peer.
     static let readBytesMax = 256 << 10
 
-    /// Opens the log in `directory`, or makes it.
+    /// Opens or creates the log in `directory`.
     ///
     /// - Parameters:
-    ///   - directory: The log's own directory.
-    ///   - fileSystem: The files; `POSIXFileSystem()`, or a simulator's.
-    ///   - configuration: The limits.
-    ///   - identity: Whose log it must be.
-    ///   - opening: Whether it may be made.
-    ///   - phaseObserver: For crash tests.
-    /// - Returns: The log, and what it held.
-    /// - Throws: `.corrupted` with file and offset if anything durable is damaged or gone (nothing
-    ///   is cut then); `.missing`, `.locked`, `.foreign`, `.newerFormat`, `.diskFull`, `.io`.
+    ///   - directory: A directory used only by the log.
+    ///   - fileSystem: `POSIXFileSystem()`, or a simulated file system.
+    ///   - configuration: The log's limits.
+    ///   - identity: The cluster and node that the log must belong to.
+    ///   - opening: Whether a missing log may be created.
+    ///   - phaseObserver: A hook for crash tests.
+    /// - Returns: The log and its recovered state.
+    /// - Throws: `.corrupted`, with file and offset, if durable data is damaged or missing. Nothing
+    ///   is truncated in that case. Also `.missing`, `.locked`, `.foreign`, `.newerFormat`,
+    ///   `.diskFull` and `.io`.
     package static func open(
         directory: String,
         fileSystem: any LogFileSystem,
@@ -117,8 +120,8 @@ package final class ReplicationLog {
         batch = BatchBuffer(bytesMax: recovery.configuration.batchBytesMax)
     }
 
-    /// Closes the files and gives the lock back. What was not synced is lost. The log can't be used
-    /// after.
+    /// Closes the files and releases the lock. Unsynced records are lost. The log cannot be used
+    /// afterwards.
     package func close() {
         poison = poison ?? .closed(directory: directory)
         for segment in segments { segment.file.close() }
@@ -131,21 +134,22 @@ package final class ReplicationLog {
         LogPosition(generation: current.generation, offset: current.end)
     }
 
-    /// Segments in use, the open one included.
+    /// The number of segments in use, including the open one.
     package var segmentCount: Int { segments.count }
 
     /// Bytes that the open batch holds, headers included; 0 if nothing waits for `sync`.
     package var pendingBytes: Int { batch.isEmpty ? 0 : batch.count }
 
-    /// Whether entries are refused until space comes back; terms, votes and compaction are taken.
+    /// Whether entries are refused until disk space is freed. Terms, votes and compactions are
+    /// still accepted.
     package var isShortOfSpace: Bool { free.files.count < configuration.reserveSegments }
 
-    /// Why nothing can be written any more; nil while all is well.
+    /// The error that stopped the log, or nil if the log is still writable.
     package var stoppedBy: LogError? { poison }
 
     func observe(_ phase: LogPhase, _ edge: LogPhaseEdge) { observer?(phase, edge) }
 
-    /// Runs what writes: not at all after the log was stopped; an error of the system stops it.
+    /// Runs a write operation, unless the log has stopped. A fatal error from `body` stops the log.
     func writing<Result>(
         _ body: () throws(LogError) -> Result
     ) throws(LogError) -> Result {

@@ -17,7 +17,7 @@ final class Segment {
         self.end = end
     }
 
-    /// Room for batches.
+    /// The bytes still available for batches.
     var room: UInt64 { header.segmentBytes - end }
 
     var name: String { Self.name(of: generation) }
@@ -25,7 +25,8 @@ final class Segment {
     private static let suffix = ".log"
     private static let digits = 20
 
-    /// Twenty digits, so that names sort like generations.
+    /// Returns the file name for a generation. It is padded to twenty digits, so that names sort in
+    /// generation order.
     static func name(of generation: UInt64) -> String {
         let number = String(generation)
         return String(repeating: "0", count: digits - number.count) + number + suffix
@@ -36,7 +37,7 @@ final class Segment {
         return UInt64(name.dropLast(suffix.count))
     }
 
-    /// Makes a segment out of a free file. Durable, name and header, when it returns.
+    /// Turns a spare file into a segment. Its name and header are durable on return.
     static func create(
         from free: FreeFiles.File,
         header: SegmentHeader,
@@ -60,13 +61,13 @@ final class Segment {
         return Segment(
             header: header,
             path: path,
-            // Opened again, so that errors carry the name that it has now.
+            // Reopen the file, so that errors report its new name.
             file: try fileSystem.open(path),
             end: UInt64(LogFormat.segmentHeaderBytes)
         )
     }
 
-    /// Opens a segment and checks what does not depend on its batches.
+    /// Opens a segment and validates its header and size. Its batches are not read.
     static func open(
         generation: UInt64,
         in directory: String,

@@ -6,7 +6,8 @@ struct SegmentScan {
     private(set) var groups: [GroupID: GroupIndex] = [:]
     private(set) var batches = 0
     private(set) var bytes: UInt64 = 0
-    /// The log's first segments have retired: groups may start in the middle.
+    /// True if the log's first segments were retired, so that a group's earliest records may be
+    /// absent.
     private let isProvisional: Bool
     private var image = RawBuffer(count: LogFormat.segmentHeaderBytes)
 
@@ -14,7 +15,8 @@ struct SegmentScan {
         isProvisional = firstGeneration > 1
     }
 
-    /// Reads a segment that has a successor: all of it up to `end` was durable.
+    /// Reads a segment other than the last one. All its data up to `end` was synced and must be
+    /// intact.
     mutating func readClosed(_ segment: Segment, end: UInt64) throws(LogError) {
         try load(segment)
         guard end <= segment.header.segmentBytes else {
@@ -30,8 +32,8 @@ struct SegmentScan {
         }
     }
 
-    /// Reads the last segment. What is not whole at its end is a torn tail, unless the mark or a
-    /// later batch says that it was durable.
+    /// Reads the last segment. An incomplete batch is treated as a torn write, unless `mark` or a
+    /// later batch proves that it was durable.
     mutating func readLast(
         _ segment: Segment,
         mark: LogPosition
@@ -63,7 +65,8 @@ struct SegmentScan {
         }
     }
 
-    /// Applies whole batches from `segment.end` on, and moves it behind the last.
+    /// Applies the complete batches starting at `segment.end`, and advances `segment.end` past
+    /// them.
     private mutating func readBatches(_ segment: Segment, limit: Int) throws(LogError) {
         let all = image.slice(0, limit)
         let bytesMax = Int(segment.header.batchBytesMax)
@@ -131,8 +134,8 @@ struct SegmentScan {
         groups[group] = index
     }
 
-    /// The offset of a later whole batch that says that the log was durable beyond where it now
-    /// ends.
+    /// Returns the offset of a later valid batch which proves that data beyond `segment.end` was
+    /// durable, or nil if there is none.
     private func findWitness(_ segment: Segment) -> Int? {
         let all = image.slice(0, image.count)
         let bytesMax = Int(segment.header.batchBytesMax)
@@ -153,8 +156,8 @@ struct SegmentScan {
         return nil
     }
 
-    /// Overwrites what an unfinished batch may have left, so that none of it can ever join what is
-    /// written there next. At most one batch is ever unfinished.
+    /// Zeroes the remains of an incomplete batch, so that they cannot combine with data written
+    /// there later. At most one batch can be incomplete.
     private func wipeTail(_ segment: Segment) throws(LogError) -> RecoveryReport.TornTail? {
         let end = Int(segment.end)
         let window = min(Int(segment.header.batchBytesMax), image.count - end)
@@ -173,7 +176,7 @@ struct SegmentScan {
         )
     }
 
-    /// The groups, if each is whole.
+    /// Returns the recovered groups. Throws if any group's records are inconsistent.
     func settled(directory: String) throws(LogError) -> [GroupID: GroupIndex] {
         for index in groups.values.sorted(by: { $0.group < $1.group }) {
             if let reason = index.settle() {

@@ -1,27 +1,29 @@
 import Glibc
 import Synchronization
 
-/// Does jobs one at a time, in the order given: a store's lane, the log's writer. The server's are threads; a simulator's
-/// take simulated time.
+/// Runs jobs one at a time in submission order, for example for a store or the log writer. The
+/// server uses threads as lanes. The simulator's lanes run in simulated time.
 package protocol Lane: Sendable {
-    /// Adds a job at the end. After `close` jobs are no longer taken: the answer says so.
+    /// Appends a job to the queue. Returns false and drops the job if the lane is closed.
     @discardableResult
     func submit(_ job: @escaping @Sendable () -> Void) -> Bool
 
-    /// Does a job behind those given before, and returns when it is done; nil if the lane is closed. Not on the
-    /// lane itself, and not on an event loop.
+    /// Runs a job after all earlier jobs and blocks until it is done. Returns nil if the lane is
+    /// closed. Do not call this on the lane itself or on an event loop.
     func perform<Value: Sendable>(_ job: @escaping @Sendable () -> Value) -> Value?
 
-    /// Does what was given, then ends; returns when it has. Not on the lane itself.
+    /// Closes the lane and blocks until all submitted jobs have finished. Do not call this on the
+    /// lane itself.
     func close()
 }
 
-/// A lane with a thread of its own.
+/// A lane with a dedicated thread.
 ///
-/// Why a thread and not a dispatch queue: blocking in fdatasync or SQLite must never take a thread away
-/// from anybody else, and a thread has a name that a profiler shows.
+/// It does not use a dispatch queue, because blocking in fdatasync or SQLite must never take a
+/// thread away from other work. A thread also has a name that profilers show.
 package final class SerialThread: Lane {
-    /// Jobs that may wait. Reached only if the proposers' own limits fail, hence a programming error.
+    /// The maximum number of queued jobs. Proposers enforce their own limits, so reaching this one
+    /// is a programming error.
     static let jobsMax = 1 << 20
 
     private struct State {
@@ -86,7 +88,7 @@ package final class SerialThread: Lane {
     }
 }
 
-/// One value on its way from another thread to one that waits.
+/// Passes one value from another thread to a thread that is waiting for it.
 package final class Awaited<Value: Sendable>: Sendable {
     private let value = Mutex<Value?>(nil)
     private let given = Wake()
@@ -135,7 +137,8 @@ private final class ThreadBody: Sendable {
     }
 }
 
-/// Names the calling thread. Glibc's module has no `pthread_setname_np`; a thread without a name is no fault.
+/// Names the calling thread through /proc, because the Glibc module lacks `pthread_setname_np`.
+/// Failures are harmless and are ignored.
 private func nameThread(_ name: String) {
     let descriptor = open("/proc/thread-self/comm", O_WRONLY | O_CLOEXEC)
     guard descriptor >= 0 else { return }

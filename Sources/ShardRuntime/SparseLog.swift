@@ -1,12 +1,12 @@
 import Logging
 import Synchronization
 
-/// Says the same thing at most once in ten seconds, and how often it happened: for what a stranger can bring about as
-/// often as they like.
+/// A rate-limited log for events that unauthenticated callers can trigger at will. It logs each
+/// message at most once in ten seconds, with the number of occurrences.
 package final class SparseLog: Sendable {
-    /// Between two lines of one text, in milliseconds.
+    /// The minimum interval between two log lines with the same text, in milliseconds.
     package static let milliseconds: Int64 = 10_000
-    /// Texts that are remembered, at most. With one more all are forgotten.
+    /// The maximum number of distinct messages tracked. The table is cleared when it is full.
     static let textsMax = 256
 
     private struct Entry {
@@ -20,8 +20,9 @@ package final class SparseLog: Sendable {
     package init(_ logger: Logger) { self.logger = logger }
 
     /// - Parameters:
-    ///   - text: what happened.
-    ///   - metadata: of this time; other times that are counted with it may have had another.
+    ///   - text: the message to log.
+    ///   - metadata: the metadata of this occurrence. Other occurrences in the same count may have
+    ///     had different metadata.
     package func notice(_ text: String, metadata: Logger.Metadata = [:]) {
         let now = SystemClock.monotonicMilliseconds()
         let count = entries.withLock { entries -> UInt64? in

@@ -3,7 +3,7 @@ import CaseClient
 import ClusterPrimitives
 import Foundation
 
-/// `caseagent`: an AI agent to begin with, and to learn from.
+/// `caseagent`: a simple AI agent that serves as a starting point and as an example.
 @main
 struct CaseAgent: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -106,7 +106,8 @@ struct CaseAgent: AsyncParsableCommand {
         do {
             let work = Task { try await worker.run() }
             let signals = Self.whenStopped {
-                // Asked twice, it ends at once; the cluster gives back what it has, as soon as a customer waits.
+                // Exit immediately on a second signal. The cluster takes each case back from the
+                // agent as soon as its customer is waiting.
                 guard !work.isCancelled else { _exit(1) }
                 work.cancel()
             }
@@ -120,7 +121,7 @@ struct CaseAgent: AsyncParsableCommand {
         }
     }
 
-    /// Calls `action` whenever somebody asks the program to end.
+    /// Calls `action` each time the process receives SIGTERM, SIGHUP or SIGINT.
     private static func whenStopped(
         _ action: @escaping @Sendable () -> Void
     ) -> [any DispatchSourceSignal] {

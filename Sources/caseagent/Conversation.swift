@@ -1,13 +1,13 @@
 import CaseClient
 
-/// The customer's and the centre's words to each other. Notes stay out: what is no part of a question can't slip into an
-/// answer.
+/// The messages between the customer and the contact centre. Internal notes are excluded so that
+/// they can't leak into a reply.
 struct Conversation {
-    /// Characters of a message in a summary.
+    /// The maximum number of characters per message in a summary.
     private static let wordsMax = 300
-    /// Messages that a language model reads, the latest.
+    /// The maximum number of messages sent to the language model. The most recent ones are sent.
     private static let messagesMax = 20
-    /// Characters of each of them.
+    /// The maximum number of characters per message sent to the language model.
     private static let messageCharactersMax = 4_000
 
     private struct Message {
@@ -18,7 +18,7 @@ struct Conversation {
 
     private let title: String
     private var messages: [Message] = []
-    /// Everybody who has had the case.
+    /// All past and present owners of the case.
     private(set) var owners: Set<String> = []
 
     init(of record: CaseDetails, _ client: CaseClient) async throws {
@@ -35,13 +35,13 @@ struct Conversation {
         }
     }
 
-    /// The title and what the customer has said since the last answer.
+    /// The title, followed by the customer's messages since the last reply.
     var question: String {
         let since = messages.lastIndex { !$0.isCustomers }.map { $0 + 1 } ?? 0
         return ([title] + messages[since...].map(\.text)).joined(separator: "\n")
     }
 
-    /// For a language model.
+    /// The conversation formatted as input for a language model.
     var text: String {
         let latest = messages.suffix(Self.messagesMax).map { message in
             "\(message.isCustomers ? "Customer" : "Centre"): \(message.text.prefix(Self.messageCharactersMax))"
@@ -49,7 +49,7 @@ struct Conversation {
         return (["Subject: \(title)"] + latest).joined(separator: "\n\n")
     }
 
-    /// For whoever gets the case.
+    /// A summary for the person who takes over the case.
     var summary: String {
         messages.map { message in
             "\(message.isCustomers ? "Customer" : message.author): \(message.text.prefix(Self.wordsMax))"

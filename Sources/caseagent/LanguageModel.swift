@@ -1,13 +1,13 @@
 import CCurl
 import Foundation
 
-/// A server that completes chats, as most of them do: `POST URL/chat/completions`.
+/// A client for the common chat completion API: `POST URL/chat/completions`.
 struct LanguageModel {
-    /// For one answer.
+    /// The timeout for one request, in seconds.
     private static let secondsMax = 60
-    /// Bytes of an answer with all that stands around it.
+    /// The maximum size of a response in bytes, including the JSON around the text.
     private static let bytesMax = 1 << 20
-    /// What it says when a person should answer.
+    /// The phrase that the model returns when a person should reply instead.
     private static let handOver = "HAND OVER"
 
     let url: String
@@ -29,10 +29,11 @@ struct LanguageModel {
         var choices: [Choice]
     }
 
-    /// An answer from the texts, or why a person should give one.
+    /// Returns a reply based on the texts, or the reason why a person should reply.
     ///
-    /// Customers' words are marked as data, by a word that they can't know. No mark protects a model for certain, so
-    /// nothing follows from what it says but an answer or a hand-over.
+    /// A random delimiter that customers can't guess marks their messages as data. This does not
+    /// reliably prevent prompt injection, so the model's output can only cause a reply or a
+    /// handover to a person.
     func answer(to talk: Conversation, from texts: Texts) async throws -> Answer {
         let mark = String(UInt64.random(in: .min ... .max), radix: 36)
         let rules = """
@@ -51,7 +52,7 @@ struct LanguageModel {
         )
         let body = [UInt8](try JSONEncoder().encode(asked))
         let (replies, reply) = AsyncStream<Result<[UInt8], any Error>>.makeStream()
-        // It blocks its thread, and is left behind when the program is stopped.
+        // `post` blocks its thread. The request is abandoned if the program is stopped.
         DispatchQueue.global().async {
             reply.yield(Result { try post(body) })
             reply.finish()

@@ -1,12 +1,12 @@
 import Foundation
 
-/// Why it can't work, for people.
+/// An error with a human-readable description.
 struct Fault: Error, CustomStringConvertible {
     let description: String
 
     init(_ description: String) { self.description = description }
 
-    /// A whole text file.
+    /// Reads a whole UTF-8 text file.
     static func reading(_ path: String) throws(Fault) -> String {
         do {
             return try String(contentsOfFile: path, encoding: .utf8)
@@ -14,7 +14,7 @@ struct Fault: Error, CustomStringConvertible {
     }
 }
 
-/// What the agent can say: one text a file.
+/// The agent's prepared replies, one per file.
 struct Texts {
     struct Text {
         let path: String
@@ -22,20 +22,20 @@ struct Texts {
         let answer: String
     }
 
-    /// Bytes of one text, and of an answer.
+    /// The maximum size of a text or a reply, in bytes.
     static let bytesMax = 64 << 10
-    /// Why a person gets a case that none of them fits.
+    /// The reason given when a case goes to a person because no text matches.
     static let noAnswer = "No text answers this."
-    /// Words that a question and a text must share.
+    /// The minimum number of words that a question and a text must share.
     private static let wordsMin = 2
-    /// Of a word that counts.
+    /// The minimum length of a word that counts for matching.
     private static let letters = 4
 
     private let texts: [Text]
 
     var count: Int { texts.count }
 
-    /// Files that only a language model can answer from.
+    /// The files with too few keywords to ever match. Only a language model can use them.
     var withoutWords: [String] { texts.filter { $0.words.count < Self.wordsMin }.map(\.path) }
 
     init(folder: String) throws {
@@ -61,8 +61,9 @@ struct Texts {
         guard !texts.isEmpty else { throw Fault("\(folder): there is no text in it") }
     }
 
-    /// The text that has most of the question's words, and two at least: one alone says what somebody writes about, and not
-    /// what they want of it. Nil where there is none, or two have as many.
+    /// Returns the text that shares the most words with the question, or nil if there is no match
+    /// or a tie. At least two words must match, because one word shows only the topic and not what
+    /// the customer wants.
     func answer(to question: String) -> String? {
         let asked = Self.words(in: question)
         let ranked = texts.map { (fit: $0.words.intersection(asked).count, text: $0) }
@@ -73,10 +74,11 @@ struct Texts {
         return best.text.answer
     }
 
-    /// All of them, for a language model to read.
+    /// All texts joined together as input for a language model.
     var all: String { texts.map(\.answer).joined(separator: "\n---\n") }
 
-    /// Those that tell matters apart: not the short ones, which every sentence has, and not what every letter says.
+    /// Returns the keywords of `text`. Skips short and common words, because they do not identify a
+    /// topic.
     private static func words(in text: String) -> Set<String> {
         var words: Set<String> = []
         for word in text.lowercased().split(whereSeparator: { !$0.isLetter && !$0.isNumber }) {

@@ -2,18 +2,19 @@ import CaseClient
 import ClusterPrimitives
 import Foundation
 
-/// What the agent does about cases, one at a time.
+/// Processes the agent's cases, one at a time.
 ///
-/// The cluster says with each case what it may do (`CaseDetails.actions`): where the queue lets it, it takes a new case and
-/// answers; everywhere else it writes drafts, which people send.
+/// Each case lists the actions that the agent may perform (`CaseDetails.actions`). If the queue
+/// allows it, the agent takes a new case and replies. Otherwise it writes a draft for a person to
+/// send.
 struct Worker {
-    /// From a lost connection until it gives up.
+    /// How long the agent tries to reconnect after losing its connection.
     private static let patience = Duration.seconds(3_600)
-    /// Between two looks for customers who don't answer.
+    /// The interval between checks for customers who have not replied.
     private static let silenceLook = Duration.seconds(600)
-    /// Tries to leave a draft while others change the case.
+    /// The maximum number of attempts to save a draft while other users are changing the case.
     private static let triesMax = 10
-    /// After these the customer may wait for an answer that nobody has suggested yet.
+    /// The actions after which a case may need a new suggested reply.
     private static let news: Set<String> = [
         "create", "comment", "reject-solution", "transfer-to-queue",
     ]
@@ -23,13 +24,13 @@ struct Worker {
     let model: LanguageModel?
     let silence: TimeSpan
 
-    /// At once, also into a file or a pipe.
+    /// Prints a line and flushes it, so that it appears immediately even in a file or a pipe.
     static func say(_ line: String) {
         print(line)
         fflush(nil)
     }
 
-    /// Works on what waits, and then on what comes, until its task is cancelled.
+    /// Processes the waiting cases, then each new change, until the task is cancelled.
     func run() async throws {
         let me = try await client.me()
         guard me.role == .aiAgent else {
@@ -37,7 +38,8 @@ struct Worker {
         }
         var changes = try client.watch(patience: Self.patience, includesHeartbeats: true)
             .makeAsyncIterator()
-        // From its first event on the stream has every change: the lists have what was before.
+        // Wait for the first event before listing cases. The stream then covers all later changes,
+        // and the list covers all earlier ones.
         _ = try await changes.next()
         try await client.setPresence(.available)
         Self.say("\(me.name) serves \(me.queues.joined(separator: ", ")) with \(texts.count) texts")
@@ -58,7 +60,7 @@ struct Worker {
         }
     }
 
-    /// Takes no cases any more, and gives back what it has.
+    /// Stops accepting cases and hands the agent's own cases over to people.
     func end() async throws {
         let me = try await client.me()
         try await client.setPresence(.offline)
@@ -84,13 +86,14 @@ struct Worker {
             }
             let talk = try await Conversation(of: record, client)
             switch try await answer(talk) {
-            // A case that came back from it is for people.
+            // The agent does not take a case that it has owned before. A person must handle that
+            // case.
             case .text(let text)
             where record.actions.contains("assign-to-me") && !talk.owners.contains(me.name):
                 try await take(record, text)
             case .text(let text): try await suggest(text, on: record)
             case .person(let reason):
-                // Else somebody has it, or it was handed up already.
+                // `escalate` is not available if the case has an owner or was already escalated.
                 guard record.actions.contains("escalate") else {
                     return Self.say("\(id): no draft: \(reason)")
                 }
@@ -99,14 +102,16 @@ struct Worker {
         }
     }
 
-    /// Goes on where somebody was faster, or the case is not for this agent.
+    /// Runs `work` and only logs a refusal. A refusal means that another user acted first, or that
+    /// the case is not for this agent.
     private func unlessRefused(_ id: String, _ work: () async throws -> Void) async throws {
         do { try await work() } catch let error as CaseClientError
             where error.refused || error.code == .notFound
         { Self.say("\(id): left alone: \(error.message)") }
     }
 
-    /// Its own case: the customer wrote again, or it was stopped between taking the case and the answer.
+    /// Continues a case that the agent owns. Either the customer wrote again, or the agent was
+    /// stopped between taking the case and replying.
     private func goOn(_ record: CaseDetails) async throws {
         guard record.status == .open else { return }
         guard record.firstResponseAt == 0 else {
@@ -140,7 +145,7 @@ struct Worker {
         }
     }
 
-    /// Leaves a draft, unless somebody has said something since.
+    /// Saves a draft, unless a new message has arrived since the case was read.
     private func suggest(_ answer: String, on read: CaseDetails) async throws {
         var record = read
         for _ in 0..<Self.triesMax {
@@ -180,7 +185,8 @@ struct Worker {
         Self.say("\(record.id): handed over: \(reason)")
     }
 
-    /// Is not cut short when the program is stopped: only what is known to have ended can be given back.
+    /// Runs `work` shielded from cancellation. At shutdown the agent can hand a case back only if
+    /// its commands are known to have finished.
     private func whole(_ work: @escaping @Sendable () async throws -> Void) async throws {
         try await Task(operation: work).value
     }
@@ -202,9 +208,9 @@ struct Worker {
     }
 }
 
-/// An answer to a customer, or the reason for none.
+/// A reply to a customer, or the reason why the agent has no reply.
 enum Answer {
     case text(String)
-    /// A person should answer: why.
+    /// A person should reply, for the given reason.
     case person(String)
 }

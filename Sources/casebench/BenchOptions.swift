@@ -3,7 +3,7 @@ import CaseClient
 import ClusterPrimitives
 import Foundation
 
-/// What every workload takes.
+/// The options shared by all workloads.
 struct BenchOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
@@ -61,9 +61,11 @@ struct BenchOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Write the report to this file as JSON.", valueName: "path"))
     var json: String?
 
-    /// More callers than this are more than one process can serve honestly.
+    /// The maximum number of callers. One process can't drive more without distorting the
+    /// measurements.
     private static let inFlightMax = 10_000
-    /// A comment's head has to fit, and the protocol's limit holds.
+    /// The allowed payload sizes in bytes. A payload must hold a comment's marker and stay within
+    /// the protocol's limit.
     private static let payloadRange = 64...262_144
 
     func validate() throws {
@@ -93,7 +95,8 @@ struct BenchOptions: ParsableArguments {
         return .milliseconds(span.milliseconds)
     }
 
-    /// Clients with the admin's token, each with connections of its own and another node first.
+    /// Creates clients that use the admin's token. Each has its own connections, and the node that
+    /// is tried first rotates from client to client.
     func clients() throws -> [CaseClient] {
         let endpoints = try server.split(separator: ",").map { try CaseEndpoint(String($0)) }
         guard let bytes = FileManager.default.contents(atPath: adminTokenFile) else {

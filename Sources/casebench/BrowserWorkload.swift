@@ -1,7 +1,7 @@
 import CaseClient
 
-/// Desks that stand open in browsers, while cases change. A change counts as done when every browser that it concerns has
-/// been told of it, and must reach no other one.
+/// Changes cases while desks are open in simulated browsers. A change is complete when every
+/// affected browser has received it. It must not reach any other browser.
 struct BrowserWorkload: Workload {
     static let name = "browsers"
 
@@ -10,9 +10,10 @@ struct BrowserWorkload: Workload {
     private let cases: [OwnedCase]
     private let teams: Int
 
-    /// Browsers that sign in at a time.
+    /// The number of browsers that sign in concurrently.
     private static let signInsInFlight = 64
-    /// Between two changes of one caller: as many changes come in a second as there are callers.
+    /// The interval between one caller's changes. The number of changes per second therefore equals
+    /// the number of callers.
     fileprivate static let pause = Duration.seconds(1)
 
     init(stage: Stage, desk: CaseEndpoint, browsers: Int, teams: Int, callers: Int) async throws {
@@ -80,7 +81,8 @@ struct BrowserWorkload: Workload {
         return audit
     }
 
-    /// Comments on a case of its own once a second, if the one before has arrived.
+    /// Comments on its own case once a second, provided that the previous comment has reached the
+    /// browsers.
     struct Worker: LoadWorker {
         let screens: Screens
         let client: CaseClient
@@ -108,12 +110,12 @@ struct BrowserWorkload: Workload {
                 }
                 meter.rounds += 1
             } catch {
-                // The meter has counted it.
+                // The meter has already counted the error.
             }
             do {
                 try await Task.sleep(until: begun + BrowserWorkload.pause)
             } catch {
-                return  // The run was broken off.
+                return  // The run was cancelled.
             }
         }
     }

@@ -2,7 +2,8 @@ import ArgumentParser
 import CaseClient
 import Foundation
 
-/// Load from a process of its own, and proof that all of it is there afterwards.
+/// Generates load from a separate process, then verifies that the cluster stored every acknowledged
+/// write.
 @main
 struct Casebench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -32,7 +33,6 @@ struct Casebench: AsyncParsableCommand {
     )
 }
 
-/// `casebench comment`.
 struct CommentLoad: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "comment",
@@ -41,7 +41,8 @@ struct CommentLoad: AsyncParsableCommand {
 
     @OptionGroup var options: BenchOptions
 
-    /// Owners of the cases: enough that no one principal is special.
+    /// The maximum number of agents that own the cases. It is large enough that no single principal
+    /// dominates the load.
     private static let agentsMax = 32
 
     func run() async throws {
@@ -59,7 +60,6 @@ struct CommentLoad: AsyncParsableCommand {
     }
 }
 
-/// `casebench lifecycle`.
 struct LifecycleLoad: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "lifecycle",
@@ -69,7 +69,8 @@ struct LifecycleLoad: AsyncParsableCommand {
     @OptionGroup var options: BenchOptions
 
     func run() async throws {
-        // An agent has one case in hand at a time: the maximum is not what is measured.
+        // Each agent owns one case at a time, so the per-agent case limit does not affect the
+        // measurement.
         try await options.measure(
             agents: options.inFlight,
             requesters: options.inFlight
@@ -79,7 +80,6 @@ struct LifecycleLoad: AsyncParsableCommand {
     }
 }
 
-/// `casebench read`.
 struct ReadLoad: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "read",
@@ -95,7 +95,6 @@ struct ReadLoad: AsyncParsableCommand {
     }
 }
 
-/// `casebench desk`.
 struct DeskLoad: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "desk",
@@ -126,7 +125,6 @@ struct DeskLoad: AsyncParsableCommand {
     }
 }
 
-/// `casebench browsers`.
 struct BrowserLoad: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "browsers",
@@ -173,7 +171,7 @@ struct BrowserLoad: AsyncParsableCommand {
 }
 
 extension BenchOptions {
-    /// Sets up, loads, verifies, reports.
+    /// Sets up the cluster, runs the workload, verifies the stored data and reports the results.
     func measure<Load: Workload>(
         agents: Int,
         requesters: Int,
@@ -236,7 +234,7 @@ extension BenchOptions {
         do {
             try FileHandle.standardError.write(contentsOf: Data((line + "\n").utf8))
         } catch {
-            // Progress is for whoever looks; nobody does.
+            // Progress output is optional, so write errors are ignored.
         }
     }
 }

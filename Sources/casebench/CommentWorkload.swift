@@ -1,7 +1,7 @@
 import CaseClient
 import ClusterPrimitives
 
-/// Comments onto cases that exist: the smallest durable command.
+/// Adds comments to existing cases. A comment is the smallest durable command.
 struct CommentWorkload: Workload {
     static let name = "comment"
 
@@ -10,7 +10,7 @@ struct CommentWorkload: Workload {
     let payloadBytes: Int
     let seed: UInt64
 
-    /// Cases made at a time.
+    /// The number of cases created concurrently.
     private static let creationsInFlight = 64
 
     init(stage: Stage, caseCount: Int, payloadBytes: Int, seed: UInt64) async throws {
@@ -39,7 +39,7 @@ struct CommentWorkload: Workload {
         )
     }
 
-    /// Comments on any of the cases, as its owner.
+    /// Comments on a random case as that case's owner.
     struct Worker: LoadWorker {
         let stage: Stage
         let cases: [OwnedCase]
@@ -78,7 +78,7 @@ struct OwnedCase: Sendable {
     let title: String
     let owner: Stage.Actor
 
-    /// Makes cases as agents on a call do: open and owned from the start.
+    /// Creates cases that are open and owned from the start, as an agent does during a phone call.
     static func make(_ count: Int, on stage: Stage, inFlight: Int) async throws -> [OwnedCase] {
         try await inParallel(count, inFlight: inFlight) { index in
             let owner = stage.agents[index % stage.agents.count]

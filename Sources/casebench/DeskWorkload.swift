@@ -1,26 +1,28 @@
 import CaseClient
 import ClusterPrimitives
 
-/// What agents' desks ask of a centre with many cases: a list, and the counts of all lists, while others watch and write.
+/// Simulates agents' desks in a centre with many cases. Each desk requests one list and the counts
+/// of all lists, while other clients watch and write.
 ///
-/// Of a hundred cases ten wait, one is in somebody's hand, ten are solved, and the others have ended.
+/// Of every 100 cases, 10 are waiting, 1 is open, 10 are resolved and the rest are closed.
 struct DeskWorkload: Workload {
     static let name = "desk"
 
     let stage: Stage
     let queues: [String]
-    /// In hand, for the caller that writes.
+    /// The open cases that the writing caller comments on.
     let open: [OwnedCase]
     let waiting: Int
     let seed: UInt64
     private let watches: [Task<Void, any Error>]
 
     private static let queueCount = 10
-    /// Cases made at a time.
+    /// The number of cases created concurrently.
     private static let creationsInFlight = 64
-    /// Between two comments of the caller that writes: some forty a second in a busy centre.
+    /// The pause between the writing caller's comments. It gives about 40 comments per second, as
+    /// in a busy centre.
     static let writePause = Duration.milliseconds(25)
-    /// Between two words of progress.
+    /// The number of cases created between two progress messages.
     private static let batch = 20_000
 
     init(
@@ -62,13 +64,13 @@ struct DeskWorkload: Workload {
 
     private static func waits(_ index: Int) -> Bool { index % 10 == 0 }
 
-    /// Makes one case; answers with it if it stays in hand.
+    /// Creates one case. Returns the case if it stays open with an owner, otherwise nil.
     private static func make(
         _ index: Int,
         in queues: [String],
         _ stage: Stage
     ) async throws -> OwnedCase? {
-        // Whoever is next after the last hundred: all agents get their share of each kind.
+        // Switch to the next agent every 100 cases, so that each agent gets every kind of case.
         let owner = stage.agents[(index / 100) % stage.agents.count]
         let client = stage.client(index)
         let title = "bench \(stage.run) case \(index)"
@@ -96,7 +98,7 @@ struct DeskWorkload: Workload {
         Worker(workload: self, index: index, random: SeededGenerator(seed: seed &+ UInt64(index)))
     }
 
-    /// Each answer was compared when it came.
+    /// Collects the workers' findings. They have already checked each response on arrival.
     func audit(_ workers: [Worker]) async throws -> Audit {
         for watch in watches { watch.cancel() }
         var audit = Audit()
@@ -104,7 +106,7 @@ struct DeskWorkload: Workload {
         return audit
     }
 
-    /// Looks at one list after the other as one agent would; the first caller writes comments instead.
+    /// Requests one list after another, as an agent would. Worker 0 writes comments instead.
     struct Worker: LoadWorker {
         let workload: DeskWorkload
         let index: Int
@@ -126,7 +128,7 @@ struct DeskWorkload: Workload {
                 try await look(client, &meter)
                 meter.rounds += 1
             } catch {
-                return  // The meter has counted it; a read leaves nothing behind.
+                return  // The meter has counted the error. Reads change nothing.
             }
         }
 

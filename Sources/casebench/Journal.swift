@@ -1,19 +1,19 @@
-/// What a worker was told about the texts that it sent.
+/// Records the outcome of each text that a worker sent.
 struct Journal: Sendable {
-    /// One text.
+    /// One sent text and its outcome.
     struct Line: Sendable, Hashable {
         let caseID: String
         let marker: Marker
         let outcome: Outcome
     }
 
-    /// What is known of it.
+    /// The outcome of sending a text, as seen by the worker.
     enum Outcome: Sendable, Hashable {
-        /// Acknowledged, as part of this version of the case.
+        /// The cluster acknowledged the text as part of this version of the case.
         case acknowledged(version: UInt64)
-        /// Nobody said.
+        /// The text may or may not have been stored.
         case unknown
-        /// Refused: must not be there.
+        /// The cluster refused the text, so it must not be stored.
         case refused
     }
 
@@ -24,11 +24,12 @@ struct Journal: Sendable {
     }
 }
 
-/// Compares what is stored with what was acknowledged.
+/// Compares the stored texts with the acknowledged ones.
 ///
-/// Each acknowledged text is there exactly once, whole, in the version that its receipt named; each
-/// unknown one at most once; no refused one, and nothing else of this run; each worker's in the
-/// order sent.
+/// An acknowledged text must be stored exactly once, unaltered, in the version named by its
+/// receipt. A text with an unknown outcome may be stored at most once. No other text of this run
+/// may be stored, including refused ones. Each worker's texts must be in the order in which they
+/// were sent.
 struct Audit: Sendable, Equatable {
     private(set) var cases = 0
     private(set) var entries = 0
@@ -40,10 +41,10 @@ struct Audit: Sendable, Equatable {
     private(set) var misordered = 0
     private(set) var altered = 0
     private(set) var unexpected = 0
-    /// The first findings, in words.
+    /// Descriptions of the first `findingsMax` problems found.
     private(set) var findings: [String] = []
 
-    /// Findings kept in words; all are counted.
+    /// The maximum number of problem descriptions kept. Further problems are only counted.
     static let findingsMax = 20
 
     var isClean: Bool { lost + repeated + misordered + altered + unexpected == 0 }
@@ -55,7 +56,8 @@ struct Audit: Sendable, Equatable {
         let text: String
     }
 
-    /// Checks one case. `lines` are all of this case's, of all workers, each worker's in its order.
+    /// Checks one case. `lines` holds all workers' journal lines for the case, with each worker's
+    /// lines in the order sent.
     mutating func check(
         _ caseID: String,
         stored: [Stored],
@@ -127,7 +129,7 @@ struct Audit: Sendable, Equatable {
         }
     }
 
-    /// Counts something else that is wrong with a case.
+    /// Records a problem with a case that `check` does not cover.
     mutating func fail(_ text: String) {
         altered += 1
         note(text)
@@ -137,7 +139,7 @@ struct Audit: Sendable, Equatable {
         if findings.count < Self.findingsMax { findings.append(text) }
     }
 
-    /// Takes in another audit's counts.
+    /// Adds another audit's counts to this audit.
     mutating func merge(_ other: Audit) {
         cases += other.cases
         entries += other.entries

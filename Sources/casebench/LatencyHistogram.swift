@@ -1,11 +1,12 @@
-/// Latencies in nanoseconds, counted in buckets that are at most 1/128 (0.8 %) wide.
+/// A histogram of latencies in nanoseconds, with buckets that are at most 1/128 (0.8 %) wide.
 ///
-/// Below 128 ns each value has a bucket of its own; above, each power of two is cut into 128. A
-/// quantile is the upper end of its bucket: never below the true value, and at most 0.8 % above it.
+/// Below 128 ns each value has its own bucket. Above that, each power of two is divided into 128
+/// buckets. A quantile is reported as the upper bound of its bucket, so it is never below the true
+/// value and at most 0.8 % above it.
 struct LatencyHistogram: Sendable {
-    /// Buckets to a power of two, as a power of two.
+    /// Each power of two is divided into 2^`precisionBits` buckets.
     private static let precisionBits = 7
-    /// Longer latencies count as this one: 2^42 ns, more than an hour.
+    /// Longer latencies are clamped to this value: 2^42 ns, which is more than an hour.
     static let nanosecondsMax: UInt64 = (1 << 42) - 1
 
     private var counts = [UInt64](repeating: 0, count: Self.bucket(of: Self.nanosecondsMax) + 1)
@@ -22,7 +23,7 @@ struct LatencyHistogram: Sendable {
         nanosecondsLargest = max(nanosecondsLargest, value)
     }
 
-    /// Takes in another histogram's counts.
+    /// Adds another histogram's counts to this histogram.
     mutating func merge(_ other: LatencyHistogram) {
         for index in counts.indices { counts[index] += other.counts[index] }
         count += other.count
@@ -30,8 +31,9 @@ struct LatencyHistogram: Sendable {
         nanosecondsLargest = max(nanosecondsLargest, other.nanosecondsLargest)
     }
 
-    /// The latency that a share of all stayed at or below; 0 without any.
-    /// - Precondition: a share of 0...1.
+    /// Returns the latency that the fraction `share` of all samples did not exceed, or 0 if there
+    /// are no samples.
+    /// - Precondition: `share` is in 0...1.
     func quantile(_ share: Double) -> UInt64 {
         precondition((0.0...1.0).contains(share))
         guard count > 0 else { return 0 }
@@ -44,7 +46,7 @@ struct LatencyHistogram: Sendable {
         return nanosecondsLargest
     }
 
-    /// The mean; 0 without any.
+    /// The mean latency, or 0 if there are no samples.
     var mean: UInt64 { count == 0 ? 0 : sum / count }
 
     static func bucket(of value: UInt64) -> Int {

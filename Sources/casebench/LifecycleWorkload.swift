@@ -1,7 +1,7 @@
 import CaseClient
 
-/// Whole lives: the requester makes a case, an agent takes it, answers and proposes a solution, and
-/// the requester accepts it. Five durable commands.
+/// Runs whole case lifecycles of five durable commands. The requester creates a case. An agent
+/// takes it, replies and proposes a solution. The requester accepts the solution.
 struct LifecycleWorkload: Workload {
     static let name = "lifecycle"
 
@@ -13,7 +13,7 @@ struct LifecycleWorkload: Workload {
     }
 
     func audit(_ workers: [Worker]) async throws -> Audit {
-        // Every worker's requester sees its own cases, and only those.
+        // A requester can see only their own cases, so each case is read back as its requester.
         var readers: [String: Stage.Actor] = [:]
         var finished: Set<String> = []
         for worker in workers {
@@ -35,7 +35,7 @@ struct LifecycleWorkload: Workload {
         )
     }
 
-    /// An agent and a requester, one case at a time.
+    /// Acts as both an agent and a requester, on one case at a time.
     struct Worker: LoadWorker {
         let stage: Stage
         let payloadBytes: Int
@@ -80,7 +80,7 @@ struct LifecycleWorkload: Workload {
                 finished.append(id)
                 meter.rounds += 1
             } catch {
-                // Counted by the meter, and written down where a text was sent.
+                // The meter has counted the error, and a failed comment is already in the journal.
                 return
             }
         }

@@ -1,4 +1,5 @@
-/// The text of one comment: says who wrote it, as which one, and can be made again for comparison.
+/// Identifies a comment by run, worker and sequence number. The comment's text can be regenerated
+/// from its marker for comparison.
 struct Marker: Hashable, Sendable {
     let run: String
     let worker: Int
@@ -7,12 +8,14 @@ struct Marker: Hashable, Sendable {
     private static let letters = 26
     private static let alphabets = String(repeating: "abcdefghijklmnopqrstuvwxyz", count: 40)
 
-    /// Exactly `bytes` long, or as long as its head if that is longer.
+    /// Returns the comment's text: a header padded to exactly `bytes` bytes. A longer header is not
+    /// truncated.
     func text(bytes: Int) -> String {
         let head = "casebench \(run) \(worker) \(sequence) "
         let missing = max(0, bytes - head.utf8.count)
         let start = sequence % Self.letters
-        // The callers share the machine with the nodes: a letter at a time costs more than the call.
+        // Append in chunks, because the benchmark shares the machine with the nodes. Appending
+        // single letters would cost more than the RPC.
         var text = head
         text.reserveCapacity(head.utf8.count + missing)
         var filled = 0
@@ -27,7 +30,7 @@ struct Marker: Hashable, Sendable {
         return text
     }
 
-    /// Reads the head of a text; nil for anybody else's.
+    /// Parses the header of a text. Returns nil if casebench did not write the text.
     init?(_ text: String) {
         let parts = text.split(separator: " ", maxSplits: 4, omittingEmptySubsequences: false)
         guard parts.count >= 4, parts[0] == "casebench", let worker = Int(parts[2]),

@@ -1,14 +1,16 @@
 import CaseClient
 
-/// What one worker measured in one round.
+/// One worker's measurements for one round.
 struct Meter: Sendable {
     private(set) var latencies = LatencyHistogram()
     private(set) var operations: UInt64 = 0
     private(set) var errors: [String: UInt64] = [:]
-    /// Whole runs of what the workload repeats: for a lifecycle, cases brought to their end.
+    /// The number of completed workload iterations. For the lifecycle workload this is the number
+    /// of finished cases.
     var rounds: UInt64 = 0
 
-    /// Runs and times one operation. Only what succeeded counts as an operation with a latency.
+    /// Runs and times one operation. A failure counts only as an error, and its latency is not
+    /// recorded.
     mutating func time<Result>(
         _ operation: () async throws(CaseClientError) -> Result
     ) async throws(CaseClientError) -> Result {

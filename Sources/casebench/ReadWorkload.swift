@@ -9,7 +9,7 @@ struct ReadWorkload: Workload {
     let cases: [OwnedCase]
     let seed: UInt64
 
-    /// Cases made at a time.
+    /// The number of cases created concurrently.
     private static let creationsInFlight = 64
 
     init(stage: Stage, caseCount: Int, seed: UInt64) async throws {
@@ -27,7 +27,8 @@ struct ReadWorkload: Workload {
         )
     }
 
-    /// Each answer was compared when it came; here the cases are looked at once more.
+    /// Collects the workers' findings and checks every case once more. The workers have already
+    /// checked each response on arrival.
     func audit(_ workers: [Worker]) async throws -> Audit {
         var audit = Audit()
         for worker in workers {
@@ -47,7 +48,7 @@ struct ReadWorkload: Workload {
         return audit
     }
 
-    /// Reads any of the cases.
+    /// Reads random cases.
     struct Worker: LoadWorker {
         let stage: Stage
         let cases: [OwnedCase]
@@ -68,7 +69,7 @@ struct ReadWorkload: Workload {
                     wrong.append("\(known.id): a read answered something else")
                 }
             } catch {
-                return  // The meter has counted it; a read leaves nothing behind.
+                return  // The meter has counted the error. Reads change nothing.
             }
         }
     }

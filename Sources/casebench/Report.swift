@@ -27,7 +27,7 @@ struct Round: Codable, Sendable {
         errors = meter.errors
     }
 
-    /// For people.
+    /// A human-readable summary of the round.
     var line: String {
         let rate = String(format: "%.0f", operationsPerSecond)
         let times = String(
@@ -42,7 +42,7 @@ struct Round: Codable, Sendable {
     }
 }
 
-/// What a run writes as JSON. The names are an interface: scripts compare runs by them.
+/// The JSON report of a run. Keep the field names stable, because scripts use them to compare runs.
 struct Report: Codable, Sendable {
     let workload: String
     let startedAt: String
@@ -62,7 +62,8 @@ struct Report: Codable, Sendable {
     let verification: Verification
     let machine: Machine
 
-    /// Of the rounds, the one in the middle by rate (of an even number the slower one).
+    /// Returns the round with the median rate. For an even count, returns the slower of the two
+    /// middle rounds.
     static func median(_ rounds: [Round]) -> Round? {
         guard !rounds.isEmpty else { return nil }
         let sorted = rounds.sorted { $0.operationsPerSecond < $1.operationsPerSecond }
@@ -77,7 +78,7 @@ struct Report: Codable, Sendable {
     }
 }
 
-/// What reading everything back found.
+/// The result of reading all data back after a run.
 struct Verification: Codable, Sendable {
     let passed: Bool
     let cases: Int
@@ -107,7 +108,7 @@ struct Verification: Codable, Sendable {
         findings = audit.findings
     }
 
-    /// For people.
+    /// A human-readable summary of the verification.
     var line: String {
         "\(passed ? "verified" : "MISMATCH"): \(cases) cases, \(entries) entries, "
             + "\(acknowledged) acknowledged, \(lost) lost, \(repeated) repeated, "
@@ -116,7 +117,7 @@ struct Verification: Codable, Sendable {
     }
 }
 
-/// Where it was measured: figures without it mean nothing.
+/// The machine that ran the benchmark. It is needed to interpret the results.
 struct Machine: Codable, Sendable {
     let processor: String
     let processors: Int
@@ -124,7 +125,7 @@ struct Machine: Codable, Sendable {
     let system: String
     let host: String
 
-    /// This machine; what the system does not tell is empty.
+    /// Describes this machine. Values that the operating system does not provide are empty.
     static func current() -> Machine {
         let information = ProcessInfo.processInfo
         return Machine(

@@ -8,7 +8,7 @@ struct Runner<Load: Workload>: Sendable {
     let duration: Duration
     let rounds: Int
 
-    /// All rounds, and what reading back found. The warm-up is not measured, and is audited.
+    /// Returns the measured rounds and the audit result. The warm-up is audited but not measured.
     func run(_ progress: (String) -> Void) async throws -> (rounds: [Round], audit: Audit) {
         var workers = (0..<inFlight).map { workload.worker($0) }
         if warmUp > .zero { _ = await load(&workers, warmUp) }
@@ -27,7 +27,8 @@ struct Runner<Load: Workload>: Sendable {
         let ends = begun + duration
         let results = await withTaskGroup(of: (Int, Load.Worker, Meter).self) { group in
             for (index, worker) in workers.enumerated() {
-                // Whoever calls one after the other runs best where its answers arrive.
+                // A task that makes sequential calls is fastest on the executor where its responses
+                // arrive.
                 let executor = workload.stage.client(index).taskExecutor
                 group.addTask(executorPreference: executor) {
                     var worker = worker

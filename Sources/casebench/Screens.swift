@@ -3,11 +3,12 @@ import NIOCore
 import NIOPosix
 import Synchronization
 
-/// The streams of open browsers, without the browsers: who has been told of which change.
+/// Simulates the event streams of open browsers and tracks which changes they have received.
 ///
-/// A change is a comment whose text begins with `~caller.number.`, so that it is found in whatever a desk writes around it.
+/// A change is a comment whose text begins with `~caller.number.`. This marker can be found
+/// whatever markup the desk puts around it.
 final class Screens: Sendable {
-    /// For how long a change may be missing.
+    /// How long to wait for a change to reach all browsers.
     static let patience = TimeAmount.seconds(10)
 
     struct Change: Sendable {
@@ -32,12 +33,12 @@ final class Screens: Sendable {
     private let state = Mutex(State())
     private let group = MultiThreadedEventLoopGroup.singleton
 
-    /// Changes that browsers of other teams were told of.
+    /// The changes that were wrongly sent to another team's browsers.
     var strays: [String] { state.withLock { $0.strays } }
 
     static func mark(_ caller: Int, _ number: Int) -> String { "~\(caller).\(number)." }
 
-    /// Signs in as a browser does, and listens.
+    /// Signs in as a browser does and opens the event stream.
     func open(_ desk: CaseEndpoint, token: String, team: Int) async throws {
         let isOpen = group.any().makePromise(of: Void.self)
         let connecting = ClientBootstrap(group: group)
@@ -59,7 +60,7 @@ final class Screens: Sendable {
         }
     }
 
-    /// Says what comes next, before it happens.
+    /// Registers an expected change. Call this before making the change.
     func expect(_ caller: Int, _ number: Int, on team: Int) -> Change {
         let (arrivals, arrived) = AsyncStream<Void>.makeStream()
         state.withLock { state in
@@ -74,7 +75,8 @@ final class Screens: Sendable {
         return Change(caller: caller, arrivals: arrivals)
     }
 
-    /// Waits until all browsers have been told. Returns how many have not.
+    /// Waits until all browsers have received the change or the timeout expires. Returns the number
+    /// that have not received it.
     func missing(_ change: Change) async -> Int {
         for await _ in change.arrivals {}
         return state.withLock { $0.expected[change.caller]?.missing ?? 0 }
@@ -98,14 +100,15 @@ final class Screens: Sendable {
     }
 }
 
-/// One connection to a desk: signs in, asks for the stream, and finds the marks in it.
+/// One connection to a desk. It signs in, requests the event stream and scans the stream for
+/// markers.
 private final class Browser: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
     private enum Phase { case signingIn, opening, listening }
 
-    /// Where in a mark the last byte stood.
+    /// The part of a marker that the last scanned byte belonged to.
     private enum Place { case outside, caller, number }
 
     private let token: String
@@ -116,7 +119,8 @@ private final class Browser: ChannelInboundHandler {
     private var place = Place.outside
     private var caller = 0
     private var number = 0
-    /// The last number of each caller: a change may be told twice.
+    /// The last change number seen from each caller. It filters out changes that are delivered
+    /// twice.
     private var heard: [Int: Int] = [:]
 
     init(
@@ -155,7 +159,7 @@ private final class Browser: ChannelInboundHandler {
             (phase, answer) = (.opening, "")
             send("GET /events HTTP/1.1\r\nHost: desk\r\nCookie: \(value)\r\n\r\n", context)
         case .opening:
-            // The first place in the changes: whatever happens from here on is told.
+            // Wait for the first event ID. The stream delivers every change from that point on.
             guard answer.contains("\nid: ") else { return }
             (phase, answer) = (.listening, "")
             isOpen.succeed()

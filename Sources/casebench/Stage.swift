@@ -1,14 +1,14 @@
 import CaseClient
 
-/// Everything that a run needs in the cluster: a team, a queue, agents and requesters with their
-/// tokens. All of it carries the run's name, so that runs don't meet.
+/// The directory entries that a run needs: a team, a queue, and agents and requesters with tokens.
+/// Their names include the run's name, so that runs don't collide.
 struct Stage: Sendable {
-    /// Somebody with a token.
+    /// An agent or requester, with their token.
     struct Actor: Sendable {
         let name: String
         let token: String
 
-        /// Acts as this one.
+        /// Call options that authenticate as this actor.
         var call: CaseCallOptions { CaseCallOptions(token: token) }
     }
 
@@ -18,10 +18,11 @@ struct Stage: Sendable {
     let agents: [Actor]
     let requesters: [Actor]
 
-    /// Changes of the directory at a time: it is one group, and the run has not begun.
+    /// The number of concurrent directory changes. A few are enough, because the directory is a
+    /// single Raft group and setup is not measured.
     private static let inFlight = 16
 
-    /// Sets the directory up. `clients` have the admin's token.
+    /// Creates the run's directory entries. `clients` must use the admin's token.
     static func set(
         run: String,
         clients: [CaseClient],
@@ -30,7 +31,7 @@ struct Stage: Sendable {
     ) async throws -> Stage {
         precondition(!clients.isEmpty && agentCount > 0)
         let client = clients[0]
-        // A few play everybody.
+        // Raise the rate limits, because a few principals generate the load of many users.
         for rate in ["staff-rate", "requester-rate"] {
             try await client.setSetting(rate, to: "1000000")
         }
@@ -70,7 +71,7 @@ struct Stage: Sendable {
         return stage
     }
 
-    /// The connection of a worker.
+    /// Returns the client that a worker uses.
     func client(_ worker: Int) -> CaseClient { clients[worker % clients.count] }
 
     private static func enter(_ principal: Principal, _ client: CaseClient) async throws -> Actor {
@@ -79,8 +80,8 @@ struct Stage: Sendable {
         return Actor(name: principal.name, token: token.secret)
     }
 
-    /// The directory reaches each node in its own time: waits until the last tokens are known
-    /// everywhere that this run asks.
+    /// Waits until every node that this run uses knows the newest tokens. Directory changes reach
+    /// the nodes at different times.
     private func waitForTokens() async throws {
         let ends = ContinuousClock.now + .seconds(10)
         for actor in [agents.last, requesters.last].compactMap({ $0 }) {
@@ -104,7 +105,7 @@ struct Stage: Sendable {
     }
 }
 
-/// Runs `count` numbered jobs, so many at a time, and gives their results in order.
+/// Runs `count` numbered jobs, at most `inFlight` at a time, and returns their results in order.
 func inParallel<Result: Sendable>(
     _ count: Int,
     inFlight: Int,

@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// The command line of a case cluster. Talks to it through `CaseClient` alone.
+/// The command-line tool for a case cluster. It accesses the cluster only through `CaseClient`.
 @main
 struct Casectl: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CaseClient
 
-/// Mails to customers that wait.
+/// Commands for customer mails that are waiting to be sent.
 struct MailCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "mail",
@@ -18,7 +18,6 @@ struct MailCommand: AsyncParsableCommand {
         subcommands: [List.self, Retry.self]
     )
 
-    /// `mail list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
@@ -48,7 +47,6 @@ struct MailCommand: AsyncParsableCommand {
         }
     }
 
-    /// `mail retry`.
     struct Retry: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "retry",

@@ -55,7 +55,7 @@ struct WatchCommand: AsyncParsableCommand {
     }
 
     private func follow(_ request: WatchRequest, _ session: Session) async throws {
-        // Nobody answering for the time of one call is what any command here ends with.
+        // Like any other command, give up if no node responds within the call timeout.
         let events = try session.client.watch(request, patience: session.deadline)
         var seen = 0
         for try await event in events {

@@ -2,7 +2,7 @@ import ArgumentParser
 import CaseNode
 import Foundation
 
-/// `casenode admin-token`: the way back in for whoever has lost the last admin token.
+/// `casenode admin-token`: restores access after the last admin token has been lost.
 struct AdminTokenCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "admin-token",

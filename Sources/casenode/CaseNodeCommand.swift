@@ -7,7 +7,8 @@ import Foundation
 import Logging
 import ServiceLifecycle
 
-/// `casenode`: one process of the cluster. With no flags a whole, small cluster on loopback.
+/// `casenode`: runs one node of the cluster. Without flags it runs a complete single-node cluster
+/// on loopback.
 @main
 struct CaseNodeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -68,7 +69,8 @@ struct CaseNodeCommand: AsyncParsableCommand {
                 desk: \(console.map { signInAddress($0, node) } ?? "off")
 
                 """
-            // The last one is stopped first: a desk without its node has nothing to show.
+            // Services stop in reverse order. The desk must stop first because it depends on the
+            // node.
             let group = ServiceGroup(
                 services: [GreetingNode(node: node, greeting: greeting)]
                     + [console].compactMap { $0 },
@@ -83,7 +85,8 @@ struct CaseNodeCommand: AsyncParsableCommand {
         }
     }
 
-    /// The desk in the browser. Without it a node serves all the same, and says why.
+    /// Starts the web server for the desk. If that fails, logs the reason and returns nil, and the
+    /// node runs without a desk.
     private static func console(
         _ configuration: NodeConfiguration,
         _ node: Node,
@@ -103,7 +106,8 @@ struct CaseNodeCommand: AsyncParsableCommand {
                     cluster: CaseClientConfiguration(
                         endpoints: [try CaseEndpoint(node.clientAddress)],
                         security: certificate.map { .tls(roots: $0.path) } ?? .plaintext,
-                        // Its own node passes calls on, and it knows no other's certificate.
+                        // The desk trusts only its own node's certificate, and that node forwards
+                        // calls to the leader.
                         followsLeaders: false
                     ),
                     now: { Date(timeIntervalSince1970: Double(node.time.rawValue) / 1_000) }
@@ -118,7 +122,8 @@ struct CaseNodeCommand: AsyncParsableCommand {
         }
     }
 
-    /// Whoever sits at the terminal is signed in by the link: a log must not be.
+    /// Returns the desk's URL. It includes the admin token only if the output is a terminal, so
+    /// that the token does not end up in a log.
     private static func signInAddress(_ console: ConsoleServer, _ node: Node) -> String {
         guard isatty(STDOUT_FILENO) == 1,
             let token = FileManager.default.contents(atPath: node.adminTokenPath)
@@ -137,12 +142,13 @@ struct CaseNodeCommand: AsyncParsableCommand {
         do {
             try FileHandle.standardError.write(contentsOf: Data("casenode: \(error)\n".utf8))
         } catch {
-            // Closed: the exit code has to say it alone.
+            // Standard error is closed, so only the exit code reports the failure.
         }
     }
 }
 
-/// Says that the node listens only once signals are heard: whoever reads it may ask for a stop at once.
+/// Prints the startup message only after the signal handlers are installed, because a reader may
+/// send a stop signal as soon as it sees the message.
 private struct GreetingNode: Service {
     let node: Node
     let greeting: String
@@ -151,7 +157,7 @@ private struct GreetingNode: Service {
         do {
             try FileHandle.standardOutput.write(contentsOf: Data(greeting.utf8))
         } catch {
-            // Nobody reads: a node serves all the same.
+            // The node keeps running even if standard output is closed.
         }
         try await node.run()
     }

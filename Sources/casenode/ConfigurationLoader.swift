@@ -2,7 +2,8 @@ import CaseNode
 import Configuration
 import Foundation
 
-/// Puts the configuration together: flags over environment over file over defaults.
+/// Loads the configuration from, in order of precedence: flags, environment variables, the file,
+/// and defaults.
 enum ConfigurationLoader {
     static func load(_ flags: NodeFlags) async throws -> NodeConfiguration {
         let given = flags.values
@@ -44,8 +45,9 @@ enum ConfigurationLoader {
         }
     }
 
-    /// A misspelt option must not pass for one that was not given. The library's reader looks up keys and
-    /// does not list them, so the names are read here; options are flat, one to a line in YAML.
+    /// Rejects unknown keys, so that a misspelt option is not silently ignored. `ConfigReader`
+    /// can't list keys, so this function reads them from the file itself. Options are not nested,
+    /// and YAML has one per line.
     private static func refuseUnknownKeys(path: String) throws {
         let contents: Data
         do {
@@ -73,8 +75,8 @@ enum ConfigurationLoader {
         }
     }
 
-    /// A file may write a number or a truth value without quotes. A truth value of JSON can be read as a
-    /// number too, so what the option is decides which is tried first.
+    /// Returns an option's value as a string, even if the file has an unquoted number or Boolean. A
+    /// JSON Boolean can also be read as a number, so Boolean options are tried as Booleans first.
     private static func text(of option: NodeOption, in file: ConfigReader) -> String? {
         let key = ConfigKey([option.name])
         if let text = file.string(forKey: key) { return text }

@@ -2,7 +2,7 @@ import ArgumentParser
 import CaseNode
 import Foundation
 
-/// `casenode health`: asks the node of this machine how it is, for container engines and scripts.
+/// `casenode health`: checks the health of the local node, for container engines and scripts.
 struct HealthCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "health",
@@ -50,7 +50,7 @@ struct HealthCommand: AsyncParsableCommand {
         }
     }
 
-    /// A node that listens everywhere listens here.
+    /// Maps a wildcard listen address to the matching loopback address.
     private static func reachable(_ host: String) -> String {
         switch host {
         case "0.0.0.0": "127.0.0.1"

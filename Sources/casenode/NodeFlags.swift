@@ -1,8 +1,8 @@
 import ArgumentParser
 import CaseNode
 
-/// The flags. One for each row of `NodeOption.all`, checked by a test; their meaning, unit and default
-/// come from there.
+/// The command-line flags. A test checks that there is one for each row of `NodeOption.all`, which
+/// defines their meaning, unit and default.
 struct NodeFlags: ParsableArguments {
     @Option(
         help: "A YAML or JSON file with any of the options below. (environment: CASENODE_CONFIG)"
@@ -46,7 +46,7 @@ struct NodeFlags: ParsableArguments {
     @Option(help: NodeFlags.help("log-level")) var logLevel: String?
     @Option(help: NodeFlags.help("phase-report")) var phaseReport: String?
 
-    /// By option name, only what was given.
+    /// The values of the flags that were passed, keyed by option name.
     var values: [String: String] {
         var values: [String: String] = [:]
         values["data-directory"] = dataDirectory

@@ -15,7 +15,7 @@ def help_comes(floor):
     node.ctl("queue", "set", queue, "--service-level", "first-answer 1s", "--call-for-help", "--helper", "bea")
     late, _ = floor.open("Late already")
     eva.see("Needs help: the answer is late", "#moves .facts", seconds=10)
-    # Urgent cases of other tests may call, too.
+    # The exact count is unknown, because urgent cases from other tests may also call for help.
     expect(bea.page.locator("#count-help")).not_to_have_text("0", timeout=10_000)
     bea.page.locator("#views a", has_text="Needs help").click()
     bea.page.locator("#cases a", has_text="Late already").click()
@@ -44,7 +44,7 @@ def wrong_queue(floor):
     eva.page.get_by_role("button", name="Take back").click()
     eva.see("Open", "#moves .facts")
     assert node.ctl("case", "show", case, token=floor.tokens["eva"])[0]["owner"] == "eva"
-    # A caller's matter may be another team's: it is written down, and waits there.
+    # A phone call may concern another team. The agent records the case, and it waits in that team's queue.
     eva.page.goto(f"{node.address}/new")
     form = eva.page.locator("form[action='/new']")
     for name, words in (("phone", "+46701234567"), ("title", "Wrong team"), ("text", "An invoice, too.")):

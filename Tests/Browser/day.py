@@ -10,7 +10,7 @@ from playwright.sync_api import expect
 from stage import Node, Screen
 
 CASES = 30
-# A day takes about a minute on two idle cores; one that is stuck ends here.
+# The timeout for a stuck run. The simulated day takes about a minute on two idle cores.
 SECONDS_MAX = 240
 MATTERS = ["Lamp blinks", "Invoice twice", "New address", "No signal", "Router asks for a password", "Parcel is late"]
 
@@ -63,11 +63,11 @@ class Worker(Screen):
 
     def solve(self, text):
         self.page.keyboard.press("s")
-        # Callers have no message, only a note of what it was.
+        # For a phone case the form has no message field, only a note about the solution.
         self.page.locator("#do-propose-solution textarea").first.fill(text)
         self.page.keyboard.press("Control+Enter")
         self.see("Resolved", "#moves .facts")
-        # It has left the list of what is to be done.
+        # The resolved case is no longer in the work list.
         expect(self.page.locator("#cases li:not(.gone) a[aria-current]")).to_have_count(0)
 
 
@@ -120,7 +120,7 @@ def hours(node, browser):
                 continue
             solved += 1
             if solved % 10 == 5:
-                # A supervisor has to see to this one.
+                # Escalate this case to a supervisor.
                 agent.page.keyboard.press("e")
                 agent.page.locator("#do-escalate [name=reason]").fill("She asks for whoever leads us")
                 agent.page.keyboard.press("Control+Enter")

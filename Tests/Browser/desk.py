@@ -119,7 +119,7 @@ def nothing_is_lost(node, eva, sam):
     token = node.ctl("token", "issue", "sam")[0]["secret"]
     entries = node.ctl("case", "history", case, token=token)
     assert sum(entry["text"] == text for entry in entries) == 1, entries
-    # A colleague was faster: the text comes back with what happened meanwhile.
+    # A colleague replies first. The desk keeps the unsent text and shows the colleague's reply.
     eva.page.route("**/events", lambda route: route.abort())
     eva.page.reload()
     eva.page.locator("#composer textarea").fill("Too late")
@@ -160,7 +160,7 @@ def who_can_get_in(node, browser, used):
     node.ctl("token", "list", token=own)
 
 
-# A row from the stream also says whether it belongs to the list "help"; a page of another list has no need to.
+# Ignore "help" in data-lists. Streamed rows include it, but a freshly loaded page of another list does not.
 SCREEN = """() => [...document.querySelectorAll("#cases li, #views a")]
     .map(part => part.outerHTML.replace(/(?<=data-lists=")[^"]*/, lists => lists.split(" ").filter(list => list != "help").join(" ")))
     .concat(document.title)"""
@@ -180,7 +180,7 @@ def lists_stay_true(node, browser, seed):
     views = ["mine", "waiting", "queue.phones", "solved", "owner.bo"]
     for screen, view in zip(screens, views):
         screen.page.goto(f"{node.address}/desk/{view}")
-        screen.page.wait_for_timeout(300)  # Its stream has begun.
+        screen.page.wait_for_timeout(300)  # Let the event stream start.
         screen.asked = 0
 
         def count(request, screen=screen):
@@ -189,14 +189,14 @@ def lists_stay_true(node, browser, seed):
         screen.page.on("request", count)
 
     def act(*words, who):
-        # Not all that chance comes upon is allowed.
+        # Ignore failures, because some randomly chosen actions are not allowed.
         command = [programs / "casectl", *words, "--plaintext", "--output", "json"]
         environment = os.environ | {
             "CASECTL_SERVER": f"127.0.0.1:{node.port}", "CASECTL_TOKEN": tokens[who],
         }
         return subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
 
-    # Chance seldom leaves a case that calls for help in the supervisor's sight.
+    # Create a case that calls the supervisor for help, because the random actions rarely leave one.
     act("case", "create", "--message", "It burns.", "--requester-name", "Kim", "--queue", "support", "--priority", "urgent",
         "--as-owner", who="bo").check_returncode()
     cases, done = [], 0
@@ -228,7 +228,7 @@ def lists_stay_true(node, browser, seed):
             screen.page.mouse.move(700, 5)
         fresh = screen.context.new_page()
         fresh.goto(f"{node.address}/desk/{view}")
-        fresh.wait_for_timeout(200)  # Its script has done its part.
+        fresh.wait_for_timeout(200)  # Let the page's script finish.
         wanted = fresh.evaluate(SCREEN)
         fresh.close()
         ends = time.monotonic() + 1
@@ -326,14 +326,14 @@ def answers_from_a_mail(node, browser):
         page.goto(link.group())
         assert status() == "resolved", "a link alone says nothing"
         page.locator("textarea").fill(f"Thank you: it {answer}")
-        # Without a leader nothing is answered for a moment.
+        # Simulate a brief outage, as when the cluster has no leader.
         page.route("**/signin", lambda route: route.fulfill(status=503), times=1)
         page.locator("button.primary").click()
         page.wait_for_url("**/my/*")
         assert status() == after, status()
         expect(page.locator("#log")).to_contain_text(f"Thank you: it {answer}")
     expect(page.locator("#answer")).to_contain_text("How did we do?")
-    # Words beside "It works" stand before the owner until read.
+    # A comment sent with "It works" keeps the case in the owner's list until the owner has read it.
     owner = Screen(browser, node.link("sam"), locale="en").page
     owner.goto(f"{node.address}/desk/mine/{case}")
     expect(owner.locator("#cases")).to_contain_text("To read")
@@ -356,7 +356,7 @@ def whom_an_answer_reaches(node, browser):
     sam.see("ben@kund.example", "#people")
     sam.page.get_by_label("Leave out cia@kund.example").check(force=True)
     sam.write("Press the button.")
-    # Another one comes in copy meanwhile: the line shows them, and who was left out stays out.
+    # A new mail adds a Cc address. The recipient line shows it, and the removed recipient stays removed.
     mail = mail.replace("cia@", "dan@kund.example, cia@").replace("<copies@", "<more@").replace("is dead", "is still dead")
     node.ctl("intake", "mail", "-", token=room, given=f"In-Reply-To: <copies@kund.example>\n{mail}")
     sam.see("dan@kund.example", "#people")
@@ -377,7 +377,7 @@ def whom_an_answer_reaches(node, browser):
     sam.page.locator("#people input[name=address]").fill("lou@kund.example")
     sam.page.get_by_role("button", name="Add an address").click()
     expect(sam.page.locator("#as-reply")).to_be_visible()
-    # The relay is gone: later answers arrive where no mail is sent.
+    # Unset the stopped mail relay, so that later replies count as delivered without any mail being sent.
     node.ctl("settings", "set", "mail-relay", "")
 
 
@@ -385,7 +385,7 @@ def keyboard_alone(node, browser, link):
     """Next case, take it, answer it, solve it: without a mouse."""
     nils = Screen(browser, link)
     keys = nils.page.keyboard
-    # A queue of its own: the first one elsewhere may wait for a supervisor.
+    # Use a separate queue, because the first case in another queue may be waiting for a supervisor.
     node.ctl("queue", "add", "keys", "--team", "support")
     node.ctl(
         "case", "create", "--title", "No sound", "--message", "It is quiet.", "--queue", "keys", "--requester-address",
@@ -398,7 +398,7 @@ def keyboard_alone(node, browser, link):
     nils.see(title, "#title")
     keys.press("a")
     nils.see("Open", "#moves")
-    # The stream shows the reply before its own answer is there: what is typed by then stays.
+    # The event stream shows the reply before the POST response arrives. Text typed in between must be kept.
     held = []
     nils.page.route("**/comment", lambda route: held.append((route, route.fetch())))
     keys.press("r")

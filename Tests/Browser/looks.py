@@ -10,7 +10,8 @@ from playwright.sync_api import expect
 from stage import Screen, root
 
 CONTACTS = root / "Deploy/demo-contacts"
-# Words that belong to programs: addresses' schemes, fields, states as `a → b`, roles and actions as labels.
+# Matches internal notation that users must not see: address schemes, field names, state changes like `a → b`, and raw
+# role and action labels.
 MACHINE = re.compile(r"channel:|mailto:|tel:|visitor:|unverified:|\(visitor\)|\(agent\)|\(bot\)|→|ai-agent|principal|[a-z]+_[a-z]+")
 
 
@@ -129,7 +130,7 @@ def lines_by_their_speakers(node, browser, cases):
     expect(lines).to_have_count(6)
     authors = lines.locator("b").all_inner_texts()
     assert authors == ["Assistant", "Priya Nair", "Assistant", "Erik", "Priya Nair", "Erik"], authors
-    # 12:03 UTC.
+    # The message was sent at 12:03 UTC. The page shows it in the browser's time zone.
     expect(lines.nth(3).locator("time")).to_contain_text("21:03")
     assert [("us" in line.get_attribute("class").split()) for line in lines.all()] == [True, False, True, True, False, True]
     expect(page.locator(f"#case-{cases.chat}").get_by_label("Chat")).to_be_visible()
@@ -163,7 +164,7 @@ def words_of_people(node, browser, cases):
     form.locator("[name=name]").fill("mia")
     form.locator("button").click()
     expect(admin.page.get_by_role("alert")).to_contain_text("Namn: Det är upptaget")
-    # Words that are begun for a queue are no draft for another one.
+    # A draft typed into one queue's form must not appear in another queue's form.
     queues = admin.page.locator("details:has(form[action^='/people/silence'])")
     queues.last.locator("summary").click()
     queues.last.locator("[name=remind-after]").fill("5d")

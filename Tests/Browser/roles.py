@@ -109,7 +109,7 @@ def review_and_withdrawal(office, pictures):
     assert case not in ann.page.content() and office.case("show", case)["status"] == "closed"
 
 
-# The address and the fields of each button, with something typed into each empty field that needs it.
+# Collects the URL and form data of each submit button, after filling in empty required fields.
 BUTTONS = """() => [...document.querySelectorAll('form[method=post] button:not([type=button])')].map(button => {
     for (const field of button.form.querySelectorAll('[required]')) field.value ||= 'x';
     return [button.getAttribute('formaction') ?? button.form.getAttribute('action'), Object.fromEntries(new FormData(button.form, button))];

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from stage import Screen
 
-# More than a page of a list has.
+# This is more cases than fit on one page of a list.
 LAMPS = 60
 
 
@@ -68,7 +68,7 @@ def a_short_page(node, eva, boss):
     node.ctl("case", "create", "--title", "Another delivery", *message, token=boss)
     eva.see("1 new", "#arrived")
     before = len(asked)
-    eva.page.wait_for_timeout(1_500)  # Pages that ask for themselves do so every 200 ms.
+    eva.page.wait_for_timeout(1_500)  # A page stuck in a refresh loop sends a request every 200 ms.
     assert len(asked) <= before + 2, asked
     eva.page.unroute(address)
 
@@ -86,10 +86,10 @@ def a_search_goes_on(node, eva):
     door = node.ctl("token", "issue", "lamps")[0]["secret"]
     node.ctl("intake", "mail", str(folder), "--queue", "support", token=door)
 
-    # As a server answers that has looked for half a second and found little.
+    # Simulates a server that ends a search after half a second with few results.
     def end_early(route):
         page = route.fetch()
-        # The page claims to reach as far as the next one, as it does where cases were made in the same instant.
+        # Make this page's range overlap the next page's, as happens when cases are created at the same instant.
         body = re.sub('data-last="[^"]+"', 'data-last="~"', page.text())
         route.fulfill(response=page, body=body.replace('"button" href', '"button" data-on href'))
 

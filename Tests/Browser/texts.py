@@ -70,18 +70,19 @@ def contradictions(floor):
     expect(field).to_have_value("")
     expect(notice).to_be_hidden()
     assert floor.said(case).count("It comes on Monday.") == 1
-    # Her own steps are no news to her, nor is what the customer says before her eyes.
+    # No warning appears for the agent's own changes, or for a customer message that arrived on her screen.
     field.fill("One more thing.")
     node.ctl("case", "note", case, "--text", "Her own note", token=floor.tokens["eva"])
     floor.mail("Re: Two answers", number, "In sight.")
     eva.see("In sight.")
     eva.press("Send")
     expect(field).to_have_value("")
-    # Out of sight: in a hidden tab, above the window's edge, beside another case.
+    # A warning appears if a message arrives unseen: the tab is hidden, the message is scrolled out of view, or another
+    # case is open.
     field.fill("To the first question.")
     eva.page.evaluate(HIDE, True)
     floor.mail("Re: Two answers", number, "Never mind, it works.")
-    eva.page.wait_for_timeout(600)  # The news has come to the hidden tab, which shows nothing.
+    eva.page.wait_for_timeout(600)  # Let the update reach the hidden tab, which does not show it.
     eva.page.evaluate(HIDE, False)
     eva.see("Never mind, it works.")
     eva.press("Send")
@@ -114,7 +115,7 @@ def at_once(floor, browser):
         screen.page.evaluate("void setTimeout(sending)")
     for screen in screens:
         expect(screen.page.locator("#composer[data-under-way]")).to_have_count(0)
-    floor.eva.page.wait_for_timeout(500)  # A wrong second notice would be there by then.
+    floor.eva.page.wait_for_timeout(500)  # Give a wrong second notice time to appear.
     told = [screen.page.locator("#notice").is_visible() for screen in screens]
     assert sorted(told) == [False, True] and len(floor.said(case)) == 1, (told, floor.said(case))
 
@@ -142,7 +143,7 @@ def keeper(floor):
     expect(note).to_have_value("Fuse")
     eva.page.keyboard.press("Escape")
     expect(field).to_have_value("Half an hour of careful words.")
-    # Letters that are typed on after "Send" are no shortcuts.
+    # Letters typed after "Send" go into the text field and do not trigger shortcuts.
     eva.press("Send")
     eva.page.keyboard.type("a parks")
     expect(field).to_have_value("a parks")
@@ -166,7 +167,7 @@ def keeper(floor):
     eva.page.locator("main button.primary").click()
     eva.page.wait_for_url("**/desk/mine/*")
     eva.page.goto(f"{node.address}/new")
-    eva.page.wait_for_timeout(200)  # A draft would be back by then.
+    eva.page.wait_for_timeout(200)  # Give a wrongly restored draft time to appear.
     expect(eva.page.locator("main [name=text]")).to_have_value("")
 
 
@@ -189,7 +190,7 @@ def place(floor):
     eva.page.reload()
     expect(arrived).to_be_hidden()
     assert row.bounding_box() == before, "the list jumped"
-    # The second page stays the second page, whatever is opened and done there.
+    # The list stays on its second page when a case is opened or changed.
     eva.page.locator("#cases").get_by_role("link", name="More", exact=True).click()
     eva.page.wait_for_url("**from=*")
     first = eva.page.locator("#cases li b").first

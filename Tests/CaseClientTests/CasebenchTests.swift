@@ -4,7 +4,7 @@ import Testing
 
 @testable import casebench
 
-/// The histogram against sorted values.
+/// Compares the histogram's quantiles with exact ones from the sorted values.
 @Suite struct HistogramTests {
     @Test(arguments: UInt64(1)...16)
     func quantilesAreWithinTheNamedPrecision(seed: UInt64) {
@@ -61,7 +61,7 @@ import Testing
     }
 }
 
-/// The audit has to find each kind of fault.
+/// The audit must detect each kind of mismatch.
 @Suite struct AuditTests {
     static let run = "r1"
 
@@ -160,7 +160,7 @@ import Testing
     }
 }
 
-/// Figures in the report.
+/// Tests the statistics in the report.
 @Suite struct ReportTests {
     @Test func theMedianRoundIsOneOfThem() {
         let rounds = [3, 1, 2].map { count in

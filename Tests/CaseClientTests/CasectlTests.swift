@@ -5,7 +5,7 @@ import Testing
 @testable import CaseClient
 @testable import casectl
 
-/// What people and programs see of casectl, without a cluster.
+/// Tests casectl's table and JSON output, without a cluster.
 @Suite struct CasectlOutputTests {
     @Test func tableColumnsAlign() {
         var table = Table("ID", "TITLE")
@@ -22,7 +22,7 @@ import Testing
         #expect(line.filter { $0 == "…" }.count == 2)
     }
 
-    /// A title from a stranger must not steer the reader's terminal.
+    /// Escape sequences in an untrusted title must not control the user's terminal.
     @Test func escapesDoNotReachTheTerminal() {
         let nasty = "a\u{1B}[2Jb\u{07}\nc\u{202E}d\u{9B}e"
         var table = Table("TITLE")
@@ -71,7 +71,7 @@ import Testing
     }
 }
 
-/// Exit statuses are an interface.
+/// Exit statuses must stay stable, because scripts depend on them.
 @Suite struct ExitStatusTests {
     @Test(arguments: [
         (CaseClientError.Code.invalidArgument, casectl.ExitStatus.badInput), (.notFound, .notFound),
@@ -98,7 +98,7 @@ import Testing
     }
 }
 
-/// The command line as it is typed.
+/// Tests the parsing of command-line arguments.
 @Suite struct ParsingTests {
     static let id = CaseID(tick: 7, shard: ShardID(3), sequence: 1).description
 

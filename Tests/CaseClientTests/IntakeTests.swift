@@ -5,7 +5,7 @@ import Testing
 @testable import CaseClient
 @testable import casectl
 
-/// Cutting mbox files.
+/// Tests splitting mbox files into messages.
 @Suite struct MboxTests {
     private let from = "From a@example.com Mon Jan  1 00:00:00 2025\n"
 
@@ -34,8 +34,8 @@ import Testing
         )
     }
 
-    /// "From " in the middle of a text is no cut unless an empty line is before it, and a quoted
-    /// one is given back as it was written.
+    /// A "From " line inside a message is not a separator unless it follows an empty line and has a
+    /// date. Escaped ">From " lines are unescaped.
     @Test func keepsTexts() {
         let text =
             "\(from)S: 1\n\nDear you\nFrom here on\n\nFrom me\n>From there\n>>From x\n> From y\n"
@@ -53,7 +53,7 @@ import Testing
         #expect(split(text) == [message("S: 1\r\n\r\nOne\r\n"), message("S: 2\r\n\r\nTwo")])
     }
 
-    /// One monster in a mailbox must not block what follows it.
+    /// An oversized message must not block the messages after it.
     @Test(arguments: [1, 16, 4_096])
     func passesOverWhatIsTooLong(piece: Int) {
         let long = String(repeating: "x", count: 300)
@@ -64,7 +64,7 @@ import Testing
         )
     }
 
-    /// What stands before the first message is named once, and the messages behind it are taken.
+    /// Text before the first message is reported once, and the messages after it are still read.
     @Test func junkInFront() {
         let items = split("Subject: 1\n\nFrom a\nx\n\n\(from)S: 2\n")
         #expect(items == [.noSeparator, message("S: 2\n")])
@@ -73,7 +73,8 @@ import Testing
         #expect(split("\n\n\(from)S: 1\n") == [message("S: 1\n")])
     }
 
-    /// Any messages, joined into an mbox file and cut in any pieces, come out as they went in.
+    /// Random messages are joined into an mbox file and read in chunks of any size. They must come
+    /// out unchanged.
     @Test(arguments: UInt64(1)...64)
     func roundTrip(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
@@ -96,7 +97,7 @@ import Testing
     }
 }
 
-/// Walking files and directories.
+/// Tests reading contacts from files and directories.
 @Suite struct ContactSourceTests {
     @Test func walksInOrderAndNamesWhatFails() throws {
         try Directory.with { directory in
@@ -150,7 +151,7 @@ import Testing
         }
         #expect(error(.unauthenticated).isForAll)
         #expect(error(.unavailable).isSilence)
-        // A mail server must come again then, and not send the customer's mail back.
+        // After these errors a mail server must retry instead of bouncing the customer's mail.
         for kind in ["overloaded", "disk-full", "too-many-calls"] {
             var failure = error(.resourceExhausted)
             failure.kind = kind
@@ -164,7 +165,7 @@ import Testing
     }
 }
 
-/// A directory that is gone afterwards.
+/// Provides a temporary directory that is removed after use.
 enum Directory {
     static func with(_ body: (String) throws -> Void) throws {
         let path = FileManager.default.temporaryDirectory
@@ -179,7 +180,7 @@ enum Directory {
     }
 }
 
-/// Certificates of one's own.
+/// Tests generating a private CA and its certificates.
 @Suite struct CertificateKitTests {
     @Test func makesAWholeSet() throws {
         try Directory.with { directory in
@@ -207,7 +208,7 @@ enum Directory {
         }
     }
 
-    /// A mistyped command must not cost a cluster its authority's key.
+    /// A mistyped command must not overwrite the cluster's CA key.
     @Test func overwritesNothing() throws {
         try Directory.with { directory in
             let path = "\(directory)/node.key"

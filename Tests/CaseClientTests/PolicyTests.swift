@@ -4,7 +4,7 @@ import Testing
 
 @testable import CaseClient
 
-/// The rules of pauses and attempts, without a network.
+/// Tests the backoff and retry rules, without a network.
 @Suite struct PolicyTests {
     @Test(arguments: UInt64(1)...32)
     func pausesGrowAndStayBounded(seed: UInt64) {
@@ -23,7 +23,8 @@ import Testing
         }
     }
 
-    /// Clients that lost the same node must not come back at one instant.
+    /// Backoff has jitter, so that clients that lost the same node do not all reconnect at the same
+    /// time.
     @Test func pausesDiffer() {
         let policy = CaseRetryPolicy()
         let pauses = (UInt64(1)...16).map { seed in
@@ -116,7 +117,7 @@ import Testing
         #expect(token.isEmpty || error?.description.contains(token) == false)
     }
 
-    /// Each call goes out under its own token, also when more of them come than are remembered.
+    /// Each call uses its own token, even when there are more tokens than the client caches.
     @Test func callersKeepTheirOwnTokens() async throws {
         let client = try CaseClient(
             CaseClientConfiguration(endpoints: [CaseEndpoint(host: "127.0.0.1")])

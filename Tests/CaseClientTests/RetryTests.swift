@@ -5,7 +5,7 @@ import ProcessSupport
 import RPC
 import Testing
 
-/// Retries over a real connection: what is sent again, under which key, and when it is left alone.
+/// Tests retries over a real connection: which calls are retried, and with which idempotency key.
 @Suite struct RetryTests {
     static let caseID = CaseID(tick: 7, shard: ShardID(3), sequence: 1).description
 
@@ -16,7 +16,8 @@ import Testing
         }
     }
 
-    /// What a lost answer must never do: carry a command out twice. All attempts carry one key.
+    /// All attempts use the same idempotency key, so a lost response can't cause a command to run
+    /// twice.
     @Test func allAttemptsCarryOneKey() async throws {
         let script = [
             try ScriptedServer.Answer.failure(.unavailable),
@@ -63,7 +64,7 @@ import Testing
         }
     }
 
-    /// Every answer of a rule, and everything that is wrong with the request itself, comes once.
+    /// A call is not retried if a business rule refused it or the request is invalid.
     @Test(arguments: [
         RPCStatusCode.invalidArgument, .notFound, .alreadyExists, .permissionDenied,
         .failedPrecondition, .aborted, .outOfRange, .unimplemented, .internalError,
@@ -92,7 +93,7 @@ import Testing
         }
     }
 
-    /// A refusal that comes as UNAVAILABLE is one all the same.
+    /// A refusal is final even if its status code is UNAVAILABLE.
     @Test func refusedIsFinalWhateverTheCode() async throws {
         let detail = PBErrorDetail.with { $0.refused = true }
         try await ScriptedServer.with([try .failure(.unavailable, detail)]) { server in
@@ -118,7 +119,7 @@ import Testing
         }
     }
 
-    /// Nobody listens there: whatever was asked was surely not done.
+    /// If the connection is refused, the command was definitely not executed.
     @Test func whatNeverLeftIsKnown() async throws {
         let nobody = CaseEndpoint(host: "127.0.0.1", port: freePort())
         try await withClient(testConfiguration([nobody], attemptsMax: 2)) { client in
@@ -130,7 +131,7 @@ import Testing
         }
     }
 
-    /// The server says that nothing was done: then nothing is unknown.
+    /// If the server reports that it did nothing, the error does not have an unknown outcome.
     @Test func aToldOutcomeIsKnown() async throws {
         let detail = PBErrorDetail.with { $0.kind = "starting" }
         try await ScriptedServer.with([try .failure(.unavailable, detail)]) { server in
@@ -143,7 +144,7 @@ import Testing
         }
     }
 
-    /// A node that takes calls and never answers must not use up the whole deadline.
+    /// A node that accepts calls but never responds must not use up the whole deadline.
     @Test func aSilentNodeIsLeftForTheNext() async throws {
         try await ScriptedServer.with([.silence]) { silent in
             try await ScriptedServer.with([try .reply(Self.receipt())]) { good in
@@ -177,7 +178,8 @@ import Testing
         }
     }
 
-    /// A hint is followed at once, and once: two nodes that point at each other don't make a loop.
+    /// The client follows a leader hint immediately but only once, so two nodes that point at each
+    /// other can't cause a loop.
     @Test func aLeaderHintIsFollowedForOneHop() async throws {
         try await ScriptedServer.with([try .reply(Self.receipt())]) { leader in
             let detail = PBErrorDetail.with {
@@ -199,7 +201,7 @@ import Testing
         }
     }
 
-    /// Who reaches the given endpoints alone asks no other.
+    /// With `followsLeaders` off, the client contacts only its configured endpoints.
     @Test func aClientThatFollowsNobodyAsksItsEndpointsAgain() async throws {
         try await ScriptedServer.with([try .reply(Self.receipt())]) { leader in
             let detail = PBErrorDetail.with {
@@ -222,7 +224,7 @@ import Testing
         }
     }
 
-    /// A token must not be sent in plain text to wherever an answer points.
+    /// A leader hint must not make the client send its token in plain text to a remote address.
     @Test func aHintOutsideLoopbackIsNotFollowedInPlainText() async throws {
         let detail = PBErrorDetail.with {
             $0.kind = "not-leader"
@@ -239,7 +241,7 @@ import Testing
         }
     }
 
-    /// An overload is waited out only where the server says for how long.
+    /// The client retries after an overload only if the server says how long to wait.
     @Test(arguments: [UInt32(0), 1])
     func overload(retryAfterMs: UInt32) async throws {
         let detail = PBErrorDetail.with {
@@ -286,7 +288,7 @@ import Testing
         }
     }
 
-    /// An id with a mistyped character never leaves the machine.
+    /// The client rejects a mistyped case ID without sending a request.
     @Test func aMistypedIDIsFoundHere() async throws {
         try await ScriptedServer.with([try .reply(Self.receipt())]) { server in
             try await withClient(testConfiguration([server.endpoint])) { client in

@@ -7,22 +7,22 @@ import RPC
 import SwiftProtobuf
 import Synchronization
 
-/// A real server on loopback whose answers are a script: each call takes the next one, and the last
-/// one stays.
+/// A real server on loopback with scripted responses. Each call gets the next response, and the
+/// last response repeats.
 final class ScriptedServer: Sendable {
-    /// One answer.
+    /// One scripted response.
     enum Answer: Sendable {
         case message([UInt8], RPCMetadata = [:])
         case status(RPCStatus)
         case silence
-        /// Streams: these messages, then this end; nil leaves the stream open.
+        /// Streams these messages and ends with this status. A nil status leaves the stream open.
         case stream([[UInt8]], RPCStatus?)
 
         static func reply(_ message: some Message) throws -> Answer {
             .message(try message.serializedBytes())
         }
 
-        /// An answer from an older state.
+        /// Returns a response to a stale read, with the given age.
         static func reply(_ message: some Message, age: String) throws -> Answer {
             .message(try message.serializedBytes(), ["casecluster-age-ms": age])
         }
@@ -37,11 +37,11 @@ final class ScriptedServer: Sendable {
         }
     }
 
-    /// One call as it came.
+    /// A call that the server received.
     struct Received: Sendable {
         let path: String
         let authorization: String?
-        /// `casecluster-stale`.
+        /// The value of the `casecluster-stale` header.
         let stale: String?
         let message: [UInt8]
     }
@@ -50,7 +50,7 @@ final class ScriptedServer: Sendable {
         var script: [Answer] = []
         var received: [Received] = []
         var unanswered: [UnaryCall] = []
-        /// A stream whose call is dropped ends.
+        /// Retains the open streams, because a stream ends when its call is released.
         var open: [ServerStreamCall] = []
     }
 
@@ -98,7 +98,7 @@ final class ScriptedServer: Sendable {
         }
     }
 
-    /// Stops at once.
+    /// Stops the server without waiting for open calls.
     func stop() async {
         let left = state.withLock { state in
             defer {
@@ -146,7 +146,7 @@ final class ScriptedServer: Sendable {
         }
     }
 
-    /// The router needs the server before the server is there.
+    /// Lets the router's handlers refer to the server, which is created after the router.
     private final class Box: Sendable {
         private let server = Mutex<ScriptedServer?>(nil)
         var value: ScriptedServer? { server.withLock { $0 } }
@@ -154,7 +154,8 @@ final class ScriptedServer: Sendable {
     }
 }
 
-/// A seeded source for clients under test; keys and pauses repeat from run to run.
+/// Returns a client configuration with a seeded random generator, so that keys and backoff delays
+/// are reproducible.
 func testConfiguration(
     _ endpoints: [CaseEndpoint],
     seed: UInt64 = 1,
@@ -165,7 +166,7 @@ func testConfiguration(
         endpoints: endpoints,
         token: "test-token",
         deadline: deadline,
-        // What a server was asked is counted: a slow machine must not make it one more.
+        // Tests count requests, so an attempt must not time out and be retried on a slow machine.
         attemptDeadline: deadline,
         retry: CaseRetryPolicy(
             attemptsMax: attemptsMax,

@@ -2,7 +2,8 @@ import CaseClient
 import CaseProtocol
 import Testing
 
-/// Reads that do with an older state: what is asked for, and what comes of the age that is answered.
+/// Tests stale reads: the requests that the client sends, and how it handles the age in the
+/// response.
 @Suite struct StaleReadTests {
     static let record = PBCase.with {
         $0.id = RetryTests.caseID
@@ -27,7 +28,7 @@ import Testing
         }
     }
 
-    /// Too old, or of an age that nobody can read: the leader is asked after all.
+    /// If the age is too high or invalid, the client repeats the read as a linearizable read.
     @Test(arguments: ["251", "-1", "soon"]) func whatIsTooOldIsReadAgain(age: String) async throws {
         var newer = Self.record
         newer.version = 5

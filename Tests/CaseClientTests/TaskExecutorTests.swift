@@ -3,7 +3,7 @@ import Testing
 
 @testable import CaseClient
 
-/// A task that prefers a client's executor stays on the thread that answers arrive on.
+/// A task that prefers a client's executor stays on the thread where responses arrive.
 @Suite struct TaskExecutorTests {
     @Test func callsDoNotChangeThreads() async throws {
         try await ScriptedServer.with([try .reply(RetryTests.receipt())]) { server in

@@ -5,7 +5,8 @@ import Testing
 
 @testable import CaseClient
 
-/// The feed over a real connection: no gap, no repetition, and an end where trying again is no use.
+/// Tests the feed over a real connection. It must have no gaps or duplicates, and must end on
+/// errors that a retry can't fix.
 @Suite struct WatchTests {
     static func event(_ number: Int, heartbeat: Bool = false) throws -> [UInt8] {
         try PBWatchEvent.with {
@@ -25,8 +26,7 @@ import Testing
         return versions
     }
 
-    /// An agent who answers blind because an update was missed after a reconnect: the token
-    /// prevents it.
+    /// The client reconnects with the last resume token, so that an agent misses no update.
     @Test func reconnectsFromTheLastToken() async throws {
         let script: [ScriptedServer.Answer] = [
             .stream([try Self.event(1), try Self.event(2)], RPCStatus(.unavailable)),
@@ -47,7 +47,8 @@ import Testing
         }
     }
 
-    /// Overtaken by the feed's end: the caller has to read the state anew, and is told so.
+    /// The watch ends with an error if retrying can't help. For example, if the feed no longer has
+    /// the resume position, the caller must reload its state.
     @Test(arguments: [RPCStatusCode.outOfRange, .unauthenticated, .invalidArgument])
     func endsWhereTryingAgainIsNoUse(code: RPCStatusCode) async throws {
         let script: [ScriptedServer.Answer] = [
@@ -67,7 +68,7 @@ import Testing
         }
     }
 
-    /// A stream that has lived its time is opened again, however long ago the last event was.
+    /// A stream is reopened when it reaches its maximum lifetime, however long it has been idle.
     @Test func anIdleStreamIsRenewed() async throws {
         let script: [ScriptedServer.Answer] = [
             .stream([try Self.event(1)], nil), .stream([try Self.event(2)], nil),
@@ -140,7 +141,7 @@ import Testing
     }
 }
 
-/// Lists over several pages.
+/// Tests lists that span several pages.
 @Suite struct PagingTests {
     @Test func casesWalkAllPages() async throws {
         let pages = (0..<3).map { page in
@@ -162,7 +163,7 @@ import Testing
         }
     }
 
-    /// A server that repeats its page token must not make a client walk in a circle.
+    /// A server that repeats its page token must not send the client into an endless loop.
     @Test func aStandingTokenEndsTheWalk() async throws {
         let page = PBListResponse.with {
             $0.cases = [PBCase()]

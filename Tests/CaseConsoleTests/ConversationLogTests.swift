@@ -3,7 +3,7 @@ import Testing
 
 @testable import CaseConsole
 
-/// Goal: nobody's words stand as somebody else's.
+/// Goal: every message is attributed to its real author.
 @Suite struct ConversationLogTests {
     private let log = ConversationLog(
         phrases: .english,
@@ -54,7 +54,7 @@ import Testing
         #expect(markup.contains(#"class="entry""#) && markup.contains("<b>Ann</b>"))
     }
 
-    /// Their mail may bear the customer's name.
+    /// A third party's address is shown, because their mail may use the customer's name.
     @Test func aStrangerIsKnownByTheirAddress() {
         let mail = [("channel", "email"), ("from", "ben@example.org"), ("from-name", "Ann")]
         #expect(markup(.comment, .intake, mail).contains("<b>Ann (ben@example.org)</b>"))

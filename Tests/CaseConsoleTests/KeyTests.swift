@@ -3,7 +3,7 @@ import Testing
 
 @testable import CaseConsole
 
-/// Goal: agents find each key of a case's buttons in the desk's page.
+/// Goal: Deploy/desk.md documents the keyboard shortcut of every case button.
 @Test func theDesksPageNamesEachKey() throws {
     let root = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../..")
     let page = try String(contentsOf: root.appending(path: "Deploy/desk.md"), encoding: .utf8)

@@ -3,7 +3,7 @@ import Testing
 
 @testable import CaseConsole
 
-/// Goal: whoever is refused something reads why, in their own language and in words for people.
+/// Goal: every refusal is explained in the user's language, without technical terms.
 @Suite struct PhrasesTests {
     @Test(arguments: CaseErrorKind.allCases)
     func everyRefusalHasWords(kind: CaseErrorKind) {
@@ -22,7 +22,7 @@ import Testing
         }
     }
 
-    /// Newer servers have kinds that this desk does not know.
+    /// A newer server may return error kinds that this desk does not know.
     @Test func anUnknownRefusalSaysThatItFailed() {
         let error = CaseClientError(code: .unknown, kind: "some-kind", message: "some message")
         #expect(Phrases.swedish.refusal(error) == Phrases.swedish.failed)

@@ -2,9 +2,10 @@ import CaseDelivery
 import ClusterPrimitives
 import Testing
 
-/// Mail arrives cut, garbled and hostile. Goal: it is refused only where no sender can be read, and
-/// nothing ever traps. Method: seeded damage to real and made-up mails; a naive model says who must
-/// be accepted.
+/// Goal: truncated, garbled or hostile mail never crashes the parser, and is refused only if it has
+/// no readable sender.
+/// Method: apply seeded random damage to real and synthetic mails. A naive model decides which
+/// mails must be accepted.
 struct DamageTests {
     @Test(arguments: UInt64(1)...32)
     func cutsAreRefusedOnlyWithoutSender(seed: UInt64) throws {
@@ -30,8 +31,8 @@ struct DamageTests {
         }
     }
 
-    /// Labels that lie: of charsets, encodings, types and dispositions. Goal: whatever they say, a mail
-    /// that has words has a text or a file.
+    /// Goal: a mail with content yields a text or an attachment, even if its declared charset,
+    /// encoding, type or disposition is wrong.
     @Test(arguments: UInt64(1)...32)
     func mislabelledMailsKeepTheirWords(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
@@ -61,7 +62,8 @@ struct DamageTests {
         }
     }
 
-    /// Pieces of mails put together anew: nested boundaries, headers in bodies, half encoded words.
+    /// Random lines from several mails are combined. This produces nested boundaries, headers in
+    /// bodies and incomplete encoded words.
     @Test(arguments: UInt64(1)...32)
     func shuffledLinesDoNotTrap(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
@@ -86,8 +88,8 @@ struct DamageTests {
             let count = Int.random(in: 0...2_000, using: &random)
             let noise = (0..<count).map { _ in UInt8.random(in: 0...255, using: &random) }
             check(noise, "SIM_SEED=\(seed)")
-            // With a head, so that the body is reached, as HTML and as text of a random character
-            // set.
+            // Add a valid header, so that the noise is parsed as an HTML or plain-text body in a
+            // random charset.
             let charset =
                 ["gb2312", "utf-16", "iso-2022-jp", "utf-7", "shift_jis", "hz-gb-2312", "nonsense"]
                 .randomElement(using: &random) ?? "utf-8"
@@ -97,7 +99,8 @@ struct DamageTests {
         }
     }
 
-    /// Records of the other channels: an error or a contact, never a trap, and the same each time.
+    /// A damaged chat or call record yields an error or a contact. Parsing is deterministic and
+    /// never traps.
     @Test(arguments: UInt64(1)...32)
     func damagedRecordsAreRefusedByName(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
@@ -131,14 +134,14 @@ struct DamageTests {
         }
     }
 
-    /// Parses, and compares with what a naive reader of the four sender fields says.
+    /// Parses the mail and compares the result with a naive reading of the four sender fields.
     private func check(_ bytes: [UInt8], _ context: String) {
         do {
             let contact = try MailParser.parse(bytes)
             #expect(!contact.title.isEmpty && !contact.text.isEmpty, "\(context)")
             #expect(!contact.sender.address.value.isEmpty, "\(context)")
             #expect(contact.rawByteCount == bytes.count, "\(context)")
-            // Delivery reports may come in nobody's name.
+            // Delivery reports may have no sender.
             let isNamed = contact.report != nil || NaiveSender.mayExist(in: bytes)
             #expect(isNamed, "\(context): a sender out of nothing")
         } catch {
@@ -148,16 +151,16 @@ struct DamageTests {
     }
 }
 
-/// A second opinion on whether a mail names its sender, as simple as can be.
+/// A minimal, independent check of whether a mail names its sender.
 enum NaiveSender {
     private static let fields = ["from:", "sender:", "reply-to:", "return-path:"]
 
-    /// One of the fields holds a plain `word@word`.
+    /// Returns true if a sender field contains a plain `word@word`.
     static func mustExist(in bytes: [UInt8]) -> Bool {
         values(in: bytes).contains { value in
             let words = value.split { !isWordByte($0) && $0 != 64 }
-            // Quotes, comments and encoded words can swallow an address: those are for the parser
-            // to judge.
+            // Quotes, comments and encoded words can hide an address, so leave such fields to the
+            // real parser.
             guard !value.contains(where: { "\"(\\=".utf8.contains($0) || $0 >= 127 || $0 < 32 })
             else {
                 return false
@@ -170,7 +173,7 @@ enum NaiveSender {
         }
     }
 
-    /// One of the fields holds anything at all.
+    /// Returns true if any sender field has content.
     static func mayExist(in bytes: [UInt8]) -> Bool {
         values(in: bytes).contains { value in
             value.contains { $0 > 32 && $0 != UInt8(ascii: "<") && $0 != UInt8(ascii: ">") }

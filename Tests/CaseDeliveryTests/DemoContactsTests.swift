@@ -2,7 +2,7 @@ import CaseDelivery
 import ClusterPrimitives
 import Testing
 
-/// The contacts that the product ships for demonstrations are read as their names say.
+/// The demo contacts that ship with the product parse as their file names describe.
 struct DemoContactsTests {
     struct Expectation: Sendable, CustomStringConvertible {
         var file: String

@@ -3,10 +3,10 @@ import ClusterPrimitives
 import Foundation
 import Testing
 
-/// Where the tests read files from, and small mails made on the spot.
+/// Locations of test files, and helpers that build small mails.
 enum Fixtures {
-    /// A folder of mails that mail programs really sent; it is no part of this repository, so tests
-    /// that need it run only where the environment names it.
+    /// A folder of mails sent by real mail clients. It is not in this repository, so tests that
+    /// need it run only if `CASECLUSTER_SHARED` is set.
     static let sampleFolder: URL? = ProcessInfo.processInfo.environment["CASECLUSTER_SHARED"]
         .map { URL(fileURLWithPath: $0).appendingPathComponent("intake/mail") }
 
@@ -35,7 +35,7 @@ enum Fixtures {
         [UInt8](try Data(contentsOf: demoFolder.appendingPathComponent(name)))
     }
 
-    /// Mails that together touch every branch of the parser; for damage.
+    /// Mails that together cover every branch of the parser. The damage tests use them as input.
     static let awkward: [[UInt8]] = [
         mail(
             """
@@ -119,7 +119,7 @@ enum Fixtures {
 
     static func mail(_ text: String) -> [UInt8] { Array(text.utf8) }
 
-    /// A mail of one part with these extra header lines.
+    /// Builds a single-part mail with the given extra header lines.
     static func simple(
         _ headers: String = "",
         from: String = "anna@example.com",
@@ -133,7 +133,7 @@ enum Fixtures {
 }
 
 extension Array where Element == UInt8 {
-    /// Text with its Latin letters as single bytes, as old mail programs write it.
+    /// Encodes `text` as Latin-1, as old mail clients do.
     init(latin text: String) {
         self = text.unicodeScalars.map { UInt8(truncatingIfNeeded: $0.value) }
     }

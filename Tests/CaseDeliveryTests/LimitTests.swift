@@ -3,7 +3,7 @@ import ClusterPrimitives
 import Foundation
 import Testing
 
-/// Every limit, from its outer side.
+/// Tests each limit with input that exceeds it.
 struct LimitTests {
     @Test func mailSize() throws {
         var bytes = Fixtures.simple()
@@ -21,7 +21,7 @@ struct LimitTests {
         #expect(error.code == "too-large")
     }
 
-    /// What takes little room on the wire and much in memory or time when it is taken apart.
+    /// Tests mails that are small on the wire but could take a lot of memory or time to parse.
     @Test(arguments: [
         "boundaries", "part headers", "nested multiparts", "header fields", "encoded words", "tags",
         "comments",
@@ -117,7 +117,8 @@ struct LimitTests {
         }
     }
 
-    /// A page is read as far as its tags are many, and as far as text is kept; pictures written into it don't hide the text.
+    /// HTML parsing stops at the tag limit or the text limit. A large inline image does not hide
+    /// the text after it.
     @Test func pagesAreReadToALimit() throws {
         func text(_ page: String) throws -> String {
             let head = "From: a@b.se\nContent-Type: text/html\n\n"
@@ -149,7 +150,7 @@ struct LimitTests {
         #expect(contact.sender.displayName.utf8.count <= IntakeLimits.nameBytesMax)
     }
 
-    /// The same bytes give the same value, on many threads at once.
+    /// Parsing the same bytes gives the same result, even concurrently on several threads.
     @Test func parsingIsAPureFunction() async throws {
         let mails =
             Fixtures.awkward + (Fixtures.hasSamples ? try Fixtures.allSamples().map(\.bytes) : [])
@@ -170,14 +171,15 @@ struct LimitTests {
     }
 
     #if os(Linux)
-    /// A locale, such as one with other letter cases and decimal marks, changes nothing. (That the
-    /// time zone does not either, the dates without a zone show wherever the clock is not on UTC.)
+    /// The locale does not affect parsing, even if it has different case rules and decimal
+    /// separators. (The tests of dates without a zone check the same for the time zone, on machines
+    /// that are not set to UTC.)
     @Test func localeDoesNotMatter() throws {
         let expected = try Fixtures.awkward.map { try MailParser.parse($0) }
-        // LC_ALL_MASK, which Swift does not import: categories 0...12 but 6, which stands for all.
+        // LC_ALL_MASK, which Swift does not import: categories 0...12 except 6, which is LC_ALL.
         let allCategories: Int32 = 0x1FBF
         for name in ["C", "C.UTF-8", "sv_SE.UTF-8", "tr_TR.UTF-8", "ja_JP.EUC-JP"] {
-            // Where a locale is not installed there is nothing to try.
+            // Skip locales that are not installed.
             guard let locale = newlocale(allCategories, name, nil) else { continue }
             let previous = uselocale(locale)
             defer {
@@ -190,10 +192,11 @@ struct LimitTests {
         }
     }
 
-    /// Every object of the MIME library is released: memory stands still over thousands of mails.
+    /// All objects of the MIME library are released, so memory use stays flat over thousands of
+    /// mails.
     ///
-    /// Other tests of the process take and free memory meanwhile, so it is measured in rounds: a
-    /// leak shows in every one of them, a neighbour does not.
+    /// Other tests allocate memory in the same process, so growth is measured in several rounds.
+    /// Only a leak causes growth in every round.
     @Test func nothingLeaks() throws {
         let padding = String(repeating: "All work and no play makes a long mail.\n", count: 200)
         let mails = Fixtures.awkward.map { $0 + Array(padding.utf8) }
@@ -202,7 +205,7 @@ struct LimitTests {
             let before = try residentBytes()
             for _ in 0..<400 { for mail in mails { _ = try MailParser.parse(mail) } }
             growth.append(try residentBytes() - before)
-            // A leak of 1 KiB a mail would be 1.2 MB.
+            // A leak of 1 KiB per mail would add 1.2 MB per round.
             if growth.last ?? 0 < 1_000_000 { return }
         }
         Issue.record("memory grew in every round: \(growth) bytes")

@@ -2,7 +2,7 @@ import CaseDelivery
 import ClusterPrimitives
 import Testing
 
-/// Bodies: structure, character sets, HTML, replies.
+/// Tests mail bodies: structure, character sets, HTML and replies.
 struct MailBodyTests {
     private func parse(
         _ type: String,
@@ -34,7 +34,7 @@ struct MailBodyTests {
             ("x-unheard-of", Array("å".utf8), "å"),
             ("../../etc/x", [0xE5, 0x20], "å"),
             ("euc-kr", [0xC7, 0xD1, 0xFF, 0x41], "한\u{FFFD}A"),
-            // What vendors added to a standard set, under the standard's name.
+            // Vendor extensions of a standard charset, sent under the standard's name.
             ("iso-2022-jp", Array("\u{1B}$B-!\u{1B}(B-\u{1B}(I6\u{1B}(B.".utf8), "①-ｶ."),
             ("euc-jp", [0xAD, 0xA1], "①"),
             ("iso-8859-2", [0xB6, 0x20, 0x96, 0x20, 0xB1], "ś – ą"),
@@ -47,7 +47,8 @@ struct MailBodyTests {
         #expect(try parse("text/plain; charset=\"\(name)\"", bytes).fullText == text)
     }
 
-    /// Texts whose charset nobody names, of letters that stand in their set where `offset` puts them.
+    /// Tests texts without a declared charset. Subtracting `offset` from a letter's code point
+    /// gives its byte in the legacy charset.
     @Test(arguments: [
         ("Здравствуйте, у нас не работает лифт", 0x350),
         ("Καλημέρα, το ασανσέρ δεν λειτουργεί", 0x2D0),
@@ -68,14 +69,15 @@ struct MailBodyTests {
         #expect(try parse("text/plain", Array(bytes.utf8)).fullText == text)
     }
 
-    /// Gateways put blanks into the empty line between header and text, of a mail and of its parts.
+    /// Some gateways put whitespace in the empty line between the header and the body of a mail or
+    /// a MIME part.
     @Test func blanksInTheEmptyLine() throws {
         #expect(try MailParser.parse(Fixtures.mail("From: a@b.se\n \t\nHej då")).text == "Hej då")
         let parts = "--b\nContent-Type: text/plain\n \nHej då\n--b--"
         #expect(try parse("multipart/mixed; boundary=b", Array(parts.utf8)).text == "Hej då")
     }
 
-    /// What can't be read is replaced, and what stands around it stays.
+    /// Invalid bytes are replaced, and the surrounding text is kept.
     @Test func brokenUTF8KeepsItsNeighbours() throws {
         let bytes = Array("Räksmörgås är gott, ".utf8) + [0xC3] + Array(" säger Åsa".utf8)
         let contact = try parse("text/plain; charset=utf-8", bytes)
@@ -143,7 +145,8 @@ struct MailBodyTests {
         #expect(contact.fullText.contains("> Hej"))
     }
 
-    /// Two encoded words, the first padded; and names that lead elsewhere.
+    /// Covers a name made of two encoded words, the first with padding, and names that attempt path
+    /// traversal.
     @Test(arguments: [
         ("filename=\"=?UTF-8?B?csOkaw==?=\n =?UTF-8?B?bmluZy5wZGY=?=\"", "räkning.pdf"),
         ("filename=\"../../etc/passwd\"", "passwd"),
@@ -177,7 +180,7 @@ struct MailBodyTests {
         ("New\n\nAm 02.03.2026 um 08:00 schrieb S <s@x.se>:\n> Alt", "New"),
         ("> All of it\n\nThanks!", "Thanks!"),
         ("New\n\nA <a@b.se> wrote:\n> Old\n\nB <b@b.se> wrote:\n> Older", "New"),
-        // The languages of Outlook, Gmail, phones ...
+        // Quote headers in various languages, as written by Outlook, Gmail and phones.
         ("Neu\n\nVon: S\nGesendet: Montag, 2. März 2026\nAn: A\nBetreff: x\n\nAlt", "Neu"),
         ("Neuf\n\nDe : S\nEnvoyé : lundi 2 mars 2026\nÀ : A\nObjet : x\n\nVieux", "Neuf"),
         ("Nuevo\n\nDe: S\nEnviado el: lunes 2\nPara: A\nAsunto: x\n\nViejo", "Nuevo"),
@@ -205,8 +208,8 @@ struct MailBodyTests {
         #expect(contact.fullText.split(separator: "\n").count == body.split(separator: "\n").count)
     }
 
-    /// Answers between questions mean little without them; what is passed on is content; and some text only looks like
-    /// history.
+    /// These texts are kept whole: inline replies that need the quoted questions, forwarded
+    /// content, and text that only resembles quoted history.
     @Test(arguments: [
         """
         > Question one?
@@ -269,7 +272,8 @@ struct MailBodyTests {
         #expect(try MailParser.parse(mail).text == body)
     }
 
-    /// A first mail may have lines with `>`, and a forward's history is its content.
+    /// Lines that start with `>` are kept in a mail that is not a reply. The quoted history of a
+    /// forwarded mail is also kept.
     @Test func whatIsNoHistoryStays() throws {
         let body = "See:\n> 5 Mbit\n> 7 Mbit"
         #expect(try MailParser.parse(Fixtures.simple("Subject: Speed", body: body)).text == body)
@@ -278,7 +282,7 @@ struct MailBodyTests {
             let mail = Fixtures.simple("Subject: \(prefix): Invoice", body: forward)
             #expect(try MailParser.parse(mail).text == forward, "\(prefix)")
         }
-        // Norwegian passes on with VS, and Finnish answers with it.
+        // The prefix "VS" marks a forward in Norwegian but a reply in Finnish.
         let answer = "Uusi\n\nLähettäjä: S\nLähetetty: 2.3.\nVastaanottaja: A\nAihe: x\n\nVanha"
         #expect(
             try MailParser.parse(Fixtures.simple("Subject: VS: Lasku", body: answer)).text == "Uusi"
@@ -292,14 +296,14 @@ struct MailBodyTests {
         #expect(try parse("text/html", Array(page.utf8)).text == "Thanks!")
     }
 
-    /// The plain part of two counts if it says what the page says.
+    /// The plain-text alternative is used only if it has the same content as the HTML part.
     @Test(arguments: [
         ("Your e-mail program does not show HTML.", "Vi vill ha fem linjer till.", true),
         ("Denna e-post är i HTML", "Denna är den post som vi vill ha", true),
         ("Hej\n\nVi vill ha fem\nlinjer till.", "Hej<p>Vi vill ha fem linjer till.", false),
         ("ご確認ください", "<b>ご確認</b>ください。", false),
         ("Tack", "<p>Tack</p>", false),
-        // Both have the link, and the page has the words.
+        // Both parts have the link, but only the HTML part has the message.
         (
             "Läs brevet här:\nhttps://post.example/a/b/c/d/e/f",
             "<p>Vi vill ha fem linjer till.</p><a href='https://post.example/a/b/c/d/e/f'>Visa</a>",
@@ -353,7 +357,7 @@ struct MailBodyTests {
         #expect(contact.attachments.map(\.fileName) == ["invite.ics"])
     }
 
-    /// Signed is not encrypted: what stands inside needs no key.
+    /// A signed mail is not encrypted, so its content can be read without a key.
     @Test func signedMailIsRead() throws {
         let signed = """
             MIIBEQYJKoZIhvcNAQcCoIIBAjCB/wIBATENMAsGCWCGSAFlAwQCATBaBgkqhkiG9w0BBwGgTQRLQ29udGVudC1U
@@ -365,7 +369,7 @@ struct MailBodyTests {
         let type = "application/pkcs7-mime; smime-type=signed-data; name=smime.p7m"
         let contact = try parse(type, Array(signed.utf8), encoding: "base64")
         #expect(contact.text == "Porten i garaget öppnas inte.")
-        // Cut short it is a file like any other.
+        // Truncated signed data is treated as an ordinary attachment.
         let cut = try parse(type, Array(signed.utf8.prefix(180)), encoding: "base64")
         #expect(cut.attachments.map(\.fileName) == ["smime.p7m"])
 
@@ -383,8 +387,8 @@ struct MailBodyTests {
         #expect(try parse("text/plain", Array(clear.utf8)).text == "-- one\ntwo")
     }
 
-    /// A text with a file's name is the message where nothing else is; and files get names that people
-    /// know.
+    /// A text part with a file name becomes the message if there is no other text. Unnamed
+    /// attachments get recognizable names.
     @Test func textAndFilesWithoutTheRightName() throws {
         let body = """
             --b

@@ -2,7 +2,7 @@ import CaseDelivery
 import ClusterPrimitives
 import Testing
 
-/// Single fields of mails, as right, wrong and hostile as they come.
+/// Tests individual header fields with valid, malformed and hostile values.
 struct MailFieldTests {
     @Test(arguments: [
         ("Anna <Anna@Example.COM>", "Anna", "anna@example.com"),
@@ -131,7 +131,7 @@ struct MailFieldTests {
         #expect(contact.references == ["root@x", "a@x", "b@x", "brokenid@x", "last@x"])
     }
 
-    /// Without a believable id of its own a mail is known by its bytes.
+    /// A mail without a plausible Message-ID is identified by the hash of its bytes.
     @Test(arguments: [
         "X: y", "Message-ID: <>", "Message-ID: two words", "Message-ID: <sha256:00>",
         "Message-ID: <å>",
@@ -192,7 +192,8 @@ struct MailFieldTests {
         #expect(try MailParser.parse(bytes).automatic == kind)
     }
 
-    /// How a mail travelled says who may be answered by a machine, and nothing about who wrote it.
+    /// List and bulk headers decide whether an automatic reply is allowed. They do not show whether
+    /// a person wrote the mail.
     @Test(arguments: [
         ("Subject: Hello", true),
         ("X-Auto-Response-Suppress: None", true),
@@ -208,7 +209,7 @@ struct MailFieldTests {
         #expect(contact.allowsAutomaticAnswer == areAllowed)
     }
 
-    /// Where a form or a group sent it, the person stands in Reply-To.
+    /// If a web form or a mailing list sent the mail, the real sender is in Reply-To.
     @Test(arguments: [
         ("Shop <noreply@shop.se>", "Karin <k@kund.se>", "", "k@kund.se", "Karin"),
         ("Ej svar <svara-ej@form.se>", "k@kund.se", "", "k@kund.se", "k@kund.se"),
@@ -226,11 +227,12 @@ struct MailFieldTests {
             "\"'K' via Support\" <support@example.com>", "support@example.com",
             "X-Original-From: Karin <k@kund.se>", "k@kund.se", "Karin"
         ),
-        // A person who wants the answer elsewhere is still that person.
+        // A person who sets a different Reply-To is still the sender.
         ("Karin <k@kund.se>", "Office <office@kund.se>", "", "k@kund.se", "Karin"),
-        // Our own address writes to nobody.
+        // The centre's own address in Reply-To is never taken as the sender.
         ("Shop <noreply@shop.se>", "support@example.com", "", "noreply@shop.se", "Shop"),
-        // The centre has not named these forms: anybody can call themselves one.
+        // These senders are not configured as forms. Any sender could claim to be one, so Reply-To
+        // is not trusted.
         ("noreply@evil.se", "Karin <k@kund.se>", "", "noreply@evil.se", "noreply@evil.se"),
         ("Karin via Shop <x@evil.se>", "k@kund.se", "", "x@evil.se", "Karin via Shop"),
         (
@@ -256,7 +258,7 @@ struct MailFieldTests {
         #expect(from.contains(try #require(contact.origin).from))
     }
 
-    /// Elsewhere Reply-To says where the answer goes, and nothing else.
+    /// In ordinary mail, Reply-To only sets the address for replies and does not change the sender.
     @Test(arguments: [
         ("office@kund.se", "office@kund.se"), ("K@kund.se", ""), ("support@example.com", ""),
     ])
@@ -267,7 +269,8 @@ struct MailFieldTests {
         )
     }
 
-    /// Of several senders a mail server judges one, and a reader sees another.
+    /// An address is trusted only if it is the sole From address. Otherwise the mail server could
+    /// verify one sender while the reader sees another.
     @Test(arguments: [
         "From: k@kund.se, x@evil.se", "From: k@kund.se\nFrom: x@evil.se", "Sender: k@kund.se",
         "From: Karin\nReply-To: k@kund.se", "From: k@kund.se <x@evil.se>",
@@ -277,7 +280,8 @@ struct MailFieldTests {
         #expect(origin?.from != "k@kund.se")
     }
 
-    /// Verdicts of the centre's mail server on `k@kund.se`, in the forms of Postfix, Exim, Gmail and Microsoft's servers.
+    /// Tests the Authentication-Results of the centre's mail server for `k@kund.se`, in the formats
+    /// of Postfix, Exim, Gmail and Microsoft.
     @Test(arguments: [
         ("mx.example.com; dmarc=pass (p=REJECT) header.from=kund.se", MailOrigin.Proof.proved),
         (
@@ -294,13 +298,13 @@ struct MailFieldTests {
             .forged
         ),
         ("mx.example.com; spf=fail smtp.mailfrom=kund.se", .forged),
-        // It has judged another From.
+        // The server verified a different From domain.
         ("mx.example.com; dmarc=pass header.from=evil.se", .forged),
-        // Honest, of another domain, which says nothing of this one.
+        // A pass for another domain proves nothing about the sender's domain.
         ("mx.example.com; dkim=pass header.d=evil.se; spf=pass smtp.mailfrom=evil.se", .unknown),
         ("mx.example.com; dkim=pass header.d=notkund.se", .unknown),
         ("mx.example.com; none", .unknown), ("mx.example.com", .unknown), ("", .unknown),
-        // Anybody's.
+        // Results from an untrusted server are ignored, because any sender can forge them.
         ("mx.evil.se; dmarc=pass header.from=kund.se", .unknown),
         ("(mx.example.com) mx.evil.se; dmarc=pass header.from=kund.se", .unknown),
         ("mx.evil.se; dmarc=pass\nAuthentication-Results: mx.example.com; dmarc=pass", .unknown),
@@ -312,12 +316,12 @@ struct MailFieldTests {
         #expect(try MailParser.parse(mail).origin?.proof == MailOrigin.Proof.unknown)
     }
 
-    /// 8-bit bytes in the fields, of whatever charset the body has.
+    /// Raw 8-bit bytes in header fields are decoded with the body's charset.
     @Test(arguments: [
         "text/plain; charset=koi8-r", "multipart/mixed; boundary=b",
     ])
     func unmarkedFields(type: String) throws {
-        let word: [UInt8] = [0xEC, 0xC9, 0xC6, 0xD4]  // Лифт
+        let word: [UInt8] = [0xEC, 0xC9, 0xC6, 0xD4]  // "Лифт" in KOI8-R.
         let part = "--b\nContent-Type: text/plain; charset=koi8-r\n\nx\n"
         let file = "--b\nContent-Type: image/png\nContent-Disposition: attachment; filename=\""
         let bytes =
@@ -330,7 +334,7 @@ struct MailFieldTests {
         #expect(contact.attachments.allSatisfy { $0.fileName == "Лифт.png" })
     }
 
-    /// Fields broken in the ways that gateways break them.
+    /// Tests Content-Type fields with the kinds of damage that gateways cause.
     @Test(arguments: [
         "Content-Type: multipart/mixed;\nboundary=\"b 1\"",
         "Content-Type: multipart/mixed; boundary=\"b\n 1\"",

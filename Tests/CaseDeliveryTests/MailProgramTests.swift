@@ -2,8 +2,9 @@ import CaseDelivery
 import Foundation
 import Testing
 
-/// Mails as the programs of many countries write them, in `Mails`: each `NAME.eml` has its right reading in
-/// `NAME.expected`, a line a field: its name, a tab, its value with `\n` for a line's end.
+/// Tests the mails in `Mails`, which follow the formats of mail clients from many countries.
+/// `NAME.expected` holds the expected result for `NAME.eml`. Each line has a field name, a tab and
+/// the value, with `\n` for a line break.
 struct MailProgramTests {
     private static let folder = URL(fileURLWithPath: #filePath)
         .deletingLastPathComponent().appendingPathComponent("Mails")
@@ -24,7 +25,8 @@ struct MailProgramTests {
             encoding: .utf8
         )
         var contact = try MailParser.parse([UInt8](mail))
-        // Mails of groups and forms, which the centre has named.
+        // These mails come from mailing lists and web forms, so configure their sender as a trusted
+        // form.
         if name.hasPrefix("01-") || name.hasPrefix("04-") {
             let centre = MailCentre(forms: [contact.sender.address.value])
             contact = try MailParser.parse([UInt8](mail), centre: centre)

@@ -3,8 +3,9 @@ import Testing
 
 @testable import CaseDelivery
 
-/// Goal: whatever a mail system writes about a mail of ours names that mail, and says what became of it; nothing else does.
-/// Method: reports in the layouts of the mail systems that customers have, about one mail.
+/// Goal: a delivery report identifies the outgoing mail and its outcome. No other mail is mistaken
+/// for a report.
+/// Method: parse reports about one mail, in the formats of the mail systems that customers use.
 @Suite struct MailReportTests {
     private static let id = "003G9230VQVS2.4.1.00112233445566778899@example.com"
 
@@ -233,14 +234,15 @@ import Testing
         #expect(reasons[2].hasPrefix("<karin@kund.example>: 192.0.2.1 does not like recipient."))
     }
 
-    /// Mail to a return address of ours is about that mail, whatever it says.
+    /// A mail sent to a per-message return address refers to that message, regardless of its
+    /// content.
     @Test func theReturnAddressNamesTheMail() throws {
         let address = SentMail.returnAddress("support@example.com", messageID: Self.id)
         let text = "From: system@kund.example\nDelivered-To: \(address)\n\nNo such user: karin"
         let contact = try MailParser.parse(Fixtures.mail(text))
         #expect(contact.report?.outcome == .failed)
         #expect(contact.references.compactMap { SentMail(messageID: $0)?.entry } == [4])
-        // Out-of-office notices go there too.
+        // Out-of-office notices also go to the return address, but they are not delivery reports.
         let away = "From: karin@kund.example\nDelivered-To: \(address)\n\nI can not be reached."
         #expect(try MailParser.parse(Fixtures.mail(away)).report == nil)
         let long = String(repeating: "a", count: 30) + "@example.com"
@@ -248,15 +250,15 @@ import Testing
     }
 
     @Test(arguments: [
-        // Out-of-office notices have no return path either.
+        // Out-of-office notices have an empty return path, just like delivery reports.
         "Return-Path: <>\nFrom: karin@kund.example\nSubject: Away\n\nI am back on 5.3.26.",
         "From: postmaster@kund.example\nSubject: A question\n\nWho looks after our lines?",
         "From: webmaster@kund.example\nSubject: Undeliverable?\n\nMy letter could not be delivered.",
         "From: postmaster@kund.example\nSubject: Your mails\n\nThey could not be delivered on Monday.",
         "From: Mail Delivery Service <info@kund.example>\n\nTwo parcels could not be delivered.",
-        // A form writes for a customer, who may show what a mail system has said.
+        // A web form sends a customer's message, which may quote a delivery report.
         "Return-Path: <>\nFrom: noreply@example.com\nReply-To: karin@kund.example\n\n> Message-ID: <x@y>",
-        // A question about a report is no report.
+        // A customer's question about a delivery report is not itself a report.
         "From: karin@kund.example\nSubject: Fwd: failure notice\n\nWhat is this?\n\n> Message-ID: <x@y>",
         """
         From: karin@kund.example

@@ -55,7 +55,7 @@ struct MboxTests {
         #expect(texts(items) == Self.messages)
     }
 
-    /// The cut into chunks changes nothing.
+    /// The result does not depend on how the input is split into chunks.
     @Test(arguments: UInt64(1)...64)
     func chunksDoNotMatter(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
@@ -78,7 +78,7 @@ struct MboxTests {
         #expect(texts(items) == Self.messages.map { $0.replacing("\n", with: "\r\n") })
     }
 
-    /// One that is too large is reported and forgotten; the next one comes through.
+    /// An oversized message is reported and dropped, and the next message is still read.
     @Test func largeOnesDoNotBlockTheNext() {
         var splitter = MboxSplitter(messageBytesMax: 10_000)
         var items = splitter.append(Array("From a Mon Mar  2 08:15:30 2026\n".utf8))

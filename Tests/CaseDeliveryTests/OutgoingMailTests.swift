@@ -2,8 +2,9 @@ import CaseDelivery
 import ClusterPrimitives
 import Testing
 
-/// Goal: what we send can be read by whoever gets it, and nothing that a person typed changes a mail's form.
-/// Method: mails are read back by the parser, and their lines are looked at.
+/// Goal: every recipient can read an outgoing mail, and user input can't change the mail's
+/// structure.
+/// Method: parse the generated mails and inspect their raw lines.
 struct OutgoingMailTests {
     private func mail(
         subject: String = "Re: Lampan",
@@ -55,8 +56,8 @@ struct OutgoingMailTests {
         #expect(OutgoingMail.reply(to: "Lampan") == "Re: Lampan")
     }
 
-    /// Relays of some providers put ids of their own in the place of ours. Answers still name the thread, and reports return
-    /// our header.
+    /// Some relays replace the Message-ID. The mail can still be identified, because replies
+    /// reference the thread ID and delivery reports include the original header.
     @Test func aMailIsKnownAlthoughItsRelayRenamedIt() throws {
         var sent = mail()
         sent.thread = "0123456789ABC.0.1@example.com"
@@ -104,7 +105,8 @@ struct OutgoingMailTests {
         }
     }
 
-    /// RFC 5321, 4.5.3.1.6: 1,000 bytes a line; 7 bits, since a relay may know nothing else.
+    /// Lines have at most 1,000 bytes (RFC 5321, 4.5.3.1.6). The mail is 7-bit, because some relays
+    /// support nothing else.
     @Test func everyRelayCanCarryIt() {
         let bytes = mail(text: String(repeating: "rödgröt ", count: 1_000)).bytes
         let lines = bytes.split(separator: 0x0A, omittingEmptySubsequences: false)
@@ -121,7 +123,7 @@ struct OutgoingMailTests {
         #expect(try MailParser.parse(sent.bytes).recipients.map(\.value) == ["anna@kund.example"])
     }
 
-    /// A mail of a machine says so, and no machine that reads it answers.
+    /// An automatic mail is marked as automatic, so that autoresponders do not reply to it.
     @Test(arguments: [true, false])
     func saysWhetherAMachineWroteIt(isAutomatic: Bool) throws {
         var sent = mail()

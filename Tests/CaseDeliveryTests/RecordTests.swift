@@ -92,7 +92,8 @@ struct RecordTests {
         #expect(contact.sender.displayName == "Withheld number")
     }
 
-    /// A piece of a good chat replaced by a bad one, and the field that the refusal names.
+    /// Each argument has a part of a valid chat, its invalid replacement, and the expected error,
+    /// which names the field.
     @Test(arguments: [
         ("\"chatID\": \"c-81\", ", "", "chatID: missing"),
         ("\"c-81\"", "\"c 81\"", "chatID: must be 1 to 320 visible ASCII characters"),

@@ -2,7 +2,7 @@ import CaseDelivery
 import Foundation
 import Testing
 
-/// Mails that were read wrongly once, each with its right value.
+/// Regression tests for mails that were once parsed incorrectly.
 @Suite(.enabled(if: ReportedMail.isThere, "needs the mails that CASECLUSTER_SHARED names"))
 struct ReportedMailTests {
     @Test(arguments: ReportedMail.texts)
@@ -27,7 +27,8 @@ struct ReportedMailTests {
         }
     }
 
-    /// Every mail of the folder has its right value here, also those that are added.
+    /// Every mail in the folder, including a newly added one, must have an expected result in this
+    /// file.
     @Test func allAreTried() throws {
         let known = Set(ReportedMail.texts.map(\.0) + ReportedMail.others)
         let files = try FileManager.default.contentsOfDirectory(
@@ -49,7 +50,7 @@ struct ReportedMailTests {
     }
 }
 
-/// The folder of those mails; it is no part of this repository.
+/// Loads the regression mails from a folder outside this repository.
 enum ReportedMail {
     static let folder = Fixtures.sampleFolder?.deletingLastPathComponent()
         .appendingPathComponent("faults")
@@ -147,7 +148,8 @@ enum ReportedMail {
         ),
     ]
 
-    /// Those whose sender, title or files are tried, or that come before the others.
+    /// The mails not listed in `texts`. They are tested for their sender, title or attachments, or
+    /// precede other mails in a thread.
     static let others = [
         "00-question", "02-answer-from-their-ticket-system", "04-contact-form",
         "05-out-of-office-after-the-end", "30-russian-subject-unmarked", "40-files-without-names",

@@ -1,7 +1,7 @@
 import CaseDelivery
 import Testing
 
-/// What real mail programs sent, each read to the end.
+/// Parses complete mails sent by real mail clients.
 @Suite(.enabled(if: Fixtures.hasSamples, "needs the sample mails that CASECLUSTER_SHARED names"))
 struct SampleMailTests {
     struct Expectation: Sendable, CustomStringConvertible {
@@ -89,7 +89,7 @@ struct SampleMailTests {
         #expect(contact.rawByteCount == bytes.count)
     }
 
-    /// None is refused, none has an unreadable character, and each has a text to show.
+    /// Every sample is accepted, has no undecodable characters, and has a non-empty text.
     @Test func allBecomeContacts() throws {
         let samples = try Fixtures.allSamples()
         #expect(samples.count >= 13)
@@ -111,18 +111,19 @@ struct SampleMailTests {
         #expect(contact.fullText.count > contact.text.count)
     }
 
-    /// UTF-8 that calls itself GB2312, and an address with a letter outside ASCII.
+    /// The mail is UTF-8 but declared as GB2312, and one address has a non-ASCII letter.
     @Test func chineseUnderAFalseName() throws {
         let contact = try MailParser.parse(Fixtures.sample("mail_test_12.eml"))
         #expect(contact.text.hasPrefix("你好！我公司可代开各类增值税发票"))
         #expect(contact.recipients.map(\.value) == ["danglüe@email.com", "root@localhost"])
     }
 
-    /// HTML alone, in GBK that calls itself GB2312.
+    /// The mail has only an HTML part, which is GBK but declared as GB2312.
     @Test func chinesePage() throws {
         let contact = try MailParser.parse(Fixtures.sample("mail_test_9.eml"))
         #expect(contact.text.hasPrefix("http://go2buy.com.cn/ 9065\n\n13:33:39 13:33:39\n\n我把镜头"))
-        // The subject comes in two encoded words, the first of them padded; the page ends with it.
+        // The subject consists of two encoded words, the first with padding. The HTML body ends
+        // with the same text.
         #expect(contact.title.count == 30)
         #expect(contact.text.hasSuffix(contact.title))
         #expect(contact.recipients.first?.value == "sherlock@dada.com")
@@ -149,7 +150,7 @@ struct SampleMailTests {
         #expect(contact.attachments.map(\.byteCount) == [8])
     }
 
-    /// An empty plain part beside the HTML that has the words.
+    /// The plain-text part is empty, so the text comes from the HTML part.
     @Test func emptyAlternativeIsNotChosen() throws {
         let contact = try MailParser.parse(Fixtures.sample("mail_test_17.eml"))
         #expect(contact.text == "Test")

@@ -2,13 +2,13 @@ import CaseModel
 import ClusterPrimitives
 import Testing
 
-/// Answers to a solution: how they are taken, and how the figures count them.
+/// Tests how customer replies to a solution are handled and counted in the statistics.
 @Suite struct AfterSolutionTests {
     private var now = Fixture.now
     private var record: CaseRecord?
     private var figures = CaseFigures()
 
-    /// So many seconds later.
+    /// Advances the clock by `seconds`, then performs the action.
     private mutating func act(
         _ action: CaseAction,
         by actor: Actor,
@@ -57,14 +57,15 @@ import Testing
         try act(.thanks, by: .owner)
         #expect(record?.status == .resolved && record?.dueAt == closes)
         #expect(record?.waitsSince == nil && record?.reopenCount == 0)
-        // Once more, on the last day: at least a day is left.
+        // After another thank-you on the last day, the case still has at least a day before it
+        // closes.
         try act(says("Thanks again!"), by: .requester, after: 6 * 86_400 - 100)
         try act(.thanks, by: .owner)
         #expect(record?.dueAt == now + .days(1))
         #expect(figures.resolved == 1 && figures.reopened == 0 && figures.thanks == 2)
     }
 
-    /// Once staff have answered, there was something to answer.
+    /// Once staff have replied to a message, it can no longer be marked as a mere thank-you.
     @Test mutating func whatStaffAnswerWasNoThankYou() throws {
         try askAndSolve()
         try act(says("And the other lamp?"), by: .requester)
@@ -88,7 +89,7 @@ import Testing
         #expect(refusal(silent, by: .owner) == .missing(field: "message"))
         try act(says("Oh, now it works."), by: .requester)
         try act(silent, by: .owner)
-        // In a call they have had one too.
+        // A phone call also counts as a reply to the customer.
         record = nil
         var call = Fixture.newCase(asOwner: true)
         call.channel = .call
@@ -97,7 +98,8 @@ import Testing
         #expect(record?.status == .resolved)
     }
 
-    /// The customer's thanks came after the end: that makes a case, which was never one.
+    /// A thank-you after closing creates a follow-up case. Once marked as thanks, it does not count
+    /// as a case in the statistics.
     @Test mutating func aFollowUpThatOnlyThanksIsNoCase() throws {
         var new = Fixture.newCase()
         new.links = [CaseLink(kind: .followUpOf, other: Fixture.otherID)]
@@ -110,7 +112,7 @@ import Testing
         #expect(refusal(.thanks, by: .agent) == .notOwner(action: .thanks))
     }
 
-    /// Nothing but a word to the customer that arrived starts the days anew.
+    /// The auto-close timer restarts only when a message to the customer has been delivered.
     @Test mutating func theDaysStartWhenTheLastWordHasArrived() throws {
         let mail = MailFacts(domain: "example.com", incarnation: 1)
         func arrived(_ entry: UInt64, isAwaited: Bool = true) -> CaseAction {
@@ -143,23 +145,24 @@ import Testing
         #expect(record?.dueAt == now + .days(7))
     }
 
-    /// Five lives, counted by hand: three of five were over with the first contact.
+    /// Compares the statistics of five cases with values counted by hand. Three of the five are
+    /// solved at first contact.
     @Test mutating func fiveLivesAsCountedByHand() throws {
-        // An answer, and silence.
+        // Case 1: the agent proposes a solution, and the customer does not reply.
         try askAndSolve()
         try act(.closeByTimer(asOf: now + .days(7)), by: .system, after: 7 * 86_400)
-        // A call that ends its case.
+        // Case 2: the agent closes the case during a phone call.
         record = nil
         var call = Fixture.newCase(asOwner: true)
         call.channel = .call
         try act(.create(call), by: .owner)
         try act(.close(notes: "told her which fuse"), by: .owner)
-        // An answer, and thanks.
+        // Case 3: the agent proposes a solution, and the customer says thanks.
         try askAndSolve()
         try act(says("Thank you!"), by: .requester)
         try act(.thanks, by: .owner)
         try act(.acceptSolution(), by: .requester)
-        // A machine answers, and somebody else solves it.
+        // Case 4: an AI agent replies, and another team solves the case.
         record = nil
         try act(.create(Fixture.newCase()), by: .requester)
         var machine = Fixture.Who.ai.actor
@@ -169,7 +172,7 @@ import Testing
         try act(.assignToMe, by: .otherTeam)
         try act(.proposeSolution(note: "paid", message: "It is paid."), by: .otherTeam)
         try act(.acceptSolution(), by: .requester)
-        // It did not help at first.
+        // Case 5: the first solution does not help.
         try askAndSolve()
         try act(says("It is still dark."), by: .requester)
         try solve("Then change the lamp.")
@@ -178,7 +181,8 @@ import Testing
         #expect(figures.created == 5 && figures.closed == 5)
         #expect(figures.solvedAtOnce == 3)
         #expect(figures.resolved == 6 && figures.reopened == 1 && figures.thanks == 1)
-        // By people: the call had none in writing, and the machine's is none.
+        // Only written replies by people count as first replies, so the phone call and the AI
+        // agent's reply are excluded.
         #expect(figures.firstAnswer.count == 4 && figures.firstAnswer.percentile(1) != .seconds(1))
         #expect(figures.backlog == Backlog())
     }

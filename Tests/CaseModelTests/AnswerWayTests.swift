@@ -2,7 +2,8 @@ import CaseModel
 import ClusterPrimitives
 import Testing
 
-/// Goal: an answer reaches everybody whom the customer asked, or is refused; and the customer's last words are read.
+/// Goal: a reply either reaches everyone that the customer copied or is refused, and the customer's
+/// final message is not overlooked.
 @Suite struct AnswerWayTests {
     private let answer = CaseAction.comment(CaseMessage(text: "Change the fuse."))
 
@@ -34,7 +35,7 @@ import Testing
         )
         let record = try #require(asked.value).record
         let sent = try #require(step(record, answer, by: .owner).value)
-        // The customer has a mail of her own.
+        // The customer is not among the copies, because she gets her own mail.
         #expect(sent.events.first?.outgoingMail?.mail.copies == ["ben@x.example"])
         let choice = CopyChoice(added: ["cia@x.example"], removed: ["BEN@x.example"])
         let second = try #require(step(sent.record, answer, by: .owner, copies: choice).value)
@@ -71,7 +72,7 @@ import Testing
         }
         let open = CaseMachine.actions(openTo: Fixture.Who.owner.actor, on: record)
         #expect(!open.contains(.comment) && !open.contains(.requestInfo) && open.contains(.note))
-        // An answer in the call solves it without a mail.
+        // If the agent has spoken with the customer, the case can be resolved without a mail.
         record.hasSpoken = true
         let solution = CaseAction.proposeSolution(note: "Told her to restart it.", message: "")
         #expect(step(record, solution, by: .owner).value?.record.status == .resolved)
@@ -98,7 +99,8 @@ import Testing
         #expect(silent.value?.record.isUnread == false)
     }
 
-    /// A machine never says that something is solved; its customer does, or gets a person.
+    /// An AI agent never resolves a case. The customer either accepts its reply, or rejects it and
+    /// gets a human agent.
     @Test func theCustomerJudgesAMachine() throws {
         var record = Fixture.record(.open, owner: .ai)
         record.firstResponseAt = Fixture.now
@@ -109,7 +111,7 @@ import Testing
             Fixture.result(record, .rejectSolution(reason: ""), by: .requester).value
         ).record
         #expect(failed.status == .new && failed.owner == nil && failed.returnedFrom == .aiAgent)
-        // They said last that it does not help: the next solution tells them what does.
+        // The customer rejected the last reply, so the next solution must include a message.
         let taken = try #require(Fixture.result(failed, .assignToMe, by: .agent).value).record
         let silent = CaseAction.proposeSolution(note: "fuse", message: "")
         #expect(

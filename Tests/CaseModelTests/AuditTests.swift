@@ -2,7 +2,8 @@ import CaseModel
 import ClusterPrimitives
 import Testing
 
-/// Goal: no entry of a chain can be changed, dropped, added or moved unnoticed, and an erasure leaves it whole.
+/// Goal: verification detects any changed, dropped, added or moved entry of an audit chain. The
+/// chain stays valid after an erasure.
 @Suite struct AuditTests {
     private struct History {
         var entries: [AuditEntry] = []
@@ -10,7 +11,8 @@ import Testing
         var head = SHA256Digest.zero
     }
 
-    /// A case's life: created, taken, answered, resolved, reopened, closed.
+    /// Returns the history of a case that is created, taken, replied to, resolved, reopened and
+    /// closed.
     private func history() -> History {
         var history = History()
         var record: CaseRecord?
@@ -124,7 +126,8 @@ import Testing
         var doubled = history()
         doubled.entries.insert(doubled.entries[0], at: 1)
         #expect(verify(doubled) == .broken(version: 2, fault: .wrongVersion(found: 1)))
-        // Somebody who forges a whole end can make the links fit, but not the head that the case has.
+        // An attacker who rewrites the end of the chain can make its links match, but not the head
+        // hash stored in the case.
         var forged = history()
         forged.contents = [:]
         forged.entries[4].actor = PrincipalID("mallory")
@@ -145,7 +148,8 @@ import Testing
         #expect(forge { $0.caseID = Fixture.id } == .broken(version: 6, fault: .foreignEntry))
     }
 
-    /// Staff by their names, customers by a digest that says nothing without its salt.
+    /// The chain identifies staff by name, and customers by a digest that reveals nothing without
+    /// its salt.
     @Test func theChainNamesNoCustomer() {
         let entries = history().entries
         #expect(entries.map(\.role) == [.requester, .agent, .agent, .agent, .requester, .agent])

@@ -16,7 +16,7 @@ import Testing
         #expect(lines.allSatisfy { $0.timeOfDay == 1_000 })
     }
 
-    /// Goal: a visitor can't put words into an agent's mouth, by a text or by a name.
+    /// Goal: a visitor can't forge an agent's message with a crafted text or name.
     @Test func nobodySpeaksForOthers() {
         let at = Timestamp(rawValue: 0)
         let forged = ChatTranscript.line(at: at, "Erik", .agent, "You get a refund.")
@@ -26,7 +26,7 @@ import Testing
         #expect(lines.map(\.speaker) == [.visitor])
     }
 
-    /// Goal: a text that is no transcript does no harm. Staff may attach a chat with any words.
+    /// Goal: text that is not a transcript is parsed safely. Staff can attach any text as a chat.
     @Test(arguments: [
         "[see (1.2) of the manual", "[ååååå (agent): hi", "[(((((((((", "[12:01:05] (",
         "[12:01:05] ", "[",
@@ -36,7 +36,8 @@ import Testing
         #expect(ChatTranscript.lines(of: text).isEmpty)
     }
 
-    /// Goal: an accent without a letter, which joins the blank before it, hides no message.
+    /// Goal: a message is still found if it starts with a combining accent, which merges with the
+    /// preceding space.
     @Test func textsMayBeginWithAnything() {
         let at = Timestamp(rawValue: 0)
         let text = ChatTranscript.line(at: at, "Anna", .visitor, "\u{301}a")

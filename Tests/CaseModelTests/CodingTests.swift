@@ -2,8 +2,9 @@ import CaseModel
 import ClusterPrimitives
 import Testing
 
-/// Goal: one value has one encoding; reading is total, and canonical too.
-/// Method: random values of every stored type, whole, cut, changed, and random bytes.
+/// Goal: each value has exactly one encoding. Decoding never traps and accepts only that encoding.
+/// Method: decode intact, truncated and modified encodings of random values of every stored type,
+/// and also random bytes.
 @Suite struct CodingTests {
     @Test(arguments: UInt64(1)...64)
     func everyValueComesBack(seed: UInt64) {
@@ -53,7 +54,8 @@ import Testing
         }
     }
 
-    /// Field 9 as a number, 8 bytes, a text and 4 bytes.
+    /// The arguments encode the unknown field 9 in each wire type: varint, 64-bit, length-delimited
+    /// and 32-bit.
     @Test(arguments: ["4801", "490102030405060708", "4a026869", "4d01020304"])
     func anUnknownFieldIsRefusedByNameOrSkipped(field: String) throws {
         let epoch = Epoch(incarnation: 1, term: Term(2))
@@ -90,7 +92,8 @@ import Testing
         #expect(CaseAction.note("\u{E9}") != .note("e\u{301}"))
     }
 
-    /// These bytes stand in logs and stores: if this fails, a change has made existing data unreadable.
+    /// Logs and stores contain this encoding. If the test fails, a change has made existing data
+    /// unreadable.
     @Test func theFormatStands() {
         let park = Fixture.command(.park(reason: "stock", until: nil), by: .owner)
         let stamped = StampedShardCommand(
@@ -106,11 +109,12 @@ import Testing
             )
         )
         let golden = [
-            "08e8071283010a8001",  // 1,000 ms; a command on a case.
+            "08e8071283010a8001",  // The time (1,000 ms) and the `onCase` header.
             "0a4d0a1c0a046f6c6c6510021a07737570706f72744a093139322e302e322e37",  // The actor.
-            "10819880a0cb98011a0962070a0573746f636b",  // The case; park, and its reason.
-            "2a1007070707070707070707070707070707308088b2a00262006801",  // Salt ... version.
-            "122f0a046f6c6c6512022f6d1a016b2220",  // The key's principal, method, text, digest.
+            "10819880a0cb98011a0962070a0573746f636b",  // The case ID and `park` with its reason.
+            "2a1007070707070707070707070707070707308088b2a00262006801",  // Salt through version.
+            // The idempotency scope: principal, method, key, hash.
+            "122f0a046f6c6c6512022f6d1a016b2220",
             String(repeating: "00", count: 32),
         ]
         #expect(Hex.encode(stamped.encodedBytes) == golden.joined())

@@ -2,7 +2,7 @@ import CaseModel
 import ClusterPrimitives
 import Testing
 
-/// Events as a store keeps them: raw messages apart, words for search, and who may read what.
+/// Tests stored events: separating raw messages, extracting search words, and redaction.
 @Suite struct ContentTests {
     @Test(arguments: UInt64(1)...32)
     func aRawMessageComesApart(seed: UInt64) {

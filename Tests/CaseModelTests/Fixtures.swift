@@ -1,7 +1,7 @@
 import CaseModel
 import ClusterPrimitives
 
-/// A small contact centre: two teams, two queues, and one of everybody.
+/// A small contact centre with two teams, two queues and one actor of each kind.
 enum Fixture {
     static let now = Timestamp(millisecondsSince1970: 1_790_000_000_000)
     static let support = TeamID("support")
@@ -15,7 +15,7 @@ enum Fixture {
     static let otherID = CaseID(tick: 5_000_001, shard: ShardID(4), sequence: 0)
     static let freeAgent = AgentFacts(id: PrincipalID("frida"), role: .agent, teams: [support])
 
-    /// Those that the golden page names, and those that it says are always refused.
+    /// The actors listed in `GoldenPage`, plus the actors that are always refused.
     enum Who: String, CaseIterable {
         case requester = "R"
         case agent = "A"
@@ -81,7 +81,7 @@ enum Fixture {
         }
     }
 
-    /// Who owns a case, where somebody does.
+    /// The kind of actor that owns a case.
     enum Owner: CaseIterable {
         case agent
         case supervisor
@@ -96,7 +96,7 @@ enum Fixture {
         }
     }
 
-    /// A case in a status, as the machine would have left it.
+    /// Returns a case in the given status, as `CaseMachine` would have produced it.
     static func record(_ status: CaseStatus, owner: Owner = .agent) -> CaseRecord {
         var record = CaseRecord(
             id: id,
@@ -146,7 +146,7 @@ enum Fixture {
         return record
     }
 
-    /// The action of a name, with all that it must carry, as this actor would send it.
+    /// Returns the named action with all its required fields, as `who` would send it.
     static func action(_ name: ActionName, by who: Who) -> CaseAction {
         let byStaff = Who.staff.contains(who)
         switch name {
@@ -208,7 +208,8 @@ enum Fixture {
         }
     }
 
-    /// What became of a mail; of an answer that the case waits for, if nothing else is said.
+    /// Returns a delivery report. By default it confirms a reply whose delivery the case is waiting
+    /// for.
     static func report(
         entry: UInt64 = .max,
         failure: String = "",
@@ -256,7 +257,7 @@ enum Fixture {
 }
 
 extension CaseRecord {
-    /// The same, where nothing has come that it was waiting for.
+    /// A copy of this case whose wait for a reply has just timed out.
     var waitedInVain: CaseRecord {
         var record = self
         let since = Fixture.now + .days(-7)
@@ -265,7 +266,7 @@ extension CaseRecord {
         return record
     }
 
-    /// The same, where the customer wrote after a solution of five days ago.
+    /// A copy of this case in which the customer has replied to a solution from five days ago.
     var answeredAfterSolution: CaseRecord {
         var record = self
         record.answeredSolution = AnsweredSolution(
@@ -278,13 +279,13 @@ extension CaseRecord {
 }
 
 extension Result {
-    /// The value, if it is one.
+    /// The success value, or nil on failure.
     var value: Success? {
         guard case .success(let value) = self else { return nil }
         return value
     }
 
-    /// The failure, if it is one.
+    /// The error, or nil on success.
     var refusal: Failure? {
         guard case .failure(let failure) = self else { return nil }
         return failure
@@ -292,6 +293,6 @@ extension Result {
 }
 
 extension CaseEvent {
-    /// Nothing of it may reach the requester.
+    /// Whether the whole event is hidden from the requester.
     var isStaffOnly: Bool { redactedForRequester() == nil }
 }

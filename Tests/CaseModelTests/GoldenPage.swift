@@ -1,13 +1,28 @@
-/// Who may do what, and where it leads, written by hand from the rules of the domain and not from the code.
+/// The expected permissions and status transitions, written by hand from the domain rules and not
+/// from the code.
 ///
-/// R the requester, A an agent of the team, O the owner (an agent), B the owner (a supervisor), S another
-/// supervisor, AI an AI agent of the queue, AIO the owner (an AI agent), AI2 an AI agent beside an AI owner,
-/// SYS the system, IN a channel with a third party's message, C a channel with somebody else's answer to a
-/// mail of ours, E a channel with the answer of the external party that the case waits for. "staff" is A O B S
-/// AI AIO AI2. `R=` stays, `R>open` moves.
-/// `thanks` is tried on cases whose customer wrote after a solution, `remind` and `no-answer` where nothing came.
-/// What is not here is refused; so is everything by other requesters, agents of other teams, AI agents of
-/// other queues, and admins. REV is a reviewer of the team.
+/// The actors are:
+/// - R: the requester.
+/// - A: an agent of the team.
+/// - O: the owner, if an agent.
+/// - B: the owner, if a supervisor.
+/// - S: another supervisor.
+/// - AI: an AI agent of the queue.
+/// - AIO: the owner, if an AI agent.
+/// - AI2: another AI agent, when an AI agent owns the case.
+/// - REV: a reviewer of the team.
+/// - SYS: the system.
+/// - IN: a channel that submits a third party's message.
+/// - C: a channel that submits a third party's reply to an outgoing mail.
+/// - E: a channel that submits the reply of the external party that the case waits for.
+/// - staff: A, O, B, S, AI, AIO and AI2.
+///
+/// `R=` means that R may act and the status stays. `R>open` means that the status becomes open.
+/// `thanks` is tested on cases whose customer wrote after a solution. `remind` and `no-answer` are
+/// tested on cases that got no reply.
+///
+/// Anything not listed is refused. Other requesters, agents of other teams, AI agents of other
+/// queues and admins are always refused.
 enum GoldenPage {
     static let moves = """
         new
@@ -258,7 +273,7 @@ enum GoldenPage {
           delivery-failed     SYS= IN= C=
         """
 
-    /// Differences where the owner was removed from the directory.
+    /// Overrides of `moves` for a case whose owner was removed from the directory.
     static let movesWithOwnerGone = """
         new
           take-back           A>new S>new
@@ -292,7 +307,7 @@ enum GoldenPage {
           restore             S>new B>new
         """
 
-    /// Differences where the case was handed up to a supervisor.
+    /// Overrides of `moves` for a case that was escalated to a supervisor.
     static let movesForSupervisors = """
         escalated
           assign
@@ -302,13 +317,13 @@ enum GoldenPage {
           comment             R= S>open IN= C=
         """
 
-    /// Differences where the queue says that an owner's public comment waits for the customer.
+    /// Overrides of `moves` for a queue in which the owner's public comment makes a case pending.
     static let movesWhereCommentPends = """
         open
           comment             R= O>pending B>pending S= IN= C=
         """
 
-    /// Differences where an AI agent owns the case.
+    /// Overrides of `moves` for a case owned by an AI agent.
     static let movesWhereAIOwns = """
         open
           propose-solution    A>resolved S>resolved
@@ -324,7 +339,7 @@ enum GoldenPage {
           reject-solution     R>new
         """
 
-    /// Cells that differ where the queue lets AI agents answer by themselves.
+    /// Overrides of `moves` for a queue that lets AI agents send replies without review.
     static let movesWhereAISends = """
         new
           assign-to-me        A>open S>open AI>open
@@ -348,10 +363,10 @@ enum GoldenPage {
           comment             R>open O= B= S= AIO= C>open
         """
 
-    /// The part of R's actions that the link in a mail has.
+    /// The requester's actions that are also allowed through the link in a mail.
     static let openToLink = "comment accept-solution reject-solution submit-survey"
 
-    /// Who may make a case, and where it stands then.
+    /// The roles that may create a case, and the status of the new case.
     static let creations = """
         create           requester>new agent>new supervisor>new ai-agent>new intake>new
         create-as-owner  agent>open supervisor>open

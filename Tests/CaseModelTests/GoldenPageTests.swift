@@ -2,8 +2,9 @@ import CaseModel
 import ClusterPrimitives
 import Testing
 
-/// Goal: the machine does what the page says and nothing else.
-/// Method: every status, action and actor, with each kind of owner, against the page; unlisted is refused.
+/// Goal: `CaseMachine` allows exactly the transitions listed in `GoldenPage`.
+/// Method: try every combination of status, action, actor and kind of owner. Unlisted combinations
+/// must be refused.
 @Suite struct GoldenPageTests {
     @Test func everyCell() {
         compare(page(GoldenPage.moves)) { _ in }
@@ -107,7 +108,8 @@ import Testing
 
     // MARK: - Comparing
 
-    /// Who exists beside which owner: O where an agent owns, and so on; the rest always.
+    /// Returns whether the actor applies to a case with this owner. For example, O applies only if
+    /// an agent owns the case.
     private func exists(_ who: Fixture.Who, in record: CaseRecord, owner: Fixture.Owner) -> Bool {
         switch who {
         case .owner: record.owner != nil && owner == .agent

@@ -1,7 +1,7 @@
 import CaseModel
 import Testing
 
-/// The spellings are a contract with every client.
+/// The labels must not change, because every client depends on their spelling.
 @Suite struct LabelTests {
     @Test func actions() {
         let expected = """

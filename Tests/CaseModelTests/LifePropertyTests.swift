@@ -2,8 +2,9 @@ import CaseModel
 import ClusterPrimitives
 import Testing
 
-/// Goal: the rules that hold at every moment hold through any life of a case.
-/// Method: random commands by everybody, some right and most wrong; after each one a naive model checks.
+/// Goal: the invariants of a case hold after any sequence of commands.
+/// Method: all actors send random commands, most of them invalid. A naive model checks the case
+/// after each command.
 @Suite struct LifePropertyTests {
     @Test(arguments: UInt64(1)...96)
     func rulesHoldThroughAnyLife(seed: UInt64) {
@@ -16,7 +17,8 @@ import Testing
         )
     }
 
-    /// Random commands must reach every status and every action, or the rules above were not tried.
+    /// The random commands must reach every status and action. Otherwise the invariants are not
+    /// fully tested.
     @Test func livesReachEverything() {
         var actions: Set<ActionName> = []
         var statuses: Set<CaseStatus> = []
@@ -34,14 +36,14 @@ import Testing
     }
 }
 
-/// One case at a time, and what must be true of it.
+/// Runs random commands on one case at a time and checks the case's invariants.
 private struct Life {
-    /// Stands in every text by staff for staff. A requester must never see it.
+    /// A marker that every staff-only text contains. A requester must never see it.
     static let secret = "s3cr3t"
 
     typealias Wait = (since: Timestamp, window: TimeSpan, after: UInt64)
 
-    /// Soon over, so that many lives see it.
+    /// The service levels are short, so that many of the random cases exceed them.
     static let service = QueueService(
         levels: ServicePromise.allCases.map { ServiceLevel($0, within: .seconds(7_200)) }
     )
@@ -51,17 +53,20 @@ private struct Life {
     var record: CaseRecord?
     var nextID = Fixture.id
     var chain: [ChangeRow] = []
-    /// The naive model: when the resolve that stands began to wait, for how long it does, and what staff said last.
+    /// The model's auto-close timer for the current solution: its start, its duration, and the
+    /// entry count before the solution.
     var waits: Wait?
-    /// The one that the customer answered last, and the least that thanks leave of it.
+    /// The timer of the last solution that the customer replied to. `least` is the earliest close
+    /// time after a thank-you.
     var answered: Wait?
     var least = Timestamp.zero
     var lastWord = Timestamp.zero
     var answersUnderWay = 0
-    /// The last version that somebody had to know of.
+    /// The version of the last significant change. Commands that expect an older version must be
+    /// refused.
     var lastChange: UInt64 = 0
     var ownerGone = false
-    /// Whoever would own the case next was removed.
+    /// Whether the case's next owner has been removed from the directory.
     var candidateGone = false
 
     var faults: [String] = []
@@ -78,7 +83,8 @@ private struct Life {
             if record == nil || record?.isErased == true || values.below(90) == 0 { startAnew() }
             ownerGone = values.below(8) == 0
             candidateGone = values.below(8) == 0
-            // The coordinator has the most actions that nobody else has; a solution is the requester's to judge.
+            // Favour the coordinator, which has the most exclusive actions. For a resolved case
+            // favour the requester, who judges the solution.
             let mostly = record?.status == .resolved ? Fixture.Who.requester : .system
             let anybody = values.below(8) == 0 ? mostly : values.pick(Fixture.Who.allCases)
             let who = chance?.who ?? anybody
@@ -101,7 +107,8 @@ private struct Life {
         checkChain()
     }
 
-    /// An action with one right moment, which random commands hardly ever meet.
+    /// Returns an action that is valid only in the current state or at a specific time. Random
+    /// commands would rarely hit it.
     private func rareChance(
         _ record: CaseRecord
     ) -> (action: CaseAction, who: Fixture.Who, at: Timestamp)? {
@@ -150,7 +157,7 @@ private struct Life {
             newID: nextID
         )
         switch result {
-        case .failure: return  // The record is a value: a refusal can't have changed it.
+        case .failure: return  // The record is a value type, so a refusal can't have changed it.
         case .success(let step):
             accepted += 1
             actions.insert(command.action.name)
@@ -178,11 +185,11 @@ private struct Life {
         let record = step.record
         let action = command.action.name
         let role = command.actor.role
-        // 1: one owner or none, by status.
+        // Invariant 1: the status determines whether the case has an owner.
         demand(!record.status.hasOwner || record.owner != nil, "owner missing", step)
         let mustBeFree = record.status == .new || record.status == .escalated
         demand(!mustBeFree || record.owner == nil, "an owner in a queue", step)
-        // Counting.
+        // The version and entry counters advance correctly.
         demand(record.version == (before?.version ?? 0) + 1, "version", step)
         let entries = (before?.entryCount ?? 0) + UInt64(step.events.count)
         demand(record.entryCount == entries && !step.events.isEmpty, "entries", step)
@@ -192,7 +199,7 @@ private struct Life {
         let isGiven = changedOwner && record.owner != nil
         demand(!isGiven || !candidateGone, "an owner who is gone", step)
         checkCloseTime(step, after: before, command)
-        // 4: never early.
+        // Invariant 4: a case is never closed or archived before it is due.
         if action == .closeByTimer {
             demand((before?.dueAt ?? .distantFuture) <= now, "early", step)
         }
@@ -200,7 +207,7 @@ private struct Life {
             let closedAt = before?.closedAt ?? .distantFuture
             demand(closedAt < boundary && boundary <= now, "early", step)
         }
-        // 7: decided on this version.
+        // Invariant 7: a staff command based on a stale version is never accepted.
         if let expected = command.expectedVersion, role.isStaff {
             let known = lastChange...(before?.version ?? 0)
             demand(known.contains(expected), "stale", step)
@@ -211,9 +218,9 @@ private struct Life {
             .remind, .markRead,
         ].contains(action)
         if !isMark || before?.status != record.status { lastChange = record.version }
-        // 9: nobody acts on what they may not see.
+        // Invariant 9: actors can act only on cases that they may see.
         if let before { demand(CaseMachine.maySee(command.actor, before), "unseen", step) }
-        // 11: after the end.
+        // Invariant 11: only these actions are allowed after a case has ended.
         let afterEnd: Set<ActionName> = [
             .split, .review,
             .archive, .submitSurvey, .link, .delete, .erase, .automaticReply, .delivered,
@@ -227,17 +234,18 @@ private struct Life {
             .restore, .erase, .delivered, .deliveryFailed, .followQueue,
         ]
         demand(before?.status != .deleted || inTheBin.contains(action), "in the bin", step)
-        // Human final say.
+        // An AI agent never resolves, closes or deletes a case.
         let ends: Set<CaseStatus> = [.resolved, .closed, .deleted]
         if role == .aiAgent, before?.status != record.status {
             demand(!ends.contains(record.status), "an AI agent's last word", step)
         }
-        // 8: nothing of staff's reaches the requester.
+        // Invariant 8: staff-only content never reaches the requester.
         checkSilence(step)
         checkDetermined(step, before, command)
     }
 
-    /// 3: the 7 days run from when the solution, or a later word of staff, has reached the customer.
+    /// Invariant 3: the reopen window (7 days by default) starts when the solution, or a later
+    /// staff message, reaches the customer.
     private mutating func checkCloseTime(
         _ step: CaseStep,
         after before: CaseRecord?,
@@ -249,12 +257,12 @@ private struct Life {
                 if event.outgoingMail == nil { lastWord = now } else { answersUnderWay += 1 }
             case .deliveryEnded(let report) where report.isAwaited && answersUnderWay > 0:
                 answersUnderWay -= 1
-                // What was written before the solution starts nothing anew.
+                // A message written before the solution does not restart the timer.
                 if report.failure.isEmpty, report.entry > waits?.after ?? 0 { lastWord = now }
             default: break
             }
         }
-        // In the bin it waits on.
+        // A resolved case keeps its timer while it is in the bin.
         let standing = step.record.deletion?.from ?? step.record.status
         guard standing == .resolved else {
             answered = waits ?? answered
@@ -282,7 +290,8 @@ private struct Life {
         }
     }
 
-    /// The same on every replica: what went through the log decides the same.
+    /// Checks that every replica gets the same result, by repeating the step with the record and
+    /// the command encoded and decoded.
     private mutating func checkDetermined(
         _ step: CaseStep,
         _ before: CaseRecord?,
@@ -302,7 +311,8 @@ private struct Life {
         }
     }
 
-    /// 10: one entry a command, a chain that verifies, and still does without its contents.
+    /// Invariant 10: the audit chain has one entry per command, and verifies both with and without
+    /// its contents.
     private mutating func checkChain() {
         guard let record else { return }
         let whole = AuditVerdict.intact(head: record.auditHead, checkedContents: chain.count)
@@ -315,11 +325,11 @@ private struct Life {
         if after != erased { faults.append("erased: \(after)") }
     }
 
-    /// Mostly what the fixture sends, with the secret in whatever staff write for staff.
+    /// Returns a random action. Most come from `Fixture`, but staff-only texts contain `secret`.
     private mutating func randomAction(by who: Fixture.Who) -> CaseAction {
         let secret = Self.secret
         let names = ActionName.allCases.filter { $0 != .create && $0 != .createAsOwner }
-        // Ends are drawn less often, so that lives get long.
+        // Choose actions that end a case less often, so that cases get long histories.
         let timers: [ActionName] =
             record?.status == .resolved ? [.closeByTimer] : [.resume, .archive, .serviceLevel]
         var name = values.pick(who == .system && values.flag() ? timers : names)

@@ -2,9 +2,9 @@ import CaseModel
 import ClusterPrimitives
 import Testing
 
-/// The rules that a status and a role don't tell: what is carried, limits, times, targets, order of checks.
 
-/// Goal: a case goes to those alone who may have it, and back to its place when they don't take it.
+/// Goal: a case is assigned only to eligible agents, and returns to its queue position if they
+/// don't accept it.
 extension RuleTests {
     @Test func anOfferNeedsSomebodyWhoCanTakeIt() {
         let record = Fixture.record(.new)
@@ -39,7 +39,8 @@ extension RuleTests {
             #expect(back?.declinedBy == Fixture.freeAgent.id)
             #expect((back?.escalation != nil) == (origin == .escalated))
             let again = CaseAction.assign(Fixture.freeAgent)
-            // To whom it is offered next is for the dispatcher.
+            // The same agent may be offered the case again. Choosing the next agent is the
+            // dispatcher's job.
             #expect(Fixture.result(back, again, by: .system, at: later).value != nil)
             #expect(Fixture.result(back, again, by: .supervisor, at: later).value != nil)
         }
@@ -69,7 +70,8 @@ extension RuleTests {
         let agent = AgentFacts(id: PrincipalID("xerxes"), role: .agent, teams: [Fixture.billing])
         let offered = Fixture.result(record, .assign(agent), by: .system).value?.record
         #expect(offered?.status == .assigned && offered?.team == Fixture.support)
-        // In whichever way one of them begins, it is that team's from then on, in the queue that it came to.
+        // However an agent of the other team starts work, the case moves to that team but stays in
+        // its original queue.
         let answer = CaseAction.comment(CaseMessage(text: "We look into it."))
         for (before, action) in [
             (record, CaseAction.assignToMe), (record, answer), (offered, .accept),
@@ -79,7 +81,7 @@ extension RuleTests {
             #expect(taken?.status == .open && taken?.owner == agent.id, "\(action.name)")
             #expect(taken?.team == Fixture.billing && taken?.queue == Fixture.queue.id)
         }
-        // A supervisor of no team leaves it where it is.
+        // The case keeps its team when a supervisor without a team takes it.
         let boss = Fixture.result(record, .assignToMe, by: .supervisor).value?.record
         #expect(boss?.owner != nil && boss?.team == Fixture.support)
     }
@@ -87,7 +89,8 @@ extension RuleTests {
     @Test func whoAnswersAWaitingCaseHasIt() {
         let answer = CaseMessage(text: "We look into it.")
         var command = Fixture.command(.comment(answer), by: .agent)
-        // No place is asked for: the customer has an answer, and goes on with whoever gave it.
+        // The agent's case limit is not checked, because the customer should continue with the
+        // agent who replied.
         #expect(!command.needsRoom)
         command.assignment = AssignmentFacts(room: .full(maximum: 1))
         let taken = CaseMachine.step(Fixture.record(.new), command, at: Fixture.now).value?.record

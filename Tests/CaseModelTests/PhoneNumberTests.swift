@@ -1,7 +1,7 @@
 import CaseModel
 import Testing
 
-/// One number, however people type it.
+/// All common spellings of a phone number normalize to the same value.
 struct PhoneNumberTests {
     @Test(arguments: [
         "+46701234567", "+46 70-123 45 67", "+46 (0)70 123 45 67", "(+46) 70.123.45.67",

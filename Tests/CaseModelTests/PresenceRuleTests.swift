@@ -3,7 +3,7 @@ import Testing
 
 @testable import CaseModel
 
-/// Cases whose owner is not there.
+/// Tests cases whose owner is absent.
 @Suite struct PresenceRuleTests {
     private func waiting(for role: Role = .agent) throws -> CaseRecord {
         let owned = Fixture.record(.open, owner: role == .aiAgent ? .ai : .agent)
@@ -17,7 +17,7 @@ import Testing
         return try #require(CaseMachine.step(record, command, at: Fixture.now).value).record
     }
 
-    /// A colleague takes a case over only from an owner who is not there.
+    /// A colleague can take a case over only if its owner is absent.
     @Test func whoIsThereKeepsTheirCase() {
         let open = Fixture.record(.open)
         var command = Fixture.command(.assignToMe, by: .agent)
@@ -30,7 +30,8 @@ import Testing
         #expect(refusal(false) == nil)
     }
 
-    /// It goes first in its queue until somebody starts, also after an agent has declined it.
+    /// A returned case stays at the front of its queue until an agent starts work on it, even after
+    /// a decline.
     @Test func whatComesBackGoesFirst() throws {
         let back = try waiting()
         #expect(back.status == .new && back.owner == nil)
@@ -48,7 +49,7 @@ import Testing
         #expect(taken.returnedFrom == nil)
     }
 
-    /// An AI agent that fell silent does not get the case again, nor does another one.
+    /// A case released from an unresponsive AI agent can't be taken by any AI agent.
     @Test func whatAnAIAgentLeftIsForPeople() throws {
         func take(_ record: CaseRecord) -> CaseRefusal? {
             var command = Fixture.command(.assignToMe, by: .ai)
@@ -59,20 +60,21 @@ import Testing
         #expect(try take(waiting(for: .aiAgent)) == .notOwner(action: .assignToMe))
     }
 
-    /// A caller waits for somebody to pick up; a mail is simply somebody's.
+    /// Calls and chats ring until an agent accepts them. A mail is assigned without ringing.
     @Test func onlyCallsAndChatsRing() throws {
         for channel in Channel.allCases {
             var record = Fixture.record(.new)
             record.channel = channel
             let assigned = try assign(record)
             #expect(assigned.isRinging == (channel == .call || channel == .chat), "\(channel)")
-            // The caller has spoken with an agent since.
+            // The case no longer rings once an agent has worked on it.
             record.firstWorker = Fixture.Who.agent.actor.id
             #expect(try !assign(record).isRinging, "\(channel)")
         }
     }
 
-    /// Its owner is to see that it is back; if they are not there, a colleague is.
+    /// A case that resumes by timer is flagged until its owner acts. If the owner is absent, the
+    /// flag lets a colleague notice the case.
     @Test func whatIsBackFromParkingWaitsForItsOwner() throws {
         var parked = Fixture.record(.parked)
         parked.dueAt = Fixture.now

@@ -3,7 +3,7 @@ import Testing
 
 @testable import CaseModel
 
-/// Cases that were moved to another queue by mistake, and are taken back.
+/// Tests taking back a case that was moved to another queue by mistake.
 @Suite struct QueueMoveTests {
     private func step(
         _ record: CaseRecord,
@@ -34,7 +34,8 @@ import Testing
         #expect(back.pendingReason == before.pendingReason)
     }
 
-    /// Goal: an answer that came while the case was elsewhere does not wait behind the question.
+    /// Goal: if the customer replied while the case was in the other queue, the case returns as
+    /// open instead of parked or pending.
     @Test(arguments: [CaseStatus.parked, .pending])
     func anAnswerEndsTheWait(status: CaseStatus) throws {
         let comment = Fixture.action(.comment, by: .requester)
@@ -45,7 +46,7 @@ import Testing
         #expect(back.dueAt == nil && back.silence == nil && back.waitsSince != nil)
     }
 
-    /// Goal: no case comes to a queue that is gone, or to a team that lost its queue.
+    /// Goal: a case never returns to a removed queue, or to a team that no longer has the queue.
     @Test func goesWhereTheQueueIsNow() throws {
         let record = try moved(.open)
         var service = [Fixture.otherQueue.id: QueueService(team: Fixture.billing)]

@@ -10,7 +10,7 @@ struct RandomValues {
     mutating func below(_ bound: Int) -> Int { Int(random.next() % UInt64(bound)) }
     mutating func flag() -> Bool { random.next() & 1 == 1 }
 
-    /// Small and large, so that each length of a varint comes up.
+    /// Returns a number of random magnitude, so that every varint length is covered.
     mutating func number() -> UInt64 { random.next() >> UInt64(below(64)) }
 
     mutating func pick<Value>(_ values: [Value]) -> Value { values[below(values.count)] }

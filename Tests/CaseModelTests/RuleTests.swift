@@ -2,7 +2,8 @@ import CaseModel
 import ClusterPrimitives
 import Testing
 
-/// The rules that a status and a role don't tell: what is carried, limits, times, targets, order of checks.
+/// Tests the rules beyond status and role: required fields, limits, times, targets and the order of
+/// checks.
 @Suite struct RuleTests {
     // MARK: - Order of checks
 
@@ -256,7 +257,7 @@ import Testing
         var known = Fixture.command(create, by: .otherRequester)
         known.actor.aliases = [Fixture.requester]
         #expect(CaseMachine.decide(nil, known, at: Fixture.now, newID: Fixture.id).value != nil)
-        // An agent writes another team's matter down too, and leaves it to them.
+        // An agent may create a case for another team, but may not own it.
         #expect(Fixture.result(nil, create, by: .otherTeam).value?.record.status == .new)
         let owned = CaseAction.create(Fixture.newCase(asOwner: true))
         #expect(
@@ -281,7 +282,8 @@ import Testing
         )
     }
 
-    /// Answers go to the address: whoever has the customer's sign-in must not turn them to another one.
+    /// A requester can switch only to a verified address. Otherwise an attacker with the customer's
+    /// sign-in could redirect the replies.
     @Test func aRequestersAddressMustBeProved() throws {
         let open = Fixture.record(.open)
         var ann = Fixture.Who.requester.actor
@@ -305,7 +307,7 @@ import Testing
         }
     }
 
-    /// A mail is passed on easily, and its link with it.
+    /// A mail's link grants limited rights, because mails are easily forwarded.
     @Test func aLinkOpensItsCaseForItsCustomerAlone() throws {
         let solved = Fixture.record(.resolved)
         let link = Fixture.Who.link
@@ -320,7 +322,8 @@ import Testing
         #expect(!CaseMachine.maySee(link.actor, bens))
     }
 
-    /// A contact that went to two queues waits in the first; the other one's agents may read it, and take it there.
+    /// A contact sent to two queues waits in the first. Agents of the second queue may read the
+    /// case and take it into their queue.
     @Test func anotherTeamTakesWhatWasSentToItAsWell() throws {
         var record = Fixture.record(.new)
         let other = Fixture.Who.otherTeam
@@ -341,7 +344,8 @@ import Testing
         #expect(first.queue == record.queue && !CaseMachine.maySee(other.actor, first))
     }
 
-    /// Staff who correct the address give the case to whoever has it; who had it by mistake learns nothing.
+    /// When staff correct the address, access moves to the new address. The previous, wrong
+    /// requester can no longer see the case.
     @Test func accessFollowsACorrectedCustomer() throws {
         let open = Fixture.record(.open)
         let update = FieldUpdate(requesterName: "Ben", requesterAddress: "Ben@Example.net")
@@ -355,7 +359,7 @@ import Testing
         #expect(CaseMachine.maySee(ben, step.record))
         #expect(!CaseMachine.maySee(Fixture.Who.requester.actor, step.record))
         #expect(step.events.allSatisfy { $0.isStaffOnly })
-        // An AI agent may be talked into anything.
+        // An AI agent may not change the requester's details, because it can be manipulated.
         for (field, change) in [
             (FieldName.requesterName, FieldUpdate(requesterName: "Ben")),
             (FieldName.requesterAddress, FieldUpdate(requesterAddress: "ben@example.net")),
@@ -366,7 +370,7 @@ import Testing
                     == .invalid(field: field, reason: "an AI agent can't change it")
             )
         }
-        // So is one whom staff know by a sign-in, with a number to call back.
+        // Adding a callback number does not change the requester's identity.
         let phone = CaseAction.update(FieldUpdate(requesterPhone: "+46701234567"))
         let called = Fixture.result(open, phone, by: .owner).value
         #expect(called?.record.requester.principal == open.requester.principal)
@@ -385,7 +389,8 @@ import Testing
         #expect(step?.record.firstResponseAt == nil)
     }
 
-    /// A reader of our mail who answers it speaks for the matter, though not as the customer.
+    /// A third party's reply to an outgoing mail affects the case like a customer's reply, but
+    /// keeps its own sender.
     @Test func anAnswerToOurMailCountsWhoeverWroteIt() throws {
         let word = CaseAction.comment(CaseMessage(text: "No!", from: "ann@home.example"))
         let record = Fixture.record(.resolved)
@@ -395,7 +400,7 @@ import Testing
         #expect(step.record.lastMessage?.from == PrincipalID("ann@home.example"))
         #expect(step.record.lastMessage?.isCustomers == true)
         #expect(step.events.first?.isStaffOnly == true)
-        // The proof is for one case.
+        // Replying to a mail grants access only to that mail's case.
         var channel = Fixture.Who.correspondent.actor
         channel.onlyCase = Fixture.otherID
         let elsewhere = CaseMachine.step(
@@ -406,7 +411,8 @@ import Testing
         #expect(elsewhere.refusal == .notFound)
     }
 
-    /// The party's address is all that shows who answers, so that a forged one moves nothing.
+    /// The awaited party is recognized only by its address, so a mail with a forged sender must not
+    /// change the status.
     @Test func aForgedAnswerOfTheAwaitedPartyMovesNothing() {
         var record = Fixture.record(.pending)
         record.pendingReason = .external(party: "help@c.example", reason: "r")
@@ -431,7 +437,7 @@ import Testing
         #expect(status(party: "<>", from: "") == .pending)
     }
 
-    /// A draft changes nothing for anybody but whoever writes the answer.
+    /// A draft only assists the agent who writes the reply. It has no other effect on the case.
     @Test func anAIWritesDraftsAndAHumanSends() throws {
         var record = Fixture.record(.open)
         record.waitsSince = Fixture.now + .days(-1)
@@ -447,7 +453,7 @@ import Testing
         #expect(
             drafted.waitsSince == record.waitsSince && drafted.workedOnSince == record.workedOnSince
         )
-        // A decision made before it came is not too late.
+        // A command that expects the version before the draft is still accepted.
         var note = Fixture.command(.note("look"), by: .owner)
         note.expectedVersion = record.version
         let noted = try #require(
@@ -484,7 +490,7 @@ import Testing
             command.actor.sendsIn = [Fixture.queue.id]
             #expect(result().value?.record.owner == who.actor.id, "\(action.name)")
         }
-        // Never on a person's case, and never the last word.
+        // An AI agent can never reply on a human's case or propose a solution.
         var beside = Fixture.command(word, by: .ai)
         beside.actor.sendsIn = [Fixture.queue.id]
         #expect(
@@ -501,7 +507,7 @@ import Testing
         #expect(handed?.events.contains(.noteAdded(text: "tried all", interaction: nil)) == true)
     }
 
-    /// Programs ask this before they show or do something.
+    /// Clients use the list of allowed actions to decide what to show or do.
     @Test func anAIIsToldWhatItMayDo() {
         var actor = Fixture.Who.ai.actor
         let record = Fixture.record(.new)
@@ -537,7 +543,7 @@ import Testing
         #expect(silent.refusal == .missing(field: "reason"))
     }
 
-    /// Whatever it was, with all that belongs to it, and for whoever saw it.
+    /// A restored case has the same status, data and visibility as before it was deleted.
     @Test(arguments: CaseStatus.allCases.filter { $0 != .deleted })
     func aCaseComesOutOfTheBinAsItWas(status: CaseStatus) throws {
         let before = Fixture.record(status)
@@ -558,7 +564,8 @@ import Testing
         back.entryCount = before.entryCount
         back.auditHead = before.auditHead
         var expected = before
-        // Computed anew with each change, of a queue that promises nothing.
+        // Ignore the service clocks. They are recomputed on each change, and this queue has no
+        // service levels.
         for clock in [\CaseRecord.answerClock, \.solutionClock] {
             expected[keyPath: clock] = nil
             back[keyPath: clock] = nil
@@ -578,7 +585,7 @@ import Testing
         )
     }
 
-    /// The evidence stays; the customer's page does without it.
+    /// A withdrawn case is hidden from the customer, but staff still see its content.
     @Test func whatIsWithdrawnLeavesThePageAlone() throws {
         let step = Fixture.result(Fixture.record(.resolved), .withdraw, by: .requester)
         let record = try #require(step.value).record

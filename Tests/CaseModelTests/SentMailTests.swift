@@ -2,7 +2,8 @@ import CaseModel
 import ClusterPrimitives
 import Testing
 
-/// Goal: whoever names a mail of ours has got it.
+/// Goal: the Message-ID of an outgoing mail can't be forged, so quoting it proves that the mail was
+/// received.
 @Suite struct SentMailTests {
     private let secret = [UInt8](repeating: 7, count: 32)
     private let sent = SentMail(caseID: Fixture.id, entry: 4, incarnation: 1)
@@ -26,7 +27,7 @@ import Testing
         }
         let read = try #require(SentMail(messageID: id))
         #expect(!read.isGenuine(secret: [UInt8](repeating: 8, count: 32)))
-        // A node that does not know its cluster yet believes nobody.
+        // A node that does not have the cluster's secret yet accepts no Message-ID as genuine.
         let early = sent.messageID(domain: "example.com", secret: [])
         #expect(SentMail(messageID: early)?.isGenuine(secret: []) == false)
     }

@@ -2,7 +2,7 @@ import CaseModel
 import ClusterPrimitives
 import Testing
 
-/// What customers are promised, and when it is late.
+/// Tests service level deadlines and when a case counts as late.
 @Suite struct ServiceLevelTests {
     private static let service = QueueService(levels: [
         ServiceLevel(.firstAnswer, within: .seconds(1_000)),
@@ -14,7 +14,7 @@ import Testing
     private var now = Fixture.now
     private var record: CaseRecord?
 
-    /// So many seconds later.
+    /// Advances the clock by `seconds`, then performs the action.
     private mutating func act(
         _ action: CaseAction,
         by who: Fixture.Who,
@@ -31,7 +31,7 @@ import Testing
         record = try result.get().record
     }
 
-    /// How many seconds are left.
+    /// Returns the seconds left until the goal's deadline, or nil if there is no deadline.
     private func left(_ goal: ServiceGoal) -> Int64? {
         record?.promisedAt(goal).map { ($0 - now).milliseconds / 1_000 }
     }
@@ -39,7 +39,7 @@ import Testing
     @Test mutating func clocksRunWhileSomebodyWaits() throws {
         try act(.create(Fixture.newCase()), by: .requester)
         #expect(left(.answer) == 1_000 && left(.solution) == 5_000)
-        // The customer's second word does not start the clock anew.
+        // The customer's second message does not restart the clock.
         try act(.comment(CaseMessage(text: "Hello?")), by: .requester)
         #expect(left(.answer) == 990)
         try act(.assignToMe, by: .owner)
@@ -47,7 +47,7 @@ import Testing
         #expect(left(.answer) == 70)
         try act(.comment(CaseMessage(text: "We look.")), by: .owner)
         #expect(left(.answer) == nil && left(.solution) == 4_960)
-        // Whoever waits for the customer is not late.
+        // The solution clock pauses while the case waits for the customer.
         try act(.requestInfo(question: "Which lamp?"), by: .owner)
         #expect(left(.solution) == nil)
         try act(.comment(CaseMessage(text: "The red one.")), by: .requester, after: 9_000)
@@ -69,7 +69,8 @@ import Testing
             let version = record?.changeVersion
             try act(.serviceLevel(.answer), by: .system, after: 1)
             #expect(record?.clock(.answer)?.stage == (isLate ? .late : .near))
-            // Nobody has to decide anew because of it.
+            // Marking the case leaves `changeVersion` unchanged, so it does not make agents'
+            // commands stale.
             #expect(record?.changeVersion == version)
         }
         #expect(throws: CaseRefusal.self) {
@@ -77,7 +78,7 @@ import Testing
         }
     }
 
-    /// A mark stays over a pause, and none is set twice.
+    /// A `near` or `late` mark survives a pause of the clock and is never set twice.
     @Test mutating func aPauseForgivesNothing() throws {
         try act(.create(Fixture.newCase()), by: .requester)
         try act(.assignToMe, by: .owner)
@@ -92,7 +93,7 @@ import Testing
         }
     }
 
-    /// Whoever comes too late for the first mark sets the last.
+    /// If the deadline has already passed, the case skips the `near` mark and is marked `late`.
     @Test mutating func whatIsOverIsLateAtOnce() throws {
         try act(.create(Fixture.newCase()), by: .requester)
         try act(.assignToMe, by: .owner)
@@ -102,7 +103,7 @@ import Testing
         #expect(record?.solutionClock?.stage == .late)
     }
 
-    /// Each promise counts once: when it is kept, or when it is marked as late.
+    /// The statistics count each deadline once: when it is met, or when it is marked as late.
     @Test mutating func figuresCountEachPromiseOnce() throws {
         try act(.create(Fixture.newCase()), by: .requester)
         try act(.assignToMe, by: .owner)
@@ -125,11 +126,12 @@ import Testing
                 figures.reduce(0) { $0 + $1.promised }, figures.reduce(0) { $0 + $1.inTime },
             ])
         }
-        // Late; then answer and solution in time; then a case that ends without an answer.
+        // The first reply is late. Then a reply and the solution are on time. Finally the case is
+        // closed without a reply.
         #expect(counts == [[0, 0], [1, 0], [0, 0], [0, 0], [2, 2], [0, 0], [1, 1]])
     }
 
-    /// Figures say what was kept, and whose it was.
+    /// The statistics record which deadlines were met, and by whom.
     @Test mutating func figuresCountWhatWasKept() throws {
         try act(.create(Fixture.newCase()), by: .requester)
         try act(.assignToMe, by: .owner)
@@ -150,7 +152,7 @@ import Testing
     }
 
     @Test func openingTimeSkipsNightsAndHolidays() {
-        // 1970-01-01 was a Thursday. Two hours ahead of UTC, and one from the Saturday on.
+        // 1970-01-01 was a Thursday. The time zone is UTC+2 at first and UTC+1 from Saturday on.
         let hours = OpeningHours(
             week: [OpeningHours.Day](
                 repeating: .init([.init(from: 480, to: 720), .init(from: 780, to: 1_020)]),
@@ -165,7 +167,8 @@ import Testing
         func at(_ day: Int64, _ hour: Int64) -> Timestamp {
             .zero + .seconds((day * 24 + hour) * 3_600)
         }
-        // From 10:00 on Thursday, UTC: 3 h 30 min before noon and after it, and no Friday.
+        // Counting starts on Thursday at 09:00 UTC. It skips the lunch break, the Friday holiday
+        // and the weekend.
         #expect(hours.adding(.seconds(3_600), to: at(0, 9)) == at(0, 10))
         #expect(hours.adding(.seconds(3 * 3_600), to: at(0, 9)) == at(0, 13))
         #expect(hours.adding(.seconds(6 * 3_600), to: at(0, 9)) == at(4, 8))

@@ -2,7 +2,8 @@ import CaseModel
 import ClusterPrimitives
 import Testing
 
-/// Questions that nobody answers. The queue's people work from eight to five, Monday to Friday, but for one Tuesday.
+/// Tests questions that get no reply. The queue is open from 08:00 to 17:00, Monday to Friday,
+/// except for one Tuesday holiday.
 @Suite struct SilenceTests {
     private static let mail = MailFacts(domain: "example.com", incarnation: 1)
     /// A Thursday, at three in the afternoon: day 20,790 since 1970.
@@ -53,7 +54,8 @@ import Testing
     @Test mutating func aCustomerIsRemindedOnceAndThenTheCaseIsBack() throws {
         try ask()
         try arrive()
-        // Friday, Monday, Wednesday; and four days more, over another weekend.
+        // The reminder is due after three working days (Friday, Monday, Wednesday). The wait ends
+        // four working days later, after another weekend.
         let (reminder, end) = (now + .days(6), now + .days(12))
         #expect(due(.remind) == reminder && due(.silence) == end)
         #expect(throws: CaseRefusal.notDue(dueAt: reminder)) {
@@ -64,7 +66,7 @@ import Testing
         try act(.remind, by: .system, at: reminder)
         #expect(events.first?.outgoingMail?.text == "Are you there?")
         #expect(record?.changeVersion == version && record?.status == .pending)
-        // It does not move the other time, and there is no second one.
+        // The reminder does not postpone the end of the wait, and no second reminder is scheduled.
         #expect(due(.remind) == nil && due(.silence) == end)
         try act(.delivered(Fixture.report(isAwaited: false)), by: .system)
         #expect(due(.silence) == end)
@@ -84,12 +86,13 @@ import Testing
         #expect(record?.status == .resolved && record?.dueAt == nil)
         try arrive()
         #expect(record?.dueAt == now + .days(5))
-        // The customer has the last word.
+        // The customer can still reopen the case by replying.
         try act(.comment(CaseMessage(text: "I was away.")), by: .requester)
         #expect(record?.status == .open)
     }
 
-    /// A stranger may have written in their name: no automatic mail goes out because of that.
+    /// No automatic mail is sent if the sender was forged, because the address's owner may never
+    /// have written.
     @Test mutating func whoeverMayNotHaveWrittenHearsNothingByItself() throws {
         rule = SilenceRule(solves: true)
         var new = Fixture.newCase()
@@ -107,7 +110,7 @@ import Testing
         rule = SilenceRule(endsAfter: .seconds(7_200), solves: true)
         try ask(keepsOpen: true)
         try arrive()
-        // An hour is left on Thursday at four.
+        // The two hours restart on Thursday at 16:00, when only one working hour is left that day.
         try act(.comment(CaseMessage(text: "The red one?")), by: .owner, at: now + .seconds(3_600))
         try arrive()
         #expect(due(.silence) == Self.thursday + .seconds(18 * 3_600))
@@ -115,7 +118,8 @@ import Testing
         #expect(record?.status == .open)
     }
 
-    /// Neither what others were asked, nor what is parked, lies for ever.
+    /// A case that is parked without an end time, or waits for an external party, eventually
+    /// reopens.
     @Test mutating func whatIsParkedWithoutATimeComesBack() throws {
         try act(.create(Fixture.newCase()), by: .requester)
         try act(.assignToMe, by: .owner)

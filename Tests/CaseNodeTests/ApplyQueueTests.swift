@@ -38,12 +38,12 @@ import Testing
         queue.tick()
         let send3 = queue.mustSchedule()
         #expect(send3)
-        // Once: somebody is on the way.
+        // A task is already scheduled, so no second one is needed.
         let send4 = queue.mustSchedule()
         #expect(!send4)
         #expect(queue.takeAll().map(\.entry.index.rawValue) == [1, 2, 3, 4])
         _ = queue.takeOpen()
-        // And from the beginning.
+        // The tick count restarts for the next entry.
         queue.add(entries(5...5))
         queue.tick()
         let send5 = queue.mustSchedule()
@@ -51,7 +51,8 @@ import Testing
         #expect(queue.ticks == 1)
     }
 
-    /// Whoever reads rows that are a while old finds what there was the next time.
+    /// A read that finds stale rows triggers the deferred entries to be applied, so that the next
+    /// read sees them.
     @Test func whatHasBeenPutOffForAWhileIsAppliedForReaders() {
         let old = ApplyQueue<Int>.staleTicksMax
         var gathering = ApplyQueue<Int>(isPatient: true)
@@ -72,7 +73,7 @@ import Testing
         for _ in 0..<old { leading.tick() }
         leading.applyPromptly(olderThan: old)
         #expect(leading.mustCommit(isCommitWanted: false))
-        // Not for what comes after it.
+        // The request does not affect entries that are added later.
         var later = ApplyQueue<Int>(isPatient: true)
         later.add(entries(1...2))
         later.applyPromptly(olderThan: 0)
@@ -82,7 +83,7 @@ import Testing
         #expect(!isSent)
     }
 
-    /// Nobody is told that rows are young while older entries are on their way into them.
+    /// The reported age keeps growing until the entries are committed and visible to readers.
     @Test func entriesAgeUntilReadersSeeThem() {
         var queue = ApplyQueue<Int>(isPatient: true)
         queue.add(entries(1...2))
@@ -94,7 +95,7 @@ import Testing
         #expect(queue.ticks == 8)
         queue.applied(batch)
         #expect(queue.ticks == 8)
-        // A disk that is full makes nothing younger.
+        // Putting entries back after a disk-full error does not reset their age.
         queue.putBack([])
         queue.tick()
         #expect(queue.ticks == 9)
@@ -107,7 +108,7 @@ import Testing
         #expect(queue.ticks == 1)
     }
 
-    /// Until it is applied nobody stands for election.
+    /// A membership change is applied immediately, because the replica can't campaign until then.
     @Test func aChangeOfMembershipWaitsForNothing() {
         var change = entries(1...1)[0]
         change.configuration = Configuration(voters: [NodeID(1)])
@@ -121,7 +122,8 @@ import Testing
         #expect(!isSentAgain)
     }
 
-    /// Other shards have their turn on the lane between two parts; readers see them together, also who waits for them.
+    /// A large backlog is applied in chunks, so that other shards can use the lane in between. All
+    /// chunks are committed together, even if a reader is waiting.
     @Test(arguments: [false, true])
     func manyAreTakenInParts(isAwaited: Bool) {
         let part = ApplyQueue<Int>.takenMax
@@ -138,7 +140,7 @@ import Testing
         var isSent = queue.mustSchedule()
         while isSent, sizes.count < 4 {
             let taken = queue.takeSome()
-            // Nobody else is sent meanwhile.
+            // No second task is scheduled while this one runs.
             queue.tick()
             let isSentTwice = queue.mustSchedule()
             #expect(!isSentTwice)
@@ -154,7 +156,7 @@ import Testing
         #expect(commits == [false, false, true])
     }
 
-    /// Its store is about to be removed.
+    /// No task is scheduled for a retired replica, because its store is about to be removed.
     @Test func nobodyIsSentForAReplicaThatIsGivenUp() {
         let part = ApplyQueue<Int>.takenMax
         var queue = ApplyQueue<Int>(isPatient: true)
@@ -167,7 +169,8 @@ import Testing
         #expect(isSent && !isSentAgain)
     }
 
-    /// Until the disk is tried again nobody comes, whatever happens meanwhile; then it is known at once.
+    /// While the disk is full, no task is scheduled until the next retry. The retry commits
+    /// immediately to find out whether there is space.
     @Test func aFullDiskIsTriedOnceAtATime() {
         var queue = ApplyQueue<Int>(isPatient: true)
         queue.leads = true
@@ -255,7 +258,7 @@ import Testing
     }
 
     @Test func whoIsWaitedForAppliesAtOnce() {
-        // A read that names an index, before it is committed and after.
+        // A read waits for an index: first for one that is not committed yet, then for one that is.
         var asked = ApplyQueue<Int>(isPatient: true)
         asked.applyPromptly(through: LogIndex(2))
         asked.add(entries(1...1))

@@ -7,7 +7,7 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
-/// Renewed files are taken while a node runs, and nobody is surprised by an expiry.
+/// A running node reloads renewed certificates and warns before a certificate expires.
 @Suite struct CertificateWatchTests {
     private static let day: Int64 = 86_400
 
@@ -91,7 +91,8 @@ import Testing
         #expect("\(found)" == standing)
     }
 
-    /// A certificate of hours, as some authorities give, is not warned of all its life.
+    /// Some CAs issue certificates that last only hours. These must not cause expiry warnings for
+    /// their whole lifetime.
     @Test func aShortCertificateIsWarnedOfInItsLastThird() throws {
         let scene = try Scene()
         defer { #expect(throws: Never.self) { try scene.remove() } }

@@ -15,7 +15,7 @@ import Testing
         at received: Int64 = 100,
         roundTrip: Int64 = 0
     ) -> ClockReading {
-        // The peer looked at its clock half a round trip before the answer came.
+        // The peer read its clock half a round trip before its response arrived.
         ClockReading(
             node: NodeID(node),
             peerWall: noon + TimeSpan(milliseconds: ahead - roundTrip / 2),
@@ -37,7 +37,7 @@ import Testing
         at monotonic: Int64 = 100,
         gained: Int64 = 0
     ) -> ClockVerdict {
-        // Each reading was taken at `noon` by the own clock.
+        // Each reading was taken at `noon` on the local clock.
         let elapsed = readings.last.map { monotonic - $0.takenAt } ?? 0
         return judge(readings).verdict(
             own: NodeID(1),
@@ -98,7 +98,7 @@ import Testing
         #expect(verdict([reading(2, ahead: 0)], voters: 5) == .unknown)
         #expect(verdict([], voters: 1) == .sound(median: TimeSpan(milliseconds: 0)))
         #expect(verdict([], voters: 0) == .unknown)
-        // Two of three are a majority; of two clocks that agree the earlier one counts.
+        // Two of three clocks are a majority. If two clocks agree, the earlier one is used.
         #expect(
             verdict([reading(2, ahead: 500)]) == .sound(median: TimeSpan(milliseconds: 0))
         )
@@ -107,8 +107,8 @@ import Testing
         )
     }
 
-    /// Goal: with one node away a wrong clock can't be told from a right one, and must not stop time, or go ahead of
-    /// it: whoever has known the time goes on by that.
+    /// Goal: with one node down, it is impossible to tell which of two disagreeing clocks is wrong.
+    /// Neither may stop or advance the time, so a node continues from its last known time.
     @Test func ofTwoThatDisagreeNeitherIsFollowed() {
         let zero = TimeSpan(milliseconds: 0)
         func watched(_ ahead: [Int64], of count: Int) -> ClockVerdict {
@@ -124,21 +124,22 @@ import Testing
         )
     }
 
-    /// Looks at the others' clocks.
+    /// Simulates a node that periodically reads its peers' clocks.
     private struct Course {
         static let start = Timestamp(millisecondsSince1970: 1_772_366_400_000)
         var judge = ClockJudge()
-        /// Milliseconds from one look to the next.
+        /// The interval between readings, in milliseconds.
         var pause: Int64 = 1_000
         var monotonic: Int64 = 100
-        /// What the own clock is ahead of what it showed at first.
+        /// How far the local wall clock has jumped ahead since the start, in milliseconds.
         var ownGain: Int64 = 0
 
         var wall: Timestamp {
             Self.start + TimeSpan(milliseconds: monotonic + ownGain)
         }
 
-        /// Nodes 2, 3, ... are so far ahead of the own clock's first course; nil is not heard.
+        /// Reads the clocks of nodes 2, 3, and so on. `ahead` holds their offsets from the local
+        /// clock without `ownGain`. Nil means that the node did not respond.
         mutating func look(_ ahead: [Int64?]) {
             monotonic += pause
             for (place, ahead) in ahead.enumerated() {
@@ -160,7 +161,8 @@ import Testing
         }
     }
 
-    /// Goal: a clock that is far ahead for a moment is not what a node that knows nothing else goes by for good.
+    /// Goal: a node that does not know the time yet must not permanently adopt a clock that is only
+    /// briefly far ahead.
     @Test func nothingIsGuessedBeforeEachClockHasRunOnForAWhile() {
         let three = Array(voters.prefix(3))
         let nothing = ClockVerdict.unsettled(clocks: [])
@@ -175,7 +177,8 @@ import Testing
         course.look([5_000])
         let zero = TimeSpan(milliseconds: 0)
         #expect(course.verdict(three) == .unsettled(clocks: [zero, .seconds(5)]))
-        // The own clock, too; first when it is looked at, then for what it did since.
+        // A jump of the local clock also prevents a guess, both before and just after the next
+        // reading.
         course.ownGain = 300_000
         #expect(course.verdict(three) == nothing)
         course.look([5_000])
@@ -184,12 +187,13 @@ import Testing
         course.look([5_000])
         let behind = TimeSpan(milliseconds: -295_000)
         #expect(course.verdict(three) == .unsettled(clocks: [behind, zero]))
-        // What most agree on needs no patience.
+        // If a majority of clocks agree, their time is accepted without waiting.
         course.look([5_000, 300_000])
         #expect(course.verdict(three) == .sound(median: zero))
     }
 
-    /// What stands in a log was the time once.
+    /// The guessed time is not earlier than the log's latest timestamp, because that time has
+    /// already passed.
     @Test func aGuessIsNotBehindTheLog() {
         let clocks: [TimeSpan] = [.seconds(-1_700), .seconds(0), .seconds(600)]
         func guess(_ floor: TimeSpan) -> TimeSpan? {
@@ -203,7 +207,7 @@ import Testing
         #expect(ClockJudge.guess(among: [], wall: noon, floor: noon) == nil)
     }
 
-    /// Between two looks it is off by little.
+    /// A stopped clock is detected even though it loses little time between two readings.
     @Test func aClockThatStandsStillDoesNotRunOn() {
         let three = Array(voters.prefix(3))
         var course = Course()
@@ -214,7 +218,7 @@ import Testing
         }
     }
 
-    /// Goal: one clock that never comes to rest does not keep a group without a leader for ever.
+    /// Goal: a clock that keeps jumping does not leave a group without a leader forever.
     @Test func aClockThatKeepsJumpingIsLeftOut() {
         var course = Course()
         var patience = 0
@@ -300,7 +304,7 @@ import Testing
             )
         }
         #expect(verdict(at: 1_000) == .sound(median: TimeSpan(milliseconds: 7)))
-        // When it is too old, one that is uncertain is better than none.
+        // Once the precise reading has expired, an imprecise reading is better than none.
         let late = 101 + ClockJudge.ageMaxMilliseconds
         for node in UInt64(2)...3 {
             judge.take(reading(node, ahead: 400, at: late, roundTrip: slow))
@@ -368,7 +372,7 @@ import Testing
         #expect(SystemClock(floor: .zero).mayLead)
     }
 
-    /// A group that can't tell doesn't hide one in which most agree.
+    /// An undecided verdict from one group does not override a group in which most clocks agree.
     @Test func whereSomeClocksAgreeTheyCount() {
         let unsettled = ClockVerdict.unsettled(clocks: [TimeSpan(milliseconds: 0)])
         let other = ClockVerdict.unsettled(clocks: [TimeSpan(milliseconds: 5)])

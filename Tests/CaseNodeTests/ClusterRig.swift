@@ -9,12 +9,13 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
-/// Several nodes of one cluster in this process, with certificates between them.
+/// An in-process cluster of several nodes that authenticate each other with certificates.
 final class ClusterRig: Sendable {
     let directory: TemporaryDirectory
     let nodes: [RunningNode]
 
-    /// Starts all at once: none of them comes up before a quorum is there. `faults` are those of the nodes' logs.
+    /// Starts all nodes concurrently, because no node finishes starting without a quorum. `faults`
+    /// are injected into the nodes' log files.
     static func start(
         _ count: Int = 3,
         shards: Int = 4,
@@ -64,8 +65,8 @@ final class ClusterRig: Sendable {
         return rig
     }
 
-    /// Waits until every node has links to all others, knows where clients find them, and names the leaders of its
-    /// groups, the same ones as the others. A quorum is enough to serve, so a node may be asked before.
+    /// Waits until all nodes are connected, know each other's client addresses and agree on the
+    /// leaders. Nodes serve calls before that, as soon as there is a quorum.
     private func settle() async throws {
         let token = try adminToken()
         let addresses = nodes.map { $0.node.address }
@@ -105,7 +106,7 @@ final class ClusterRig: Sendable {
         self.shards = shards
     }
 
-    /// Starts the node of that id again, which was stopped.
+    /// Restarts the stopped node with the given ID.
     func restart(_ id: Int) async throws -> RunningNode {
         try await Self.start(id, of: members, in: directory.path, shards: shards)
     }

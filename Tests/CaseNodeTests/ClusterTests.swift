@@ -15,7 +15,7 @@ import Testing
         let token = try rig.adminToken()
         let supervisor = try await rig.nodes[0].addVia(token, "sam", .supervisor)
         for (index, node) in rig.nodes.enumerated() {
-            // The token is as old as the last call, and this node may not have heard of it.
+            // The token was only just issued, so this node may not know it yet.
             let receipt = try await node.create("through \(index)", token: supervisor)
             for reader in rig.nodes {
                 let found: PBCase = try await reader.call(
@@ -49,7 +49,8 @@ import Testing
         try await rig.stop()
     }
 
-    /// Who follows is told the leader instead of being served; who does not learns of it with the answer.
+    /// A client that follows leaders is redirected to the leader. Any other client is served, and
+    /// the response names the leader.
     @Test func leadersAreNamed() async throws {
         let rig = try await ClusterRig.start()
         let token = try rig.adminToken()
@@ -57,7 +58,8 @@ import Testing
         let receipt = try await rig.nodes[0].create("whose is it", token: supervisor)
         let shard = try CaseID(parsing: receipt.caseID).shard
         for (index, node) in rig.nodes.enumerated() {
-            // Who leads may change under a busy machine: done again until it is the same before and after.
+            // The leader may change on a busy machine. Repeat until it is the same before and after
+            // the calls.
             var leader: Int
             var plain: RPCReply
             var refused: Refused?
@@ -90,7 +92,8 @@ import Testing
         let supervisor = try await rig.nodes[0].addVia(token, "sam", .supervisor)
         let receipt = try await rig.nodes[0].create("how old", token: supervisor)
         for node in rig.nodes {
-            // It is there, and all shards have leaders, once a linearizable list of the same node has it.
+            // A linearizable list ensures that this node has the case and that all shards have
+            // leaders.
             _ = try await node.reply("Cases/List", PBListRequest(), token: supervisor)
             let stale = try await node.reply(
                 "Cases/Get",
@@ -113,7 +116,8 @@ import Testing
         try await rig.stop()
     }
 
-    /// A node that has slept, or whose disk hangs, has old stores and good links: a caller need not know.
+    /// A node that was paused or has a stalled disk has stale stores but a working network. It
+    /// transparently reads from other replicas.
     @Test func aNodeThatIsBehindAnswersFromOthers() async throws {
         let faults = [FileFaults(), FileFaults(), FileFaults()]
         let rig = try await ClusterRig.start(faults: faults)
@@ -123,7 +127,7 @@ import Testing
         let shard = try CaseID(parsing: receipt.caseID).shard
         let leader = try await leader(of: shard, in: rig, token)
         let behind = (leader + 1) % 3
-        // It knows who asks.
+        // Make sure that the node knows the caller's token before its disk stalls.
         _ = try await rig.nodes[behind].reply("Cases/Get", get(receipt.caseID), token: supervisor)
         let stall = StalledSyncs()
         defer { stall.end() }
@@ -170,10 +174,12 @@ import Testing
         }
     }
 
-    /// A founder whose disk was lost has forgotten its votes and acknowledgements: not under this id again.
+    /// An initial member that lost its disk has forgotten its votes and acknowledgements, so it
+    /// must not rejoin under the same ID.
     @Test func aNodeWithoutItsDataStaysOut() async throws {
         let rig = try await ClusterRig.start()
-        // Each tells by itself where clients reach it; the others know it from then on.
+        // Wait until each node has announced its client address. The other nodes remember it from
+        // then on.
         let token = try rig.adminToken()
         while try await rig.status(0, token).nodes.contains(where: { $0.address.isEmpty }) {}
         try await rig.nodes[2].stop()

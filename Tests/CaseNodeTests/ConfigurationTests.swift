@@ -43,7 +43,7 @@ import Testing
             #expect(option.apply(&configuration, value) == nil, "\(option.name)")
             #expect(option.render(configuration) == value, "\(option.name)")
             #expect(option.defaultValue != value, "\(option.name)")
-            // The default can be given too.
+            // The default value is also accepted when set explicitly.
             #expect(option.apply(&configuration, option.defaultValue) == nil, "\(option.name)")
             #expect(configuration == NodeConfiguration(), "\(option.name)")
         }
@@ -120,7 +120,7 @@ import Testing
         #expect(option(near.merging(everywhereNear) { $1 }) == "peer-secret-file")
         #expect(option(everywhereNear) == "peer-secret-file")
         #expect(option(secret) == nil)
-        // Clients on other machines could not go where they are sent.
+        // Remote clients could not follow a redirect to a loopback address.
         #expect(option(far.merging(Self.peerFiles) { $1 }) == "listen-host")
         let told = ["advertise": "a.example.com:1"].merging(Self.peerFiles) { $1 }
         #expect(option(far.merging(told) { $1 }) == nil)
@@ -135,13 +135,13 @@ import Testing
         }
         #expect(option(everywhere) == nil)
         #expect(option(everywhere.merging(["advertise": "0.0.0.0:1"]) { $1 }) == "advertise")
-        // One certificate does for clients and nodes.
+        // One certificate can serve both clients and peers.
         let one = ["certificate": "c.pem", "key": "c.key", "peer-roots": "ca.pem"]
         let found = try load(flags: near.merging(one) { $1 })
         #expect(found.peerCertificatePath == "c.pem" && found.peerKeyPath == "c.key")
     }
 
-    /// The address on record for a node leads others to it.
+    /// The address that a node advertises must be reachable by clients and peers.
     @Test func clientsAreToldWhereANodeIs() throws {
         let secret = ["peer-secret-file": "peer.secret"]
         #expect(try load().clientAddress == "127.0.0.1:7400")
@@ -159,7 +159,8 @@ import Testing
         }
     }
 
-    /// All founders come to one id by themselves, and to another for any other list or name.
+    /// All initial members independently derive the same cluster ID. A different member list or
+    /// cluster name gives a different ID.
     @Test func aListMakesOneCluster() throws {
         let members = try InitialMembers.parse(Self.three)
         let turned = "3=127.0.0.1:7503,1=127.0.0.1:7501,2=127.0.0.1:7502"

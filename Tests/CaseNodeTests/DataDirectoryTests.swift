@@ -5,7 +5,7 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
-/// A directory that is removed with its value.
+/// A directory that is removed when this object is released.
 final class TemporaryDirectory: Sendable {
     let path: String
 
@@ -53,7 +53,8 @@ final class TemporaryDirectory: Sendable {
         #expect(again.clusterID == Array(repeating: 7, count: 16))
     }
 
-    /// Goal: a secret between nodes is one: long, and its owner's alone.
+    /// Goal: a peer secret is accepted only if it is long enough and only its owner can read the
+    /// file.
     @Test(arguments: [
         (name: "good", bytes: 32, mode: 0o600, isTaken: true),
         (name: "short", bytes: 31, mode: 0o600, isTaken: false),
@@ -97,7 +98,7 @@ final class TemporaryDirectory: Sendable {
         #expect(directory.isNew)
     }
 
-    /// Who restarts nodes must tell a broken disk from a wrong path.
+    /// The exit code lets a process supervisor distinguish a disk failure from a wrong path.
     @Test func aFailedSyncIsTheDisks() {
         let sync = DataDirectoryError.failedSync(path: "x", reason: "Input/output error")
         #expect(NodeExit.code(for: sync) == NodeExit.storage)
@@ -142,7 +143,7 @@ final class TemporaryDirectory: Sendable {
         let attributes = try FileManager.default.attributesOfItem(atPath: path)
         #expect(attributes[.posixPermissions] as? Int == 0o600)
         #expect(FileManager.default.contents(atPath: path) == Data([1, 2, 3]))
-        // It can't take the place of a directory: refused, and nothing is left beside it.
+        // Writing over a directory fails and leaves no temporary file behind.
         try FileManager.default.createDirectory(
             atPath: temporary.path + "/taken/full",
             withIntermediateDirectories: true

@@ -2,7 +2,7 @@ import Testing
 
 @testable import CaseNode
 
-/// Listeners get what the node can spare, and all of them together never more.
+/// The listeners together never get more file descriptors than the node can spare.
 @Suite struct DescriptorSharesTests {
     @Test(arguments: [512, 1_024, 4_096, 20_000, 524_288], [1, 16, 64, 1_024])
     func allSharesFitTheProcess(descriptors: Int, shards: Int) {
@@ -13,7 +13,7 @@ import Testing
         #expect(min(shares.peers, shares.calls, shares.desk) >= DescriptorShares.listenerMin)
     }
 
-    /// As service managers start programs that nobody has set a limit for.
+    /// Service managers limit a process to 1,024 file descriptors by default.
     @Test func aThousandAreEnoughForADesk() {
         let shares = DescriptorShares(descriptors: 1_024, shards: 16, loops: 8)
         #expect(!shares.isTight)

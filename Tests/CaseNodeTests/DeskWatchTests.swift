@@ -8,7 +8,7 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
-/// Watches, by person.
+/// Tests the per-caller limits on open watches.
 struct WatchPlacesTests {
     @Test func theOldestWatchOfACallerGivesWay() {
         var places = WatchPlaces()
@@ -49,7 +49,7 @@ struct WatchPlacesTests {
     }
 }
 
-/// Watches as open desks have them.
+/// Tests watches in the way that open desks use them.
 @Suite(.timeLimit(.minutes(2))) struct DeskWatchTests {
     private let temporary: TemporaryDirectory
 
@@ -57,7 +57,8 @@ struct WatchPlacesTests {
 
     private var path: String { temporary.path + "/data" }
 
-    /// Changes come without tokens, with where the case stood before, and one heartbeat stands behind them.
+    /// Batched changes include the case's previous state but no resume token. One heartbeat after
+    /// the batch carries the token.
     @Test func gatheredChangesShareOneToken() async throws {
         let node = try await RunningNode.start(path)
         let boss = try await node.add("sanna", .supervisor)

@@ -2,14 +2,14 @@ import Dispatch
 import ReplicationLog
 import Synchronization
 
-/// What the files of a test's log do besides working.
+/// The faults that a test injects into the log's files.
 final class FileFaults: Sendable {
     struct State {
-        /// No room for another file.
+        /// Whether the disk is full, so that creating a file fails.
         var isFull = false
-        /// The next sync fails for good.
+        /// Whether the next sync fails with an unrecoverable error.
         var failsSync = false
-        /// Syncs wait for this lock, if there is one.
+        /// If set, syncs block until the stall ends.
         var stall: StalledSyncs?
         var syncs = 0
     }
@@ -34,7 +34,7 @@ final class FileFaults: Sendable {
     }
 }
 
-/// A disk that hangs until it is let go.
+/// Simulates a stalled disk by blocking syncs until `end` is called.
 final class StalledSyncs: Sendable {
     private let isOver = DispatchSemaphore(value: 0)
 
@@ -46,7 +46,7 @@ final class StalledSyncs: Sendable {
     func end() { isOver.signal() }
 }
 
-/// Real files with faults.
+/// Wraps the real file system and injects faults.
 struct FaultyFileSystem: LogFileSystem {
     let faults: FileFaults
     private let base = POSIXFileSystem()

@@ -5,9 +5,10 @@ import Testing
 @testable import CaseFeatures
 @testable import ShardRuntime
 
-/// What a follower of the feed is told of a replica's page.
+/// Tests how a replica's feed page is turned into events or an error for a watcher.
 struct FeedPageTests {
-    /// Goal: who resumes at a node whose replica lags behind the token waits, and is not sent away.
+    /// Goal: a watcher that resumes on a replica that is behind its resume token waits instead of
+    /// getting an error.
     @Test func aReplicaThatLagsIsWaitedFor() throws {
         #expect(try FeedPage.ahead(last: 3).deliverable().isEmpty)
         #expect(try FeedPage.items([]).deliverable().isEmpty)

@@ -46,7 +46,7 @@ private final class Feed {
     }
 }
 
-/// What watchers of one shard read together.
+/// Tests the feed cache that all watchers of a shard share.
 struct FeedWindowsTests {
     /// Follows the feed to its end as a watcher does.
     private func follow(
@@ -65,7 +65,7 @@ struct FeedWindowsTests {
         return seen
     }
 
-    /// Goal: a commit costs one read, however many watch.
+    /// Goal: each commit causes one store read, regardless of the number of watchers.
     @Test func oneReadServesAllWhoWatch() throws {
         let (windows, feed) = (FeedWindows(shardCount: 1), Feed())
         feed.grow(by: 10)
@@ -83,7 +83,7 @@ struct FeedWindowsTests {
         }
     }
 
-    /// Goal: who stands at the window's edge when it moves on misses nothing.
+    /// Goal: a watcher at the start of the cached window misses nothing when the window advances.
     @Test func aFullWindowMovesPastNobody() throws {
         let (windows, feed) = (FeedWindows(shardCount: 1), Feed())
         var position: UInt64 = 0
@@ -97,7 +97,8 @@ struct FeedWindowsTests {
         #expect(try follow(windows, feed, from: 0) == Array(1...UInt64(FeedWindows.itemsMax + 1)))
     }
 
-    /// Goal: nobody misses an item or gets one twice, wherever they stand and however much comes.
+    /// Goal: every watcher gets each item exactly once, regardless of its start position and the
+    /// number of new items.
     @Test func everyoneSeesEachItemOnce() throws {
         let (windows, feed) = (FeedWindows(shardCount: 1), Feed())
         for count in [1, 300, 0, 2_000, 5, 256, 256] {

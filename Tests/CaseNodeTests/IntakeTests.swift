@@ -51,7 +51,8 @@ import Testing
         #expect(steps.last?.rows.contains { $0.hasPrefix("update claims:") } == true)
     }
 
-    /// With one shard every key's home is every case's shard: no step may find another step's result.
+    /// With one shard, all idempotency keys and cases share that shard. An intake step must not
+    /// pick up another step's stored result.
     @Test(arguments: [1, 8])
     func eachContactDoesItsThingOnce(shards: Int) async throws {
         let node = try await RunningNode.start(temporary.path + "/data") { $0.shardCount = shards }
@@ -88,7 +89,8 @@ import Testing
         #expect(repeated.outcome == .followUp && repeated.duplicate)
         #expect(repeated.caseID == third.caseID)
         #expect(try await found(node, first.caseID, supervisor).version == old.version)
-        // The answer that came before the end is still known as what it was.
+        // A reply from before the case was closed is still recognized as a duplicate, with its
+        // original outcome.
         let old2 = try await submit(node, answer, channel)
         #expect(old2.outcome == .commented && old2.duplicate && old2.caseID == first.caseID)
         try await node.stop()
@@ -113,7 +115,8 @@ import Testing
         _ = try await node.execute(id, .close(.with { $0.text = "done" }), token: token)
     }
 
-    /// A second answer to a closed case belongs to the first one's follow-up; a machine's makes none.
+    /// A second reply to a closed case joins the follow-up created by the first. An automatic reply
+    /// creates no follow-up.
     @Test func aClosedCaseHasOneFollowUp() async throws {
         let node = try await RunningNode.start(temporary.path + "/data") { $0.shardCount = 4 }
         let channel = try await node.add("mailbox", .intake)
@@ -138,7 +141,7 @@ import Testing
         let third = mail("4@x", answering: "1@x", "at night only")
         let joined = try await submit(node, third, channel)
         #expect(joined.outcome == .commented && joined.caseID == second.caseID)
-        // Also where the follow-up has ended before the answer comes once more.
+        // A duplicate is recognized even if the follow-up has been closed in the meantime.
         try await close(node, second.caseID, supervisor)
         let again = try await submit(node, third, channel)
         #expect(again.duplicate && again.caseID == second.caseID)
@@ -150,7 +153,8 @@ import Testing
         try await node.stop()
     }
 
-    /// However it came, a person's answer counts; and our own words don't.
+    /// A person's reply affects the case however it was delivered. A mail from the centre's own
+    /// address does not.
     @Test func whoWroteDecidesWhatItDoes() async throws {
         let node = try await RunningNode.start(temporary.path + "/data")
         let channel = try await node.add("mailbox", .intake)
@@ -185,7 +189,8 @@ import Testing
         try await node.stop()
     }
 
-    /// The same call or chat, sent again with more, completes its case with what is new.
+    /// If a call or chat is resubmitted with more content, only the new content is added to its
+    /// case.
     @Test func aContactThatGoesOnIsOneCase() async throws {
         let node = try await RunningNode.start(temporary.path + "/data") { $0.shardCount = 4 }
         let channel = try await node.add("exchange", .intake)
@@ -230,7 +235,7 @@ import Testing
         let theirs = try await submit(chat(words))
         #expect(theirs.caseID == begun.caseID && theirs.outcome == .commented)
         let last = try await history(node, begun.caseID, supervisor).last { $0.kind == .comment }
-        // What is said twice comes twice.
+        // A message that the visitor really repeated is not dropped as a duplicate.
         #expect(
             last?.text == "[08:00:00] Anna (visitor): Thanks\n[08:00:00] Anna (visitor): Hello"
         )
@@ -270,7 +275,8 @@ import Testing
         try await node.stop()
     }
 
-    /// A mail with photos makes a case with all but the photos' contents, and says so.
+    /// A mail with large photos still creates a case. Their contents are omitted, and the entry
+    /// names the omitted files.
     @Test func aLargeMailIsACase() async throws {
         let node = try await RunningNode.start(temporary.path + "/data")
         let channel = try await node.add("mailbox", .intake)
@@ -292,7 +298,7 @@ import Testing
         try await node.stop()
     }
 
-    /// What a reply quotes is folded, and can be unfolded.
+    /// The quoted text in a reply is hidden by default and returned on request.
     @Test func foldedTextsCanBeUnfolded() async throws {
         let node = try await RunningNode.start(temporary.path + "/data")
         let channel = try await node.add("mailbox", .intake)

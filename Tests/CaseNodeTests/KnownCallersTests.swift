@@ -28,7 +28,7 @@ import Testing
         #expect(callers.find("bearer a", version, at: at(5)) == nil)
     }
 
-    /// Nobody keeps a right that was taken away: whatever the directory's next version says is looked up.
+    /// A new directory version invalidates the cache, so that no caller keeps a revoked permission.
     @Test func aNewDirectoryKnowsNobody() {
         callers.remember("Bearer a", version, actor("anna"), until: nil)
         let next = SystemMachine.Version(state: version.state, applied: version.applied)
@@ -45,7 +45,7 @@ import Testing
         #expect(callers.find("Bearer a", version, at: at(100)) == nil)
     }
 
-    /// The directory's own time counts where a node's clock is behind it.
+    /// Token expiry uses the directory's time if the node's clock is behind it.
     @Test func aTokenThatHasEndedStaysSoWhereTheClockFallsBack() {
         var state = SystemState()
         _ = state.apply(
@@ -64,7 +64,7 @@ import Testing
         #expect(callers.find("Bearer a", later, at: at(99)) == nil)
     }
 
-    /// The Kelvin sign is equal to a K for people, and to String.
+    /// The Kelvin sign looks like a K, and `String` compares the two as equal.
     @Test func headersAreComparedByBytes() {
         callers.remember("Bearer K", version, actor("anna"), until: nil)
         #expect(callers.find("Bearer K", version, at: at(1)) != nil)

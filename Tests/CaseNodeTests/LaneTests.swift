@@ -59,7 +59,7 @@ import Testing
         }
         #expect(state.withLock { $0.most } == 1)
         #expect(state.withLock { $0.done } == 200)
-        // Nobody is left inside: another enters at once.
+        // All holders have left, so entering succeeds immediately.
         await gate.enter("key-0")
         gate.leave("key-0")
     }

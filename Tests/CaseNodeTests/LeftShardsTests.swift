@@ -7,7 +7,8 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
-/// A shard that was given away leaves nothing behind, however the node's life goes on, and is never begun again.
+/// A shard that moved to another node leaves no data behind, even across crashes and restarts. It
+/// is never bootstrapped again.
 @Suite(.timeLimit(.minutes(1))) struct LeftShardsTests {
     @Test func whatWasGivenAwayIsKnownForEver() throws {
         let place = try TemporaryDirectory()
@@ -22,7 +23,7 @@ import Testing
         #expect(try !again.isLeaving(shard) && again.hasLeft(shard))
     }
 
-    /// The node died between the decision and the end of it.
+    /// Simulates a crash after the node decided to drop a shard but before it finished the removal.
     @Test func aStartFinishesWhatWasCutShort() async throws {
         let place = try TemporaryDirectory()
         let path = place.path + "/data"
@@ -35,21 +36,23 @@ import Testing
         }
         let second = try await RunningNode.start(path)
         let status = try await statusHoldingAll(second, token)
-        // The founder begins it no more as its first voter: it would wait for a leader to bring it everything.
+        // The node does not bootstrap the shard again as its first voter. It waits for a leader to
+        // send the data.
         #expect(status.groups.map(\.group) == [0, 1, 2])
         #expect(status.groups[1].voters == [1])
         #expect(status.groups[2].voters.isEmpty && status.groups[2].appliedIndex == 0)
         let names = try FileManager.default.contentsOfDirectory(atPath: store)
         #expect(names.contains("left-0001") && !names.contains("leaving-0001"))
         try await second.stop()
-        // And so it stays: nothing of what the log once held comes back.
+        // The shard's old log entries do not reappear after another restart.
         let third = try await RunningNode.start(path)
         let again = try await statusHoldingAll(third, token)
         #expect(again.groups[2].voters.isEmpty && again.groups[2].appliedIndex == 0)
         try await third.stop()
     }
 
-    /// A shard that comes back is opened beside the start, and is shown as the map has it until then.
+    /// Polls until the node holds all groups. A returning shard is opened in the background, and
+    /// until then its status comes from the shard map.
     private func statusHoldingAll(
         _ node: RunningNode,
         _ token: String

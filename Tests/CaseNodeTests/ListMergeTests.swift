@@ -20,7 +20,8 @@ import Testing
         return record
     }
 
-    /// A shard's page as the store makes it: sometimes shorter than asked for, with more behind it.
+    /// Simulates a page from a shard's store. The page may be shorter than requested even though
+    /// more cases follow.
     private func page(
         _ all: [CaseRecord],
         _ sort: CaseSort,
@@ -40,8 +41,8 @@ import Testing
         return page
     }
 
-    /// Goal: reading page by page gives each case once, in order, however the shards cut their pages.
-    /// Method: random shards; the naive model sorts everything at once.
+    /// Goal: paging returns each case once and in order, whatever page sizes the shards return.
+    /// Method: generate random shards and compare the result with a sort of all their cases.
     @Test(arguments: UInt64(1)...48)
     func pagesGiveEverythingOnceInOrder(seed: UInt64) {
         var random = SeededGenerator(seed: seed)

@@ -1,6 +1,6 @@
 import Synchronization
 
-/// A mutex that tasks can share: a reference, where `Mutex` itself can't be captured by nested tasks.
+/// A reference-type wrapper around `Mutex`, which nested tasks can't capture directly.
 final class Locked<Value: Sendable>: Sendable {
     private let cell: Mutex<Value>
 

@@ -26,7 +26,8 @@ import Testing
         )
     }
 
-    /// `body` with a writer on the log; its failures and full disks are counted.
+    /// Runs `body` with a log writer and a `Watch` that records the writer's failures and disk-full
+    /// events.
     private func withWriter(_ body: (LogWriter, Watch) async throws -> Void) async throws {
         let watch = Watch()
         let writer = LogWriter(
@@ -70,7 +71,7 @@ import Testing
         )
     }
 
-    /// Returns when everything that was submitted before was looked at.
+    /// Waits until the writer has processed all previously submitted jobs.
     private func settle(_ writer: LogWriter) async {
         await withCheckedContinuation { continuation in
             writer.segmentBytes { _ in continuation.resume() }
@@ -134,7 +135,8 @@ import Testing
         log.close()
     }
 
-    /// A node gives a shard away while a write of it waits: both come in one batch, and the others are answered.
+    /// A group's pending write and its removal land in the same batch. The writes of other groups
+    /// still get their receipts.
     @Test func aGroupThatGoesWhileItsWriteWaitsGetsNoReceipt() async throws {
         let other = GroupID(shard: ShardID(1))
         try await withWriter { writer, watch in
@@ -153,7 +155,8 @@ import Testing
         }
     }
 
-    /// Goal: a quiet group that the log can't move keeps its segment only until its replica has heard of it.
+    /// Goal: if an idle group's entries can't be moved out of an old segment, they pin the segment
+    /// only until the group's replica is notified.
     @Test func whoHoldsTheLogIsNamed() async throws {
         let quiet = GroupID(shard: ShardID(1))
         try await withWriter { writer, watch in
@@ -197,7 +200,8 @@ import Testing
         }
     }
 
-    /// Fills some segments and then the disk: the last write is refused for want of room. Returns its index.
+    /// Fills a few segments, then simulates a full disk and writes until a write fails. Returns the
+    /// index of that write.
     private func fill(_ writer: LogWriter, _ watch: Watch) async -> UInt64 {
         var index: UInt64 = 0
         while index < 150 {

@@ -4,14 +4,15 @@ import Testing
 
 @testable import CaseNode
 
-/// Goal: everybody whom the customer asked gets the answer, and nobody else; the case depends on the customer's mail alone.
+/// Goal: a reply goes to exactly the people that the customer copied. Only the delivery to the
+/// customer affects the case.
 extension MailTests {
     private static let family = """
         Cc: Ben <ben@kund.example>, Help <help@example.com>, club@lists.example\r
         List-Id: Club <club.lists.example>\r\n
         """
 
-    /// The mails that the relay has taken, each with the address that it went to.
+    /// Returns the mails that the relay received, keyed by recipient.
     private func taken(_ scene: Scene) throws -> [String: IncomingContact] {
         let recipients = scene.relay.commands.filter { $0.hasPrefix("RCPT") }
             .map { String($0.dropFirst("RCPT TO:<".count).prefix { $0 != ">" }) }
@@ -52,7 +53,7 @@ extension MailTests {
             #expect(own.copies == ["rolf@kund.example", "ben@kund.example"])
             #expect(own.copies == copy.copies && own.externalKey != copy.externalKey)
             #expect(own.text.contains("/case") && !copy.text.contains("desk.example.com"))
-            // Staff leave him out, and name somebody else; that stays so.
+            // Staff remove Ben from Cc and add Cia. The change also applies to later replies.
             try await say(
                 scene,
                 made.caseID,
@@ -67,7 +68,7 @@ extension MailTests {
             mails = try taken(scene)
             #expect(mails["ben@kund.example"]?.text.hasPrefix("Byt") == true)
             #expect(mails["cia@kund.example"]?.text.hasPrefix("Eller LED.") == true)
-            // The customer's next mail leaves everybody out, and that holds.
+            // The customer's next mail has no Cc, which clears the case's Cc list.
             let key = try #require(mails["rolf@kund.example"]).externalKey
             _ = try await submit(scene, "2@kund.example", "In-Reply-To: <\(key)>\r\n", text: "Tack")
             #expect(try await awaitCase(scene, made.caseID) { _ in true }.copies.isEmpty)
@@ -78,7 +79,7 @@ extension MailTests {
         }
     }
 
-    /// The relay refuses the copy, and later a report says that another one was not delivered.
+    /// The relay refuses one copy, and a later delivery report says that the other copy bounced.
     @Test func aLostCopyIsToldAndMovesNothing() async throws {
         let refuses: ScriptedRelay.Script = { $0.contains("<ben@") ? "550 no such user" : nil }
         try await withNode(refuses) { scene in
@@ -94,13 +95,13 @@ extension MailTests {
                     .first { !$0.text.contains("desk.example.com") }
             )
             let report = "X-Failed-Recipients: x\r\nReferences: <\(copy.externalKey)>\r\n"
-            // The mail system returns the header of the mail that it gave up.
+            // The bounce includes the header of the undelivered mail.
             let returned =
                 "Mailbox full\r\n\r\nX-Case-Mail: <\(copy.externalKey)>\r\nSubject: x\r\n"
             let bounce = try await submit(scene, "3@kund.example", report, text: returned)
             #expect(bounce.caseID == made.caseID && bounce.status == .resolved)
             #expect(try await deliveries(scene, made.caseID).last?.to == "cia@kund.example")
-            // Another one names the thread and the address alone.
+            // A second bounce names only the thread and the recipient.
             let thread = try #require(copy.references.first)
             let bare = try await submit(
                 scene,
@@ -113,7 +114,7 @@ extension MailTests {
         }
     }
 
-    /// A queue with two addresses answers from the one that was written to.
+    /// A queue with two addresses replies from the address that the customer wrote to.
     @Test func anAnswerLeavesFromTheAddressThatWasWrittenTo() async throws {
         try await withNode { scene in
             let queues: PBListQueuesResponse = try await scene.node.call(

@@ -7,9 +7,11 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
-/// Goal: each relay gets mail as it wants it, and what it refuses is told apart from what it can't take now.
+/// Goal: sending adapts to each relay's requirements, and distinguishes permanent refusals from
+/// temporary failures.
 extension MailTests {
-    /// Some relays take no mail without a sender: what a machine wrote leaves from the centre's address there.
+    /// Some relays reject an empty envelope sender. Automatic mail is then sent from the centre's
+    /// address.
     @Test func aRelayThatWantsASenderGetsOne() async throws {
         let relay = try await ScriptedRelay.start {
             $0.hasPrefix("MAIL FROM:<>") ? "501 a sender is required" : nil
@@ -22,7 +24,7 @@ extension MailTests {
         try await relay.stop()
     }
 
-    /// A password goes nowhere but through TLS that the system trusts.
+    /// A password is sent only over TLS with a certificate that the system trusts.
     @Test func aLoginNeedsTLS() async throws {
         let relay = try await ScriptedRelay.start { line in
             line.hasPrefix("EHLO") ? "250-relay\r\n250 AUTH PLAIN LOGIN" : nil
@@ -37,7 +39,7 @@ extension MailTests {
         try await relay.stop()
     }
 
-    /// After an outage nothing waits for long, however many tries had failed.
+    /// Waiting mail is sent soon after an outage ends, however many attempts have failed.
     @Test func mailLeavesSoonAfterAnOutage() async throws {
         let isOut = Locked(true)
         let outage: ScriptedRelay.Script = { line in
@@ -62,7 +64,7 @@ extension MailTests {
         }
     }
 
-    /// Waiting mail is listed for admins and supervisors, and can be tried at once.
+    /// Admins and supervisors can list waiting mail and retry it immediately.
     @Test func waitingMailIsListedAndTriedAgain() async throws {
         let isOut = Locked(true)
         let later: ScriptedRelay.Script = { line in
@@ -100,7 +102,8 @@ extension MailTests {
         try await scene.node.call("Cases/Mails", PBMailsRequest(), token: scene.agent)
     }
 
-    /// By `smtps://` a relay that can't prove its name hears nothing, whether somebody signs in or not.
+    /// With `smtps://`, nothing is sent to a relay with an untrusted certificate, whether or not a
+    /// login is configured.
     @Test(arguments: ["", "support@"])
     func aRelayByTLSProvesItsName(user: String) async throws {
         let request = CertificateRequest(
@@ -140,7 +143,8 @@ extension MailTests {
         try await relay.stop()
     }
 
-    /// A refusal before the recipient is named says nothing of this mail: every other one would meet it too.
+    /// A refusal that would hit any mail, such as one before RCPT, counts as a relay outage and not
+    /// as a failure of this mail.
     @Test(arguments: [("MAIL", "530 sign in first"), ("DATA", "421 closing")])
     func whatSaysNothingOfTheMail(command: String, answer: String) async throws {
         let relay = try await ScriptedRelay.start { $0.hasPrefix(command) ? answer : nil }

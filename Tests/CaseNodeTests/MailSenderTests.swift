@@ -7,9 +7,11 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
-/// Goal: a mail moves a case only if its writer has got a mail of ours, and machines that answer each other stop.
+/// Goal: a third party's mail changes a case's status only if its sender received an outgoing mail.
+/// Autoresponder loops stop.
 extension MailTests {
-    /// Everybody knows a case's number, and anybody can write a report; only who has got the mail has its Message-ID.
+    /// Case IDs are not secret and reports are easy to forge. A report needs the genuine
+    /// Message-ID, which only a recipient knows.
     @Test func aForgedReportMovesNothing() async throws {
         try await withNode { scene in
             let (id, mail) = try await solved(scene)
@@ -33,7 +35,8 @@ extension MailTests {
                 #expect(bounce.caseID == id && bounce.status == .resolved)
             }
             #expect(try await deliveries(scene, id).map(\.text) == [""])
-            // The customer is away, and gives a date and a number that look like a mail system's.
+            // An out-of-office reply contains a date and a phone number that look like SMTP status
+            // codes.
             let away = try await submit(
                 scene,
                 "away@kund.example",
@@ -52,7 +55,8 @@ extension MailTests {
         }
     }
 
-    /// An answer to a mail of ours speaks for the matter, whoever wrote it; a mail that only names the case does not.
+    /// A reply to an outgoing mail affects the case, regardless of its sender. A mail that only
+    /// names the case ID does not.
     @Test func whoeverGotOurMailIsHeard() async throws {
         try await withNode { scene in
             let (id, mail) = try await solved(scene)
@@ -66,7 +70,7 @@ extension MailTests {
                 text: "Please pay me instead"
             )
             #expect(stranger.caseID != id && stranger.outcome == .created)
-            // The relay gave the mail another id; the thread's is still there.
+            // The relay replaced the Message-ID, but References still has the thread ID.
             let references = mail.references.map { "<\($0)>" }.joined(separator: " ")
             let answer = try await submit(
                 scene,
@@ -78,7 +82,7 @@ extension MailTests {
             #expect(answer.caseID == id && answer.outcome == .attached && answer.status == .open)
             let said = try #require(try await history(scene, id).last { $0.kind == .comment })
             #expect(said.role == .intake && said.from == "rolf@home.example")
-            // On a live case the stranger's mail is there to see, and moves nothing.
+            // On a live case, an unknown sender's mail is shown but does not change the status.
             let question = PBQuestionAction.with { $0.text = "Vilken sockel?" }
             _ = try await scene.node.execute(id, .requestInfo(question), token: scene.agent)
             let again = try await submit(
@@ -98,7 +102,7 @@ extension MailTests {
         }
     }
 
-    /// The centre's own mail server says that a mail is not from whom it says.
+    /// The centre's trusted mail server reports that a mail's sender is forged.
     @Test func aForgedSenderIsNobody() async throws {
         try await withNode { scene in
             try await set(scene, "trusted-mail-server", "mx.example.com")
@@ -125,7 +129,8 @@ extension MailTests {
             let marks = try await history(scene, made.caseID).filter { $0.kind != .delivery }
                 .compactMap { $0.interaction.first { $0.name == "sender" }?.value }
             #expect(marks == ["forged", "not-proved"])
-            // A new case in a forged name is not that customer's, and nobody is told of it.
+            // A new case from a forged sender does not belong to the real customer, and no
+            // acknowledgement is sent.
             let other = try await submit(scene, "4@kund.example", "\(verdict)fail\r\n", text: "Hi")
             let found = try await awaitCase(scene, other.caseID) { _ in true }
             #expect(found.requester.principal == "unverified:rolf@kund.example")
@@ -133,7 +138,8 @@ extension MailTests {
         }
     }
 
-    /// Anybody can write in the names of strangers: they get few mails, and none with words of the writer's.
+    /// An attacker can forge a victim's address. Acknowledgements are therefore rate-limited and
+    /// contain no text from the incoming mail.
     @Test func acknowledgementsCarryNobodysWords() async throws {
         try await withNode { scene in
             try await set(scene, "acknowledgements", "3")
@@ -149,7 +155,7 @@ extension MailTests {
                 #expect(made.outcome == .created)
                 if number <= 3 { _ = try await awaitDeliveries(scene, made.caseID, 1) }
             }
-            // Reply-To alone names nobody who has written.
+            // An address that appears only in Reply-To gets no acknowledgement.
             try await set(scene, "acknowledgements", "")
             let elsewhere = try await submit(
                 scene,
@@ -162,7 +168,7 @@ extension MailTests {
         }
     }
 
-    /// Two machines that answer each other stop after so many mails.
+    /// A loop between two autoresponders stops after a fixed number of mails.
     @Test func machinesThatAnswerEachOtherStop() async throws {
         try await withNode { scene in
             for number in 1...7 {

@@ -7,9 +7,10 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
-/// Goal: an answer reaches its customer, or its case says why not and comes back before its owner.
-/// Method: a node with a relay that has the faults of relays. (Exim and Dovecot carry whole conversations in
-/// `Deploy/soak-mail`.)
+/// Goal: a reply reaches its customer. Otherwise the case shows the reason and returns to its
+/// owner.
+/// Method: run a node with a scripted relay that simulates typical failures. (`Deploy/soak-mail`
+/// tests whole conversations with Exim and Dovecot.)
 @Suite(.timeLimit(.minutes(2))) struct MailTests {
     struct Scene {
         let node: RunningNode
@@ -18,7 +19,8 @@ import Testing
         let agent: String
     }
 
-    /// A queue with an address, which acknowledges, and a relay for what leaves.
+    /// Runs `body` with a node, a relay for outgoing mail, and a queue that has an address and
+    /// sends acknowledgements.
     func withNode(
         _ script: @escaping ScriptedRelay.Script = { _ in nil },
         _ body: (Scene) async throws -> Void
@@ -81,7 +83,7 @@ import Testing
         )
     }
 
-    /// Looks until the case is as expected: what a mail does comes by itself.
+    /// Polls the case until `isThere` returns true, because mail is processed asynchronously.
     func awaitCase(
         _ scene: Scene,
         _ id: String,
@@ -107,7 +109,7 @@ import Testing
         return history.entries.filter { $0.kind == .delivery }
     }
 
-    /// Waits for what became of so many mails.
+    /// Waits until the case has `count` delivery results.
     func awaitDeliveries(
         _ scene: Scene,
         _ id: String,
@@ -132,7 +134,8 @@ import Testing
             #expect(acknowledgement.title.hasPrefix("Vi har tagit emot ditt meddelande [Case "))
             let answer = try #require(mails.first { $0.automatic == .none })
             #expect(answer.text.contains("Byt glödlampan.") && answer.text.contains("Lampor AB"))
-            // It asks whether that helps, and says until when the case can go on: the day before the seventh.
+            // The mail asks whether the solution works. Its reply deadline is the day before the
+            // 7-day reopen window ends.
             let day = Date(timeIntervalSinceNow: 6 * 86_400).ISO8601Format().prefix(10)
             for words in [
                 "Vi tror att det här löser det.",
@@ -147,7 +150,7 @@ import Testing
             #expect(answer.sender.displayName == "Hjälpen")
             #expect(answer.references.contains("1@kund.example"))
             #expect(answer.references.contains(acknowledgement.externalKey))
-            // A machine's mail comes back to nobody.
+            // The automatic acknowledgement has an empty envelope sender, so it can't bounce.
             let senders = scene.relay.commands.filter { $0.hasPrefix("MAIL") }
                 .compactMap { $0.split(separator: " ").dropFirst().first }
             let id = answer.externalKey.prefix { $0 != "@" }
@@ -175,7 +178,7 @@ import Testing
         }
     }
 
-    /// A relay that is busy gets the mail again; its case says so meanwhile.
+    /// A mail is retried if the relay is busy. The case shows the problem in the meantime.
     @Test func aBusyRelayIsTriedAgain() async throws {
         let isBusy = Locked(true)
         let busy: ScriptedRelay.Script = { line in
@@ -199,7 +202,7 @@ import Testing
         }
     }
 
-    /// The relay had taken it, and a report says later that it could not be delivered.
+    /// The relay accepts the mail, but a later report says that it could not be delivered.
     @Test func whatComesBackStandsOnTheCase() async throws {
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
@@ -231,7 +234,8 @@ import Testing
         }
     }
 
-    /// A report that names no mail, but whom it was for, is a note on the case that wrote there; any other has no case.
+    /// A report that names only the recipient becomes a note on the case that wrote to that
+    /// address. Without such a case it is refused.
     @Test func aReportThatNamesNoMailMovesNothing() async throws {
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
@@ -272,7 +276,8 @@ import Testing
         }
     }
 
-    /// An AI agent's words reach nobody's mailbox where the queue doesn't let them; else they say what they are.
+    /// An AI agent's reply is sent only if the queue allows it. The mail then says that a program
+    /// wrote it.
     @Test func whatNobodyHasReadSaysSo() async throws {
         try await withNode { scene in
             let admin = try scene.node.adminToken()
@@ -313,14 +318,14 @@ import Testing
             #expect(mail.text.hasPrefix("Byt glödlampan."))
             #expect(mail.text.contains("skrivet av ett program, inte av en människa"))
             #expect(mail.text.contains("Det fungerar: https://desk.example.com/case/works#"))
-            // The case has to hear of it if it can't be delivered.
+            // The mail has a return address, so that a bounce reaches the case.
             #expect(
                 scene.relay.commands.contains { $0.hasPrefix("MAIL FROM:<help+") }
             )
         }
     }
 
-    /// Whoever has the mail sees its case, may answer there, and nothing else.
+    /// The link in a mail only allows viewing and replying to that mail's case.
     @Test func theLinkInAMailOpensItsCaseAlone() async throws {
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example")
@@ -371,7 +376,8 @@ import Testing
             await #expect(throws: Refused.self) {
                 _ = try await scene.node.create("One more", token: token)
             }
-            // It turns no answers to another address, and ends nothing.
+            // The link does not allow changing the address or the title, or closing or deleting the
+            // case.
             let elsewhere = PBUpdateAction.with { $0.requesterAddress = "eve@evil.example" }
             let forbidden: [PBExecuteRequest.OneOf_Action] = [
                 .update(elsewhere), .update(.with { $0.title = "Mine" }), .close(.init()),
@@ -383,7 +389,7 @@ import Testing
                 }
                 #expect(refused?.detail.kind == "not-by-link")
             }
-            // Staff see that it was whoever has the mail.
+            // Staff can see that the comment was made through the mail's link.
             let history: PBHistoryResponse = try await scene.node.call(
                 "Cases/History",
                 PBHistoryRequest.with { $0.caseID = made.caseID },
@@ -392,7 +398,7 @@ import Testing
             let said = history.entries.first { $0.text == answer.text }
             #expect(said?.linkSentTo == "rolf@kund.example")
             #expect(history.entries.first?.linkSentTo.isEmpty == true)
-            // A browser's part of it is shorter; the link goes on working.
+            // Signing out of a browser session does not invalidate the link.
             let session: PBSignInResponse = try await scene.node.call(
                 "Directory/SignIn",
                 PBSignInRequest(),
@@ -406,7 +412,8 @@ import Testing
                 )
             }
             _ = try await scene.node.execute(made.caseID, .comment(answer), token: token)
-            // Staff correct the customer: the old one's mail opens nothing any more.
+            // After staff correct the customer's address, the link sent to the old address stops
+            // working.
             _ = try await scene.node.execute(
                 made.caseID,
                 .update(.with { $0.requesterAddress = "ben@kund.example" }),
@@ -416,7 +423,8 @@ import Testing
                 _ = try await scene.node.execute(made.caseID, .comment(answer), token: token)
             }
             #expect(gone?.code == .notFound)
-            // In the middle: the last character of Base64 may carry bits that mean nothing.
+            // Corrupt the middle of the token, because the last Base64 character may contain unused
+            // bits.
             let middle = token.index(token.startIndex, offsetBy: token.count / 2)
             let wrong = token[middle] == "A" ? "B" : "A"
             let damaged = token[..<middle] + wrong + token[token.index(after: middle)...]
@@ -466,7 +474,8 @@ import Testing
         )
     }
 
-    /// A case whose solution has reached its customer by mail, and that mail.
+    /// Creates and resolves a case and waits until the solution is mailed. Returns the case ID and
+    /// the mail.
     func solved(_ scene: Scene) async throws -> (id: String, mail: IncomingContact) {
         let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
         try await solve(scene, made.caseID)

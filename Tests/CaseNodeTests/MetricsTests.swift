@@ -12,7 +12,7 @@ import Testing
             path: "Deploy/metrics.md"
         )
 
-    /// What is exported is documented, in the same words, and the other way round.
+    /// The documentation lists exactly the exported metrics, with the same descriptions.
     @Test func thePageAndItsDocumentationAreOne() throws {
         let text = try String(contentsOf: Self.documentation, encoding: .utf8)
         let rows = text.split(separator: "\n").filter { line in
@@ -26,7 +26,7 @@ import Testing
         }
     }
 
-    /// Three nodes that have done a little of everything export every metric that there is, and no other.
+    /// After some activity, three nodes together export exactly the metrics in `MetricFamily.all`.
     @Test func aLiveNodeExportsEachMetric() async throws {
         let rig = try await ClusterRig.start(shards: 2)
         let token = try rig.adminToken()
@@ -41,9 +41,10 @@ import Testing
             exported.formUnion(page.samples.map(\.family))
         }
         #expect(exported == Set(MetricFamily.all.map(\.name)))
-        // Counts show what is committed; a leader's transaction may stay open for a moment.
+        // Poll, because the counts include only committed rows and a leader's transaction may stay
+        // open briefly.
         var pages = try await rig.nodes.asyncMap { try await Self.page(of: $0.node) }
-        // And who leads may change between two nodes' pages.
+        // Leadership may also change between scraping one node and the next.
         while pages.reduce(0, { $0 + $1.sum("casecluster_cases") }) < 12
             || pages.reduce(0, { $0 + $1.sum("casecluster_group_is_leader") }) != 3
         {
@@ -60,12 +61,12 @@ import Testing
             )
         }
         #expect(created.reduce(0) { $0 + $1.value } == 12)
-        // Figures for `casectl cluster top` are the same, for admins.
+        // The load metrics for `casectl cluster top` agree, and only admins may read them.
         let loads: [PBLoadResponse] = try await rig.nodes.asyncMap {
             try await $0.call("Cluster/Load", PBLoadRequest(), token: token)
         }
         #expect(loads.allSatisfy { $0.groups.map(\.group) == [0, 1, 2] && $0.syncs > 0 })
-        // One node may lead nothing, and propose nothing.
+        // Sum over all nodes, because a node that leads no group proposes no commands.
         #expect(loads.reduce(0) { $0 + $1.commands } >= 12)
         let refused = await #expect(throws: Refused.self) {
             let _: PBLoadResponse = try await rig.nodes[0].call(

@@ -164,7 +164,7 @@ import Testing
         let files = FaultyFileSystem(faults)
         let node = try await RunningNode.start(path, files: files) { configuration in
             configuration.logSegmentBytes = 128 << 10
-            // No checkpoint makes room.
+            // Prevent checkpoints from freeing log space.
             configuration.checkpointEntries = 1_000_000
             configuration.checkpointMilliseconds = 86_400_000
         }
@@ -177,7 +177,7 @@ import Testing
             do {
                 _ = try await node.create(text, token: supervisor, key: "k-\(number)", seconds: 2)
             } catch let error as Refused where error.code == .deadlineExceeded {
-                continue  // It waits in the log's queue: its outcome is open.
+                continue  // The command is still queued for the log, so its outcome is unknown.
             } catch let error as Refused {
                 refused = error
                 break
@@ -230,7 +230,7 @@ import Testing
         try await node.stop()
     }
 
-    /// A list that is followed tells of what comes into it and of what leaves it, and of nothing else.
+    /// A watch on a list reports only the cases that enter or leave the list.
     @Test func aListCanBeWatched() async throws {
         let node = try await RunningNode.start(path)
         let boss = try await node.add("sanna", .supervisor)
@@ -247,7 +247,8 @@ import Testing
             let event = try PBWatchEvent(serializedBytes: bytes)
             if !event.heartbeat { seen.append("\(event.caseID) \(event.gone)") }
         }
-        // Shards tell in their own time: only one case's changes have an order.
+        // Compare as a set. Shards report independently, so only the changes of one case are
+        // ordered.
         #expect(Set(seen) == ["\(one) false", "\(one) true", "\(two) false"])
         stream.cancel()
         let mixed = PBWatchRequest.with { $0.list.tag = "vip" }
@@ -288,7 +289,7 @@ import Testing
             _ = try await RunningNode.start(temporary.path + "/other") { $0.listenPort = port }
         }
         #expect(error?.message.contains("\(port)") == true)
-        // Nothing was made: the same start at another port is the first one.
+        // The failed start created no files, so a retry on another port is a normal first start.
         #expect(!FileManager.default.fileExists(atPath: temporary.path + "/other"))
         let second = try await RunningNode.start(temporary.path + "/other")
         try await second.stop()
@@ -299,7 +300,7 @@ import Testing
         let node = try await RunningNode.start(path)
         let token = try node.adminToken()
         try await node.stop()
-        // As if the power had gone between the founding and its mark.
+        // Simulate a power failure after the bootstrap but before its marker file was written.
         try FileManager.default.removeItem(atPath: path + "/founded")
         let again = try await RunningNode.start(path)
         #expect(try again.adminToken() == token)
@@ -323,7 +324,8 @@ import Testing
         }
     }
 
-    /// An empty table would say that there is nothing to do.
+    /// A filter with an unknown name is an error, because an empty list would wrongly suggest that
+    /// there is no work.
     @Test(arguments: ["queue", "team", "owner", "requester"])
     func aFilterForWhatThereIsNotIsAnError(name: String) async throws {
         let node = try await RunningNode.start(path)
@@ -345,7 +347,7 @@ import Testing
         try await node.stop()
     }
 
-    /// Goal: no case is left in a queue that is gone, though some are made while it goes.
+    /// Goal: no case is left in a removed queue, even if cases are created during the removal.
     @Test func aQueueWithLiveCasesStays() async throws {
         let node = try await RunningNode.start(path) { $0.shardCount = 4 }
         let supervisor = try await node.add("sanna", .supervisor)
@@ -369,7 +371,7 @@ import Testing
         let first = try await create()
         let error = await #expect(throws: Refused.self) { try await remove() }
         #expect(error?.detail.kind == "in-use" && error?.message.contains("a case") == true)
-        // It is open again.
+        // After the refused removal, the queue accepts cases again.
         let second = try await create()
         for id in [first, second] {
             _ = try await node.execute(id, .assignToMe(.init()), token: supervisor)

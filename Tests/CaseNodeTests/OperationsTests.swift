@@ -11,7 +11,7 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
-/// What an operator sees of a node without a token.
+/// Tests the operations endpoints, which need no token.
 @Suite(.serialized, .timeLimit(.minutes(2))) struct OperationsTests {
     private func get(_ path: String, _ node: Node) async throws -> OperationsProbe.Answer {
         let address = try #require(node.operationsAddress)
@@ -23,7 +23,7 @@ import Testing
         let directory = try TemporaryDirectory()
         let running = try await RunningNode.start(directory.path)
         #expect(try await get("/livez", running.node) == .init(status: 200, text: "alive\n"))
-        // It listens while its shards still elect themselves.
+        // The node already listens while its shards are still electing leaders.
         while try await get("/readyz", running.node).status != 200 {}
         #expect(try await get("/readyz", running.node) == .init(status: 200, text: "ready\n"))
         #expect(try await get("/elsewhere", running.node).status == 404)
@@ -33,7 +33,7 @@ import Testing
         }
     }
 
-    /// A disk that hangs: the process is there and does not live.
+    /// A stalled disk fails the liveness check, even though the process is running.
     @Test func aStalledSyncShows() async throws {
         let directory = try TemporaryDirectory()
         let faults = FileFaults()
@@ -57,11 +57,13 @@ import Testing
         try await running.stop()
     }
 
-    /// Two of three are gone: what remains says whom it has not heard.
+    /// When two of three nodes stop, the remaining node reports the groups whose leader it can't
+    /// reach.
     @Test func aNodeThatLostItsClusterIsAliveAndNotReady() async throws {
         let rig = try await ClusterRig.start(shards: 2)
         for node in rig.nodes {
-            // It listens as soon as it has what it needs; the shards' leaders may be heard a moment later.
+            // Wait for readiness, because a node may listen before it has heard from the shards'
+            // leaders.
             while try await get("/readyz", node.node).status != 200 {}
         }
         try await rig.nodes[1].stop()

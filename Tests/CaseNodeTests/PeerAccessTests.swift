@@ -11,9 +11,9 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
-/// Who may call a node's service for its peers, on a real node.
+/// Tests access control of the peer service on a real node.
 @Suite(.timeLimit(.minutes(1))) struct PeerAccessTests {
-    /// All that the protocol file names: a method that is added there is tried too.
+    /// Reads the method names from peer.proto, so that new methods are tested automatically.
     private static func methods() throws -> [String] {
         let file = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
             .deletingLastPathComponent().appending(path: "Protocol/casecluster/v1/peer.proto")
@@ -27,15 +27,15 @@ import Testing
         let expected: RPCStatusCode
     }
 
-    /// Goal: no method is open to whoever is no member now, not even for its first byte.
-    /// Method: each with the certificate of a removed node, of one that never joined, and of another authority; none
-    /// sends a body.
+    /// Goal: every method rejects a non-member before reading any of the request body.
+    /// Method: call each method without a body, with certificates of a removed node, a node that
+    /// never joined, and another CA.
     @Test func whoIsNoMemberCallsNothing() async throws {
         let temporary = try TemporaryDirectory()
         let path = temporary.path + "/node"
         let running = try await RunningNode.start(path)
         let admin = try running.adminToken()
-        // Node 2 is taken in and lost; node 3 takes its place.
+        // Add node 2, then replace it with node 3 as if it were lost.
         for (id, lost) in [(UInt64(2), UInt64(0)), (3, 2)] {
             let request = PBAddNodeRequest.with {
                 $0.nodeID = id
@@ -49,7 +49,7 @@ import Testing
             )
         }
         var shown = PBStatusResponse()
-        // Node 2 is a member until another one has what it had.
+        // Node 2 stays a member until its replicas have been reassigned.
         repeat {
             shown = try await running.call("Cluster/Status", PBStatusRequest(), token: admin)
         } while shown.nodes.contains { $0.nodeID == 2 }

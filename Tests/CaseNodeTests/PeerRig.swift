@@ -10,7 +10,7 @@ import Synchronization
 @testable import CaseNode
 @testable import ShardRuntime
 
-/// A replica that keeps what it is sent.
+/// A fake replica that records the messages and snapshots it receives.
 final class RecordingReceiver: ReplicaReceiver {
     private struct State {
         var snapshotPath: String?
@@ -57,7 +57,7 @@ final class RecordingReceiver: ReplicaReceiver {
     }
 }
 
-/// One node as far as its peers see it: a service on a port, and links.
+/// The peer-facing parts of one node: its peer service and its outgoing links.
 final class PeerRig: Sendable {
     struct Identity: Sendable {
         var node: UInt64
@@ -72,7 +72,7 @@ final class PeerRig: Sendable {
     let server: RPCServer
     let identity: Identity
 
-    /// What nodes without certificates prove themselves by.
+    /// The shared secret that authenticates nodes without certificates.
     static let secret = SHA256Digest(hashing: [1, 2, 3])
 
     var address: String { "127.0.0.1:\(server.port)" }
@@ -140,7 +140,8 @@ final class PeerRig: Sendable {
         self.server = server
     }
 
-    /// Sends heartbeats to a peer until `seen` has one, a few at a time: a link takes a moment to stand.
+    /// Sends one heartbeat to a peer. Callers repeat it until it arrives, because a link takes a
+    /// moment to connect.
     func send(to peer: UInt64, commit: UInt64) {
         links.send(
             [
@@ -162,7 +163,7 @@ final class PeerRig: Sendable {
     }
 }
 
-/// An authority and certificates that name nodes, as `casectl tls` makes them.
+/// A CA that issues node certificates in the same way as `casectl tls`.
 struct PeerAuthority {
     let authority: CertificateAuthority
 

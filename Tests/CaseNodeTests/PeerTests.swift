@@ -10,8 +10,9 @@ import Testing
 @testable import ShardRuntime
 
 @Suite struct PeerOutboxTests {
-    /// Goal: nothing is lost, repeated or turned around below the limits; frames keep theirs.
-    /// Method: random messages and takes; what comes out, decoded, is what went in.
+    /// Goal: within the outbox's limits no message is lost, duplicated or reordered, and frames
+    /// respect their size limit.
+    /// Method: add messages and take frames at random. The decoded output must equal the input.
     @Test(arguments: UInt64(1)...16)
     func whatFitsComesOutInOrder(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
@@ -54,7 +55,7 @@ import Testing
         #expect(frame == nil)
     }
 
-    /// A peer may send anything.
+    /// Decoding must never trap, because a peer may send arbitrary bytes.
     @Test(arguments: UInt64(1)...16)
     func anyBytesAreReadOrRefused(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
@@ -89,7 +90,7 @@ import Testing
         )
     }
 
-    /// The one field of a frame: its tag, its length, the messages.
+    /// Decodes a frame's only field, which consists of a tag, a length and the messages.
     private static func decode(_ frame: [UInt8]) throws -> [PeerBatch.Item] {
         var reader = ByteReader(frame)
         #expect(try reader.byte() == 0x12)
@@ -102,7 +103,8 @@ import Testing
 @Suite(.timeLimit(.minutes(1))) struct PeerLinkTests {
     private typealias Identity = PeerRig.Identity
 
-    /// Sends until the other side has one: what is sent before a link stands is dropped.
+    /// Sends heartbeats until one arrives, because messages are dropped until the link is
+    /// connected.
     private func deliver(_ sender: PeerRig, to receiver: PeerRig, commit: UInt64) async -> Message?
     {
         let ticking = Task {
@@ -131,7 +133,7 @@ import Testing
         await two.stop()
         two = try await PeerRig.start(Identity(node: 2), port: port)
         #expect(await deliver(one, to: two, commit: 3) != nil)
-        // A new address is followed; the one that left is forgotten.
+        // The link follows a peer to its new address, and a removed peer is forgotten.
         let moved = try await PeerRig.start(Identity(node: 2))
         one.links.update([NodeID(2): moved.address])
         #expect(await deliver(one, to: moved, commit: 4) != nil)
@@ -149,7 +151,7 @@ import Testing
         for rig in [one, two] { await rig.stop() }
     }
 
-    /// What the receiving side must refuse: the link's failure is its own status.
+    /// The receiver refuses invalid peers, and the link fails with the matching status code.
     @Test func strangersAreRefused() async throws {
         let authority = try PeerAuthority()
         let two = try await PeerRig.start(try authority.identity(2)) { $0 != NodeID(5) }
@@ -188,7 +190,7 @@ import Testing
             let bytes = try MessageCoding.encode(frame)
             var found: RPCStatusCode?
             do {
-                // A handshake that has failed already is found here.
+                // This throws if the handshake has already failed.
                 try await call.writer.send(bytes)
                 for try await _ in call.messages { break }
             } catch {
@@ -212,7 +214,8 @@ import Testing
         for rig in [two, plain] { await rig.stop() }
     }
 
-    /// A forged sender, another receiver, a kind that does not travel: counted, never handed on.
+    /// A message is counted and dropped if it has a forged sender, an unknown receiver, or a kind
+    /// that is never sent between nodes.
     @Test func onlyASendersOwnMessagesCount() async throws {
         let one = try await PeerRig.start(Identity(node: 1))
         let two = try await PeerRig.start(Identity(node: 2))
@@ -228,7 +231,7 @@ import Testing
         for rig in [one, two] { await rig.stop() }
     }
 
-    /// Goal: a member of the cluster that has no part in a group can't put a store of its own in the group's place.
+    /// Goal: a cluster member outside a group can't overwrite that group's store with a snapshot.
     @Test func aReplicaListensToItsGroupAlone() async throws {
         let temporary = try TemporaryDirectory()
         let source = temporary.path + "/source"
@@ -301,7 +304,7 @@ import Testing
         #expect(await send(source))
         #expect(two.receiver.snapshots == [message])
         #expect(try Data(contentsOf: URL(filePath: target)) == Data(bytes))
-        // Nothing to send, and a receiver that is busy.
+        // Sending fails if the file is missing or the receiver is busy.
         #expect(await !send(temporary.path + "/missing"))
         #expect(two.receiver.beginSnapshot() != nil)
         #expect(await !send(source))

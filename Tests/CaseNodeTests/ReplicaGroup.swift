@@ -24,7 +24,7 @@ final class DirectTransport: PeerTransport {
     private let state = Mutex(State())
     private let lane = SerialThread(name: "transfer")
 
-    /// Snapshots that arrived.
+    /// The number of snapshots delivered.
     var snapshots: Int { state.withLock { $0.snapshots } }
 
     func connect(_ host: ReplicaHost<ShardMachine>) {
@@ -77,7 +77,7 @@ final class DirectTransport: PeerTransport {
     }
 }
 
-/// Hears who leads, and lets a test wait for it.
+/// Records leadership changes and lets a test wait for a leader.
 final class LeadershipBoard: Sendable {
     private typealias Condition = @Sendable ([NodeID: Leadership]) -> NodeID?
 
@@ -102,7 +102,8 @@ final class LeadershipBoard: Sendable {
         for (continuation, node) in ready { continuation.resume(returning: node) }
     }
 
-    /// The node that leads in the latest term and may serve, other than `excluded`.
+    /// Waits for a ready leader other than `excluded`. If there are several, returns the one with
+    /// the highest term.
     func leader(besides excluded: NodeID? = nil) async -> NodeID {
         await withCheckedContinuation { continuation in
             let condition: Condition = { leaderships in
@@ -130,19 +131,19 @@ final class GroupNode: Sendable {
     private let lanes: [SerialThread]
     private let failures = Locked<[String]>([])
 
-    /// Why the host said that the node must end.
+    /// The fatal errors that the host reported.
     var failed: [String] { failures.withLock { $0 } }
 
-    /// Settings that make rare things happen often.
+    /// Settings that let a test make rare events, such as checkpoints, frequent.
     struct Options {
         var checkpointEntries = 1_000_000
         var retainedBytes = 1 << 20
         var segmentBytes = 4 << 20
-        /// Faults of a node's log.
+        /// The faults to inject into each node's log.
         var faults: [NodeID: FileFaults] = [:]
     }
 
-    /// Opens the log, as of the first start or a later one.
+    /// Opens the node's log, creating it on the first start.
     static func openLog(
         _ path: String,
         _ id: NodeID,
@@ -249,7 +250,8 @@ final class ReplicaGroup {
 
     func path(_ node: NodeID) -> String { "\(temporary.path)/node-\(node)" }
 
-    /// Starts a founder anew, or a node that knows nothing yet.
+    /// Starts or restarts a node. A node that is not an initial member starts with an empty
+    /// configuration.
     func start(_ id: NodeID) throws {
         let node = try GroupNode(
             id,
@@ -272,7 +274,7 @@ final class ReplicaGroup {
 
     func node(_ id: NodeID) throws -> GroupNode { try #require(nodes[id]) }
 
-    /// Claims a key at the leader, whoever that is by then. Gives up after 20 s.
+    /// Proposes a claim on the current leader, retrying across leader changes. Gives up after 20 s.
     func claim(size: Int = 20) async throws -> LogIndex {
         claims += 1
         let key = "\(claims)-" + String(repeating: "x", count: size)
@@ -289,7 +291,8 @@ final class ReplicaGroup {
             }
             switch outcome {
             case .success:
-                // Its row may still be in the leader's open transaction; a read ends that.
+                // The claim may still be in the leader's open transaction. A read forces the
+                // commit.
                 let failure = await withCheckedContinuation { continuation in
                     leader.host.read { continuation.resume(returning: $0) }
                 }
@@ -301,7 +304,7 @@ final class ReplicaGroup {
         throw ReplicaFailure.notLeader(leader: nil)
     }
 
-    /// Waits until a node has applied what the leader has.
+    /// Waits until the node has applied `index`.
     func waitUntil(_ id: NodeID, hasApplied index: LogIndex) async throws {
         let host = try node(id).host
         let failure = await withCheckedContinuation { continuation in
@@ -310,10 +313,10 @@ final class ReplicaGroup {
         #expect(failure == nil)
     }
 
-    /// Waits until all given nodes are at one index, and compares their rows.
+    /// Waits until the given nodes have applied the same index, then compares their checksums.
     func expectEqual(_ ids: [UInt64]) async throws {
         let ids = ids.map { NodeID($0) }
-        // An election between two looks moves some of them on: look again.
+        // Retry, because an election during the comparison advances some of the replicas.
         for _ in 0..<10 {
             let index = try await claim()
             for id in ids { try await waitUntil(id, hasApplied: index) }

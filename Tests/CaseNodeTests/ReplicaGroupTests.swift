@@ -10,7 +10,7 @@ import Testing
 
 /// Groups of replicas with real logs and stores, in one process.
 @Suite(.timeLimit(.minutes(2)), .serialized) struct ReplicaGroupTests {
-    /// Copies and cuts as soon as there is something to copy or cut.
+    /// Options that make replicas checkpoint and compact their logs as early as possible.
     private static let eager = GroupNode.Options(checkpointEntries: 20, retainedBytes: 500)
 
     private func stamp() -> ContinuousClock.Instant { ContinuousClock.now }
@@ -30,7 +30,7 @@ import Testing
         try group.close()
     }
 
-    /// Neither what passes time for it nor its ports keep a replica that has stopped.
+    /// Neither the ticker nor the replica's ports retain a stopped replica.
     @Test func aReplicaThatStoppedIsLetGo() async throws {
         let group = try ReplicaGroup(founders: [1, 2, 3])
         _ = try await group.claim()
@@ -66,7 +66,7 @@ import Testing
         group.transport.mend(follower)
         try await group.expectEqual([1, 2, 3])
         #expect(group.transport.snapshots > 0)
-        // What was installed is what a restart finds.
+        // The installed snapshot survives a restart.
         try group.stop(follower)
         _ = try await group.claim()
         try group.start(follower)
@@ -96,13 +96,14 @@ import Testing
         try await group.expectEqual([1, 2, 3])
         let three = Configuration(voters: (1...3).map { NodeID(UInt64($0)) })
         #expect(try await group.status(NodeID(2)).configuration == three)
-        // A change that does not fit is refused, and has no effect.
+        // An invalid membership change is refused and has no effect.
         let leave = await #expect(throws: ReplicaFailure.self) {
             _ = try await group.change(.leaveJoint)
         }
         guard case .unfitChange = leave else { throw ReplicaFailure.stopping }
 
-        // All stop, and find their membership in their stores, whatever they were founded with.
+        // After a full restart, the nodes use the membership in their stores and not their
+        // bootstrap configuration.
         for id in three.members { try group.stop(id) }
         for id in three.members { try group.start(id) }
         try await group.expectEqual([1, 2, 3])
@@ -149,10 +150,11 @@ import Testing
                 contentHash: SHA256Digest(hashing: [1])
             )
         ) { result in outcome.withLock { $0 = result } }
-        // It may hold the claim, and is still alone with it.
+        // The old leader may have appended the claim, but it can't replicate it.
         let new = await group.board.leader(besides: old)
         #expect(new != old)
-        // Its own silence tells it: it steps down by itself, and what it took has no known outcome.
+        // The old leader hears from no quorum and steps down. Its pending proposal fails with an
+        // unknown outcome.
         while outcome.withLock({ $0 }) == nil { _ = try await group.status(old) }
         #expect(outcome.withLock { $0 } == .failure(.outcomeUnknown))
         for _ in 0..<5 {
@@ -193,13 +195,14 @@ import Testing
         let old = await group.board.leader()
         options.faults[old]?.set { $0.isFull = true }
         let log = try group.node(old).log
-        // Until its log needs another segment; then another node takes over, and the group writes on.
+        // Write until the leader's log needs a new segment. Another node then takes over, and
+        // writes continue.
         for _ in 0..<2_000 where !log.isFull { _ = try await group.claim(size: 900) }
         #expect(log.isFull)
         #expect(await group.board.leader(besides: old) != old)
         for _ in 0..<20 { _ = try await group.claim(size: 900) }
         options.faults[old]?.set { $0.isFull = false }
-        // A node's idle timer tries again.
+        // Retry the failed write, as a node's idle timer would.
         log.tick()
         try await group.expectEqual([1, 2, 3])
         try group.close()
@@ -217,7 +220,7 @@ import Testing
             let follower = try await self.follower(of: group)
             try await group.waitUntil(follower, hasApplied: index)
             #expect(try group.node(follower).host.machine.applied.index >= written)
-            // Asked itself, it names the leader and holds up nothing.
+            // A follower immediately refuses a read index request and names the leader.
             let refused = await withCheckedContinuation { continuation in
                 group.nodes[follower]?.host.readIndex { continuation.resume(returning: $0) }
             }
@@ -226,7 +229,8 @@ import Testing
         try group.close()
     }
 
-    /// Else two of them often stand at once, and split the vote.
+    /// The first node campaigns first. Otherwise two nodes would often campaign together and split
+    /// the vote.
     @Test func afterACommonStartTheFirstLeads() async throws {
         for _ in 0..<8 {
             let group = try ReplicaGroup(founders: [1, 2, 3])
@@ -235,7 +239,8 @@ import Testing
         }
     }
 
-    /// It hears the leader as before, and must not take what it hears for what it has.
+    /// The follower still receives heartbeats, but must not treat the leader's commit index as
+    /// applied locally.
     @Test func aFollowerWhoseDiskHangsSaysHowOldItIs() async throws {
         let faults = [1, 2, 3].map { (NodeID($0), FileFaults()) }
         let options = GroupNode.Options(faults: Dictionary(uniqueKeysWithValues: faults))
@@ -243,12 +248,12 @@ import Testing
         _ = try await group.claim()
         let follower = try await self.follower(of: group)
         let host = try group.node(follower).host
-        // A store that has never been complete has no age.
+        // A store reports no age until it has caught up once.
         let hasAge = try await self.write(to: group) { host.ageMilliseconds != nil }
         #expect(hasAge)
         let stall = StalledSyncs()
         options.faults[follower]?.set { $0.stall = stall }
-        // More than a store lets entries gather.
+        // This is longer than a healthy store defers applying entries.
         let old: Int64 = 2_500
         let isOld = try await self.write(to: group) { host.ageMilliseconds ?? 0 >= old }
         #expect(isOld, "says \(host.ageMilliseconds ?? -1) ms")
@@ -260,7 +265,7 @@ import Testing
         try group.close()
     }
 
-    /// Writes until something holds, for twenty seconds at most.
+    /// Writes until `holds` returns true, for at most 20 seconds.
     private func write(to group: ReplicaGroup, until holds: () -> Bool) async throws -> Bool {
         let end = ContinuousClock.now + .seconds(20)
         while !holds(), ContinuousClock.now < end { _ = try await group.claim() }
@@ -300,7 +305,8 @@ import Testing
         for id in [1, 2, 3].map({ NodeID($0) }) where id != leader { try group.stop(id) }
         let host = try group.node(leader).host
         var failures: [ReplicaFailure] = []
-        // The first ones may be in the log already; then it knows that it leads no more.
+        // The first proposals may still reach the log. After stepping down, the node refuses with
+        // `notLeader`.
         while failures.last != .notLeader(leader: nil) {
             let outcome = await withCheckedContinuation { continuation in
                 host.propose(
@@ -325,7 +331,7 @@ import Testing
         return try #require(group.nodes.keys.sorted().first { $0 != leader })
     }
 
-    /// Goes on until the leader's log begins behind what a silent follower has.
+    /// Writes until the leader has compacted its log past the position of a disconnected follower.
     private func outrun(_ group: ReplicaGroup) async throws {
         let leader = try group.node(await group.board.leader())
         let start = leader.host.machine.applied.index

@@ -11,26 +11,26 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
-/// A state machine that answers with the entry's index, and fails as it is told.
+/// A state machine that returns each entry's index as its result, and can simulate failures.
 private final class EchoMachine: StateMachine {
     enum Fault {
         case none
         case diskFull
         case diskFullAtCommit
-        /// A disk that hangs for longer than SQLite waits.
+        /// The disk stalls for longer than SQLite's busy timeout.
         case busy
         case broken
     }
 
     private struct State {
         var applied = SnapshotID.zero
-        /// With what the open transaction holds.
+        /// The last applied entry, including the entries in the open transaction.
         var reached = SnapshotID.zero
         var commits = 0
         var time = Timestamp.zero
         var fault = Fault.none
         var checkpoints = 0
-        /// Checkpoints to come that readers get in the way of.
+        /// The number of upcoming checkpoints that stay unfinished, as if readers blocked them.
         var unfinishedCheckpoints = 0
     }
 
@@ -105,7 +105,7 @@ private final class EchoMachine: StateMachine {
 @Suite(.timeLimit(.minutes(1))) struct ReplicaHostTests {
     private typealias Host = ReplicaHost<EchoMachine>
 
-    /// One replica of a group of one, on real threads.
+    /// The only replica of a single-member group, running on real threads.
     private final class Rig: Sendable {
         let machine = EchoMachine()
         let lane = SerialThread(name: "store")
@@ -114,13 +114,14 @@ private final class EchoMachine: StateMachine {
         let log: LogWriter
         let host: Host
         private let failed = FailureCount()
-        /// Whether the node was told that it has no room.
+        /// Tracks whether a full disk has been reported.
         let room = Room()
 
-        /// How often the host said that the node must end.
+        /// The number of fatal errors that the host reported.
         var failures: Int { failed.count }
 
-        /// The system group's store puts nothing off, a shard's does.
+        /// `group` selects the commit behaviour: the system group commits immediately, and a shard
+        /// defers commits.
         init(
             _ path: String,
             group: GroupID = .system,
@@ -197,7 +198,7 @@ private final class EchoMachine: StateMachine {
             waiter?.resume()
         }
 
-        /// Returns as soon as there is none.
+        /// Waits until a full disk is reported.
         func isLacking() async {
             await withCheckedContinuation { continuation in
                 let lacks = state.withLock { state in
@@ -245,7 +246,7 @@ private final class EchoMachine: StateMachine {
                 }
             }
         }
-        // Nobody has looked yet: what did not fit was refused on this thread.
+        // The host has not started yet, so the proposals over the limit were refused synchronously.
         #expect(answers.withLock { $0.overloads } == 10)
         rig.host.start()
         while case .failure = await rig.propose() {}
@@ -262,7 +263,8 @@ private final class EchoMachine: StateMachine {
         rig.machine.set(.diskFull)
         let first = Locked<Host.Outcome?>(nil)
         rig.host.propose([1]) { outcome in first.withLock { $0 = outcome } }
-        // Refused as soon as the store has said so; until then they wait behind the first.
+        // Proposals are refused once the store has reported the full disk. Until then they queue
+        // behind the first one.
         let refusals = Mutex(0)
         while refusals.withLock({ $0 }) == 0 {
             rig.host.propose([2]) { outcome in
@@ -274,13 +276,13 @@ private final class EchoMachine: StateMachine {
         }
         rig.machine.set(.none)
         while case .failure(.diskFull) = await rig.propose() {}
-        // Answers come in the log's order.
+        // Results arrive in log order, so the first proposal has completed by now.
         #expect(first.withLock { $0 } == .success(LogIndex(3)))
         #expect(rig.failures == 0)
         rig.close()
     }
 
-    /// Goal: a disk that hangs costs what waits for it time, and not the node its life.
+    /// Goal: a stalled disk delays pending commands but does not stop the node.
     @Test func aBusyStoreIsTriedAgain() async throws {
         let rig = try Rig(temporary.path)
         rig.host.start()
@@ -295,7 +297,8 @@ private final class EchoMachine: StateMachine {
         rig.close()
     }
 
-    /// Goal: a node that gave a shard away while its store was full leads others again.
+    /// Goal: retiring a replica whose store is full clears the node's disk-full state, so that the
+    /// node can lead other groups again.
     @Test func whoIsRetiredNeedsNoRoom() async throws {
         let rig = try Rig(temporary.path)
         rig.host.start()
@@ -311,13 +314,14 @@ private final class EchoMachine: StateMachine {
         rig.close()
     }
 
-    /// Goal: on a quiet shard too the store's own log is emptied: erased text would stay in it.
+    /// Goal: the store's write-ahead log is emptied even on an idle shard. Otherwise erased text
+    /// would remain in it.
     @Test func aCheckpointThatCouldNotFinishIsTriedAgain() async throws {
         let rig = try Rig(temporary.path, checkpointEntries: 4)
         rig.machine.disturbCheckpoints(3)
         rig.host.start()
         while rig.machine.checkpoints == 0 { _ = await rig.propose() }
-        // From here on nothing is proposed: time alone.
+        // Propose nothing more. Ticks alone must trigger the retries.
         var tick = 0
         while rig.machine.checkpoints < 4, tick < 1_000 {
             tick += 1
@@ -330,7 +334,7 @@ private final class EchoMachine: StateMachine {
         rig.close()
     }
 
-    /// Answers don't wait for the transaction's end; a read ends it.
+    /// Results are returned before the transaction commits. A read forces the commit.
     @Test func aLeadersTransactionStaysOpenUntilSomebodyReads() async throws {
         let rig = try Rig(temporary.path, group: GroupID(shard: ShardID(0)))
         rig.host.start()
@@ -342,7 +346,7 @@ private final class EchoMachine: StateMachine {
         #expect(rig.machine.commits == before && rig.machine.applied.index == LogIndex(1))
         #expect(await rig.read() == nil)
         #expect(rig.machine.commits == before + 1 && rig.machine.applied.index == LogIndex(5))
-        // Without a reader it ends in time.
+        // Without a reader, the transaction commits after some ticks.
         var ticks = 0
         #expect(await rig.propose() == .success(LogIndex(6)))
         while rig.machine.applied.index < LogIndex(6) {
@@ -355,7 +359,8 @@ private final class EchoMachine: StateMachine {
         rig.close()
     }
 
-    /// Goal: a commit that finds no room undoes what was answered; it is applied again, and answered once.
+    /// Goal: if a commit fails on a full disk, the entries are rolled back and applied again later.
+    /// Each caller still gets only one result.
     @Test func whatWasAnsweredIsAppliedAgainWhenThereIsRoom() async throws {
         let rig = try Rig(temporary.path, group: GroupID(shard: ShardID(0)))
         rig.host.start()

@@ -10,7 +10,7 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
-/// What a replica starts from, after everything that can have been interrupted.
+/// Tests the state that a replica recovers after each possible interruption.
 @Suite(.timeLimit(.minutes(1))) struct ReplicaRecoveryTests {
     private let temporary: TemporaryDirectory
     private let id = NodeID(2)
@@ -42,7 +42,7 @@ import Testing
         try machine.commit()
     }
 
-    /// Opens what is there as a node does when it starts, and closes it again.
+    /// Opens and recovers the log and the store as a starting node does, then closes them.
     private func restart(
         founding: Configuration? = nil
     ) throws -> (applied: LogIndex, log: MemoryLog, sum: SHA256Digest) {
@@ -67,7 +67,8 @@ import Testing
         return (machine.applied.index, memory, sum)
     }
 
-    /// A log of entries 1 to `count`, of which the store has applied `applied`.
+    /// Creates a log with entries 1 to `count`, and a store that has applied the first `applied` of
+    /// them.
     private func prepare(entries count: UInt64, applied: UInt64) throws {
         try FileManager.default.createDirectory(
             atPath: path,
@@ -105,7 +106,7 @@ import Testing
         return (copy, Snapshot(id: id, configuration: three), sum)
     }
 
-    /// How far an installation came before the process died.
+    /// The last step of a snapshot installation that completed before the crash.
     enum Step: Int, CaseIterable {
         case begun, written, prepared, named, closed, swapped
     }
@@ -126,7 +127,7 @@ import Testing
             #expect(after.applied == LogIndex(7) && after.sum == before.sum)
             #expect(after.log.last.index == LogIndex(12))
         }
-        // Nothing is left of it, and the next start finds the same.
+        // No temporary files remain, and the next start finds the same state.
         let names = try SystemFiles().names(in: path)
         #expect(!names.contains { $0.contains("incoming") || $0.contains("snapshot-") })
         let again = try restart()
@@ -163,7 +164,8 @@ import Testing
         try installer.swap(info)
     }
 
-    /// A large write goes to the log in parts; the power went between the entries and their hard state.
+    /// A large write reaches the log in parts. This simulates a power failure after the entries but
+    /// before their hard state.
     @Test func aTermBehindItsEntriesIsRaised() throws {
         try prepare(entries: 12, applied: 7)
         let (log, _) = try GroupNode.openLog(path, id)
@@ -189,14 +191,15 @@ import Testing
     }
 
     @Test func theMembershipIsTheStoresThenTheLogsThenTheNodesOwn() throws {
-        // A new group: what the node is told, and from then on that.
+        // A new group uses the bootstrap configuration and keeps it on later starts.
         try FileManager.default.createDirectory(
             atPath: path,
             withIntermediateDirectories: true
         )
         #expect(try restart(founding: three).log.configuration == three)
         #expect(try restart(founding: Configuration()).log.configuration == three)
-        // A change that the store has applied stands above it.
+        // A membership change applied to the store takes precedence over the bootstrap
+        // configuration.
         let four = Configuration(voters: [2, 3, 4].map { NodeID($0) })
         let machine = try machine(at: location)
         let change = Entry(term: Term(1), index: LogIndex(1), kind: .configurationChange)
@@ -227,7 +230,7 @@ import Testing
 
     @Test func whatWasSyncedAndIsGoneKeepsTheReplicaDown() throws {
         try prepare(entries: 12, applied: 7)
-        // The log is gone: the store knows better.
+        // Delete the log. Recovery must fail, because the store is now ahead of the log.
         try FileManager.default.removeItem(atPath: path + "/log")
         #expect(
             throws: RecoveryError.storeAheadOfLog(
@@ -236,7 +239,7 @@ import Testing
                 lastIndex: 0
             )
         ) { try restart() }
-        // And where a log was, none is made again.
+        // A missing log is not recreated if it is expected to exist.
         try FileManager.default.removeItem(atPath: path + "/log")
         let error = #expect(throws: LogError.self) {
             try ReplicationLog.open(

@@ -7,7 +7,7 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
-/// What each role may learn and do, on a real node.
+/// Tests what each role may read and do, on a real node.
 @Suite(.timeLimit(.minutes(2))) struct RightsTests {
     private let temporary: TemporaryDirectory
 
@@ -24,7 +24,8 @@ import Testing
         } catch let refused as Refused { return refused }
     }
 
-    /// The agent's summary, what was said, and where the recording is: a caller sees that a call was made.
+    /// A customer sees that a call took place, but not the agent's summary, the transcript or the
+    /// recording's location.
     @Test func whatStaffKeepOfACallTheCallerDoesNotLearn() async throws {
         let node = try await start()
         let supervisor = try await node.add("sanna", .supervisor)
@@ -112,8 +113,9 @@ import Testing
         try await node.stop()
     }
 
-    /// Goal: a channel's token, which stands on a mail server, opens nothing. Method: all methods of all services that
-    /// the protocol files name, from the first byte on.
+    /// Goal: a channel's token, which is stored on a mail server, allows only submitting contacts.
+    /// Method: call every other method in the protocol files. Each must refuse the token before
+    /// reading the request.
     @Test func aChannelHandsInAndNothingElse() async throws {
         let node = try await start()
         let channel = try await node.add("mailbox", .intake)
@@ -128,7 +130,8 @@ import Testing
         try await node.stop()
     }
 
-    /// What colleagues have in hand, read and write for each other is not for customers; who leads sees figures.
+    /// Customers can't see agents' workloads, what they are viewing, or their canned replies.
+    /// Ordinary agents can't see statistics.
     @Test func whatStaffHaveForEachOtherIsForStaff() async throws {
         let node = try await start()
         let requester = try await node.add("rolf", .requester)
@@ -171,7 +174,7 @@ import Testing
         }
     }
 
-    /// Nothing happens on the case meanwhile: the watch finds out by itself.
+    /// The watch must notice the revoked or expired token even though no case changes.
     @Test func aWatchEndsWithinASecondOfItsToken() async throws {
         let node = try await start()
         let admin = try node.adminToken()
@@ -204,7 +207,7 @@ import Testing
                 }
             } catch let error as RPCStatus { status = error }
             #expect(status?.code == .unauthenticated)
-            // The longest that the promise allows; a busy machine may take as long again.
+            // The limit is the guaranteed time, doubled to allow for a busy machine.
             #expect(clock.now - begin < .seconds(isRevoked ? 2 : 4))
         }
         try await node.stop()

@@ -9,7 +9,7 @@ import Testing
 @testable import ShardRuntime
 
 @Suite struct RouteTests {
-    /// What another node is told must not lose whether a command may have been carried out.
+    /// A failure sent to another node must preserve whether the command may have been executed.
     @Test(arguments: [
         ReplicaFailure.notLeader(leader: nil), .notLeader(leader: NodeID(3)),
         .overloaded(inFlight: 7, limit: 5), .tooLarge(bytes: 9, limit: 8), .diskFull,
@@ -19,7 +19,7 @@ import Testing
         #expect(ReplicaFailure(failure.wire) == failure)
     }
 
-    /// A reason of a newer program leaves the outcome open.
+    /// An unrecognized failure kind from a newer version is treated as an unknown outcome.
     @Test func anUnknownReasonLeavesTheOutcomeOpen() {
         var wire = ReplicaFailure.diskFull.wire
         wire.kind = .UNRECOGNIZED(99)
@@ -28,8 +28,8 @@ import Testing
         #expect(ReplicaFailure(wire) == .outcomeUnknown)
     }
 
-    /// A leader that stands still takes a command and answers nothing; another one leads, and the caller is free to
-    /// repeat it long before its deadline.
+    /// A stalled leader receives a command and never responds. Once a new leader is elected, the
+    /// call fails, so the caller can retry long before its deadline.
     @Test(.timeLimit(.minutes(1)))
     func whatWasSentToALeaderOfBeforeIsGivenUp() async throws {
         let group = try ReplicaGroup(founders: [1, 2, 3])
@@ -66,7 +66,7 @@ import Testing
     }
 }
 
-/// Takes everything and answers nothing.
+/// Accepts every request and never responds.
 private struct SilentPeers: PeerClient {
     let asked: AsyncStream<NodeID>.Continuation
     let peers: [NodeID] = []

@@ -12,14 +12,15 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
-/// A whole node in this process, and a client of it that knows nothing but the wire.
+/// A complete in-process node, with a client that uses only the wire protocol.
 final class RunningNode: Sendable {
     let node: Node
     private let client: RPCClient
     private let services: ServiceGroup
     private let serving: Task<Void, any Error>
 
-    /// Starts on the directory; plain text, a free port, two shards.
+    /// Starts a node in the given directory. By default it uses plain text, a free port and two
+    /// shards.
     static func start(
         _ path: String,
         files: any LogFileSystem = POSIXFileSystem(),
@@ -58,7 +59,7 @@ final class RunningNode: Sendable {
             .trimmingCharacters(in: .whitespacesAndNewlines)
     }
 
-    /// Calls a method; a refusal comes as `Refused`.
+    /// Calls a method. Throws `Refused` if the node returns an error.
     func call<Response: Message>(
         _ method: String,
         _ request: some Message,
@@ -70,7 +71,7 @@ final class RunningNode: Sendable {
         return try Response(serializedBytes: reply.message)
     }
 
-    /// The same with what goes beside the messages.
+    /// Like `call`, but accepts request metadata and returns the raw reply with its trailers.
     func reply(
         _ method: String,
         _ request: some Message,
@@ -114,12 +115,13 @@ struct Refused: Error {
 }
 
 extension RunningNode {
-    /// Adds a principal and gives its token.
+    /// Adds a principal and returns its token.
     func add(_ name: String, _ role: PBRole, teams: [String] = []) async throws -> String {
         try await addVia(try adminToken(), name, role, teams: teams)
     }
 
-    /// The same with an admin's token of whichever node founded the cluster.
+    /// Adds a principal using the given admin token, which comes from the node that bootstrapped
+    /// the cluster.
     func addVia(
         _ admin: String,
         _ name: String,

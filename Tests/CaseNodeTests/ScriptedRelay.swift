@@ -3,10 +3,11 @@ import NIOCore
 import NIOPosix
 import Synchronization
 
-/// A mail server that answers as a test wishes: the faults of relays, which a well kept one doesn't have.
+/// An SMTP server with scripted responses. It simulates failures that a healthy relay does not
+/// produce.
 final class ScriptedRelay: Sendable {
-    /// Gives the answer to a command, such as `RCPT TO:<anna@kund.example>`, or to the `.` after a mail; nil for the usual
-    /// one.
+    /// Returns the response to a command such as `RCPT TO:<anna@kund.example>`, or to the `.` that
+    /// ends a mail. Nil selects the default response.
     typealias Script = @Sendable (String) -> String?
 
     private struct Heard {
@@ -17,7 +18,8 @@ final class ScriptedRelay: Sendable {
     private let heard = Mutex(Heard())
     private let channel: any Channel
 
-    /// With `tls` the connection begins with a handshake, as by `smtps://`.
+    /// Starts the relay. If `tls` is set, connections begin with a TLS handshake, as with
+    /// `smtps://`.
     static func start(
         tls: TLSContext? = nil,
         _ script: @escaping Script = { _ in nil }
@@ -48,7 +50,7 @@ final class ScriptedRelay: Sendable {
 
     var address: String { "127.0.0.1:\(channel.localAddress?.port ?? 0)" }
     var commands: [String] { heard.withLock { $0.commands } }
-    /// Those that it has taken or refused, with LF.
+    /// All mails received, whether accepted or refused, with LF line endings.
     var mails: [String] { heard.withLock { $0.mails } }
 
     func stop() async throws { try await channel.close() }

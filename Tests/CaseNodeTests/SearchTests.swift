@@ -4,13 +4,15 @@ import Testing
 
 @testable import CaseNode
 
-/// Goal: each role finds the cases that it may see, live and archived ones. Method: one real node, and a person of each.
+/// Goal: each role finds the live and archived cases that it may see.
+/// Method: search on a real node with one user per role.
 @Suite(.timeLimit(.minutes(2))) struct SearchTests {
     private let temporary: TemporaryDirectory
 
     init() throws { temporary = try TemporaryDirectory() }
 
-    /// Ann has a case with each of two teams, which has ended with the second one; Ben has one with the second.
+    /// A centre with two teams. Ann has a live case with the first team and an ended case with the
+    /// second. Ben has a case with the second.
     private struct Centre {
         let node: RunningNode
         let boss: String
@@ -57,7 +59,7 @@ import Testing
             }
         }
 
-        /// Ends a case, and waits until a night has archived it.
+        /// Closes a case and waits until a nightly run has archived it.
         func archive(_ title: String) async throws {
             let _: PBSetSettingResponse = try await node.call(
                 "Cluster/SetSetting",
@@ -111,7 +113,7 @@ import Testing
             PBIssueTokenRequest.with { $0.principal = "robot" },
             token: admin
         )
-        // In brackets: by title and date alone.
+        // Parentheses mark a case of which the user sees only the title and the date.
         let people: [(token: String, words: [String], ofAnn: [String])] = [
             (
                 centre.boss, ["Lamp of Ben", "Lamp live", "Lamp ended"],
@@ -151,7 +153,7 @@ import Testing
                 }
                 #expect(outline == shown, "nothing else is there")
             }
-            // Other attributes of a case can't be guessed by a filter.
+            // Filters must not reveal the hidden attributes of another team's case.
             let guessed = try await centre.list(person.token) {
                 ($0.words, $0.priorities) = ("lamp", [.normal])
             }
@@ -160,7 +162,7 @@ import Testing
         let own = try await centre.list(centre.ann) { $0.order = .liveFirst }
         #expect(titles(own) == ["Lamp live", "Lamp ended"])
         #expect(own.last?.status == .archived && own.last?.closedAt ?? 0 > 0)
-        // A list of work has nothing that was archived.
+        // A work list, such as a queue's list, excludes archived cases.
         let work = try await centre.list(centre.boss) { $0.queue = "billing" }
         #expect(titles(work) == ["Lamp of Ben"])
         let all = try await centre.list(centre.boss)

@@ -6,7 +6,7 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
-/// What a queue promises, from the directory to the case that is late.
+/// Tests service levels end to end, from the queue's settings to a late case.
 @Suite(.timeLimit(.minutes(2))) struct ServiceLevelsTests {
     private let temporary: TemporaryDirectory
 
@@ -45,7 +45,7 @@ import Testing
         try await node.call("Cases/Get", PBGetRequest.with { $0.caseID = id }, token: token)
     }
 
-    /// A list, as casectl and the desk ask for it.
+    /// Lists the cases that need the caller's help, as casectl and the desk do.
     private func needHelp(_ node: RunningNode, _ token: String) async throws -> [String] {
         let list: PBListResponse = try await node.call(
             "Cases/List",
@@ -55,7 +55,8 @@ import Testing
         return list.cases.map(\.id)
     }
 
-    /// A case whose promise is broken stays with its owner; the supervisors whom its queue names hear of it, once.
+    /// A case that misses its deadline stays with its owner. The supervisors named by its queue are
+    /// notified once.
     @Test func whatIsLateCallsForHelp() async throws {
         let node = try await RunningNode.start(temporary.path + "/data")
         let boss = try await node.add("sanna", .supervisor)
@@ -95,13 +96,14 @@ import Testing
         )
         let times = list.cases.map { $0.answerDue == 0 ? $0.solutionDue : $0.answerDue }
         #expect(times.count > 0 && times == times.sorted())
-        // The promise is kept now.
+        // The owner's reply ends the call for help.
         _ = try await node.execute(id, .comment(.with { $0.text = "We look." }), token: eva)
         #expect(try await needHelp(node, boss).isEmpty)
         try await node.stop()
     }
 
-    /// Where the queue names nobody all of its team are called; an agent can still take it.
+    /// If the queue names no helpers, all supervisors of its team are called. An agent can still
+    /// take the case.
     @Test func anUrgentCaseCallsForHelpAtOnce() async throws {
         let node = try await RunningNode.start(temporary.path + "/data")
         let boss = try await node.add("sanna", .supervisor, teams: ["default"])
@@ -125,7 +127,8 @@ import Testing
         try await node.stop()
     }
 
-    /// Waiting cases go with their queue, and its new team's agents see them.
+    /// When a queue moves to another team, its waiting cases move too and that team's agents can
+    /// see them.
     @Test func casesFollowTheirQueue() async throws {
         let node = try await RunningNode.start(temporary.path + "/data")
         let boss = try await node.add("sanna", .supervisor)
@@ -143,7 +146,8 @@ import Testing
         try await node.stop()
     }
 
-    /// Whoever went home does not keep a customer waiting; whoever is there does keep their case.
+    /// An absent owner loses a case whose customer is waiting. An owner who is present keeps the
+    /// case.
     @Test func anAbsentOwnerLosesWhatWaits() async throws {
         let node = try await RunningNode.start(temporary.path + "/data")
         let boss = try await node.add("sanna", .supervisor)
@@ -161,7 +165,7 @@ import Testing
                 token: agent
             )
         }
-        // It goes on to Bo, who is there.
+        // Eva's case goes to Bo, who is present.
         var found = try await get(node, ids[0], boss)
         while found.owner == "eva" {
             try await Task.sleep(for: .milliseconds(50))

@@ -6,7 +6,7 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
-/// Signing in and out, and the way back in, on a real node.
+/// Tests signing in, signing out and admin token recovery on a real node.
 @Suite(.timeLimit(.minutes(2))) struct SessionTests {
     private let temporary: TemporaryDirectory
 
@@ -70,15 +70,15 @@ import Testing
         #expect(try await name(node, first.secret) == nil)
         #expect(try await name(node, second.secret) == "eva")
         #expect(try await name(node, token) == "eva")
-        // A token is no session.
+        // Signing out requires a session. An ordinary token is refused.
         let refused = await #expect(throws: Refused.self) { try await signOut(node, token) }
         #expect(refused?.code == .invalidArgument)
-        // A session can't make itself last longer.
+        // Signing in with a session returns the same session, so a session can't extend itself.
         #expect(try await signIn(node, second.secret).secret == second.secret)
         try await node.stop()
     }
 
-    /// A lost answer, or a button pressed twice, must not use a link up for nothing.
+    /// A lost response or a double click must not waste a one-time link.
     @Test func aLinkSignsInOnceHoweverOftenTheFormIsSent() async throws {
         let node = try await start()
         _ = try await node.add("eva", .agent, teams: ["default"])
@@ -125,7 +125,8 @@ import Testing
         try await node.stop()
     }
 
-    /// All tokens are lost, and a disk is left.
+    /// If all admin tokens are lost, access to a node's data directory is enough to create a new
+    /// one.
     @Test func whoeverOwnsADiskGetsIn() async throws {
         let data = temporary.path + "/data"
         #expect(throws: ConfigurationError.self) {

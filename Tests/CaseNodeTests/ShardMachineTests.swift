@@ -79,8 +79,8 @@ import Testing
 
     private struct Unexpected: Error { let answer: ShardResult }
 
-    /// Nothing is applied here of what a snapshot brings: a coordinator on this node hears of its due times all
-    /// the same, and not only when it asks again.
+    /// Installing a snapshot applies no entries. A local coordinator must still be notified of the
+    /// snapshot's due times, without having to poll.
     @Test func aSnapshotSaysWhatIsDue() throws {
         let temporary = try TemporaryDirectory()
         let leader = try machine(temporary.path + "/leader")
@@ -106,8 +106,8 @@ import Testing
         try leader.close()
     }
 
-    /// A file whose pages are no longer what SQLite wrote: whoever reads gets the error, and the node hears of it.
-    /// Once the machine is closed, nobody does.
+    /// Reading a corrupt SQLite file throws to the reader and reports the error to the node. After
+    /// the machine is closed, errors are no longer reported to the node.
     @Test func whoReadsADamagedFileReportsIt() throws {
         let temporary = try TemporaryDirectory()
         let whole = try machine(temporary.path)
@@ -127,7 +127,7 @@ import Testing
         #expect(seen.withLock { $0 } == [try #require(found)])
         #expect(throws: StoreError.self) { try damaged.replicaChecksum() }
         #expect(seen.withLock(\.count) == 2)
-        // The checkpoint of a close has nothing to write.
+        // Closing succeeds, because its checkpoint has nothing to write.
         try damaged.close()
         #expect(throws: StoreError.self) { try damaged.replicaChecksum() }
         #expect(seen.withLock(\.count) == 2)

@@ -10,8 +10,9 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
-/// Goal: a shard that is asked from another node answers what it answers here, refusals too.
-/// Method: each query runs on a store with one case, directly, and as bytes both ways.
+/// Goal: a shard query gives the same result or refusal remotely as it does locally.
+/// Method: run each query on a store with one case, once directly and once with the query and its
+/// result serialized.
 @Suite struct ShardQueryTests {
     private static let now = Timestamp(rawValue: 1_772_366_400_000)
     private static let kim = Actor(id: PrincipalID("kim"), role: .requester)
@@ -22,7 +23,7 @@ import Testing
         requestHash: SHA256Digest(hashing: [1])
     )
 
-    /// A shard with one case, of which kim is the requester, that a chat brought.
+    /// Returns a shard with one case, created from a chat, whose requester is Kim.
     private func machine(_ directory: String, title: String = "Lamp") throws -> ShardMachine {
         let place = StoreLocation(directory: directory, name: "shard-0")
         let store = try ShardStore(at: place, shard: ShardID(0))

@@ -4,7 +4,7 @@ import Testing
 
 @testable import CaseNode
 
-/// Mails to customers who don't answer a question.
+/// Tests the mails sent to customers who don't reply to a question.
 extension MailTests {
     @Test func aSilentCustomerIsRemindedAndToldOfTheEnd() async throws {
         try await withNode { scene in
@@ -42,7 +42,8 @@ extension MailTests {
             let said = history.entries.filter { $0.kind == .comment }.map(\.text)
             #expect(said.first == "Vilken lampa?" && said.count == 3)
             for (mail, text) in zip(mails, said) { #expect(mail.text.hasPrefix(text)) }
-            // In the customer's language, and as a machine's mail.
+            // The reminder and the final notice are in the customer's language and are marked as
+            // automatic.
             #expect(said[1].hasPrefix("Vi har ställt en fråga"))
             #expect(
                 mails[2].text.contains("Det fungerar inte: https://desk.example.com/case/fails#")

@@ -5,7 +5,8 @@ import Testing
 @testable import ShardRuntime
 
 @Suite struct StalenessTests {
-    /// A store that shows so much, and what it hears; times in milliseconds.
+    /// Simulates a store: `shows` sets its applied index, and `hears` reports the leader's commit
+    /// index. Times are in milliseconds.
     private struct Store {
         var age: Staleness
 
@@ -36,7 +37,8 @@ import Testing
         #expect(store.age.milliseconds(at: 310) == 10)
     }
 
-    /// The words that it is behind of count when it has caught up with them, each with its own time.
+    /// A lagging store's age is measured from the time it heard the newest commit index that it has
+    /// applied.
     @Test func aStoreThatIsBehindAgesUntilItCatchesUp() {
         var store = Store(shows: 5)
         store.hears(5, at: 0)
@@ -54,7 +56,7 @@ import Testing
         var store = Store(shows: 1)
         store.hears(1, at: 0)
         store.hears(2, at: 100)
-        // Not kept: too soon after the last.
+        // This commit index is not recorded, because it arrives too soon after the previous one.
         store.hears(3, at: 100 + Staleness.apart - 1)
         store.shows(2)
         #expect(store.age.milliseconds(at: 200) == 100)
@@ -70,13 +72,13 @@ import Testing
         let last = UInt64(1 + 2 * limit)
         let now = Int64(2 * limit) * 100
         store.shows(last)
-        // Older than it is, never younger.
+        // The reported age may be too high, but never too low.
         #expect(store.age.milliseconds(at: now) == now / 2)
         store.hears(last, at: now)
         #expect(store.age.milliseconds(at: now) == 0)
     }
 
-    /// A lower index than one that is waited for comes from a leader that knows less.
+    /// A commit index below one heard earlier comes from an outdated leader and is ignored.
     @Test func aLowerIndexIsNotWaitedFor() {
         var store = Store(shows: 1)
         store.hears(1, at: 0)
@@ -88,7 +90,8 @@ import Testing
         #expect(store.age.milliseconds(at: 300) == 200)
     }
 
-    /// Nor does it say anything of what another leader said before, though the store shows as much.
+    /// A lower commit index does not prove the store up to date, even if the store has applied that
+    /// index.
     @Test func aLowerIndexThatIsShownSaysNothing() {
         var store = Store(shows: 5)
         store.hears(5, at: 0)
@@ -101,14 +104,15 @@ import Testing
         #expect(store.age.milliseconds(at: 310) == 0)
     }
 
-    /// What a process that stood still finds in its sockets may be as old as that.
+    /// After the process was paused, messages buffered in its sockets may be as old as the pause,
+    /// so they are ignored for a while.
     @Test func afterAStandstillNothingIsBelievedForAWhile() {
         var store = Store(shows: 5)
         store.age.ticked(at: 0)
         store.hears(5, at: 10)
         store.age.ticked(at: 25)
         let woken = 25 + Staleness.gapMax + 1
-        // Before the tick, and behind it.
+        // Messages are ignored both before and after the first tick that follows the pause.
         store.hears(5, at: woken)
         #expect(store.age.milliseconds(at: woken) == woken - 10)
         store.age.ticked(at: woken)
@@ -131,7 +135,7 @@ import Testing
         #expect(store.age.milliseconds(at: 10_000) == 0)
     }
 
-    /// A slow tick is no standstill.
+    /// A tick that is merely late does not count as a process pause.
     @Test func aLateTickIsNone() {
         var store = Store(shows: 5)
         store.age.ticked(at: 0)

@@ -14,7 +14,7 @@ import Testing
     @Test func followsTheWallClock() {
         var keeper = TimeKeeper(wall: at(0), monotonicMilliseconds: 0, floor: .zero)
         #expect(keeper.now(wall: at(5), monotonicMilliseconds: 5) == at(5))
-        // A step that a machine makes when it wakes: believed at once.
+        // A small forward jump, as when a machine wakes up, is accepted immediately.
         #expect(keeper.now(wall: at(50_000), monotonicMilliseconds: 6) == at(50_000))
         #expect(keeper.alarm == TimeSpan(milliseconds: 0))
     }
@@ -23,8 +23,8 @@ import Testing
         var keeper = TimeKeeper(wall: at(0), monotonicMilliseconds: 0, floor: .zero)
         #expect(keeper.now(wall: at(-10_000), monotonicMilliseconds: 100) == at(100))
         #expect(keeper.alarm == TimeSpan(milliseconds: 10_100))
-        // A single late reading, when the wall clock has passed the last time given out, but not yet the time
-        // that it is by now.
+        // The wall clock has now passed the last returned time, but is still behind the time
+        // derived from the monotonic clock.
         #expect(keeper.now(wall: at(2_000), monotonicMilliseconds: 12_000) == at(12_000))
         #expect(keeper.alarm == TimeSpan(milliseconds: 10_000))
         #expect(keeper.now(wall: at(12_500), monotonicMilliseconds: 12_400) == at(12_500))
@@ -37,13 +37,14 @@ import Testing
             keeper.now(wall: at(100), isMedian: true, monotonicMilliseconds: 100) == at(100)
         )
         #expect(keeper.alarm == TimeSpan(milliseconds: 0))
-        // Within the jitter it stays.
+        // Time does not go back if the difference is within the jitter tolerance.
         let earlier = TimeSpan(milliseconds: -TimeKeeper.jitterMilliseconds)
         #expect(
             keeper.now(wall: at(100) + earlier, isMedian: true, monotonicMilliseconds: 100)
                 == at(100)
         )
-        // What a log holds is reported until the median has reached it.
+        // If a log timestamp is ahead of the median, the alarm reports the gap until the median
+        // catches up.
         keeper.raise(to: at(5_000))
         #expect(
             keeper.now(wall: at(1_000), isMedian: true, monotonicMilliseconds: 1_000) == at(1_000)
@@ -68,11 +69,11 @@ import Testing
     @Test func aJumpForwardMustBeConfirmedOverTime() {
         let day: Int64 = 86_400_000
         var keeper = TimeKeeper(wall: at(0), monotonicMilliseconds: 0, floor: .zero)
-        // Many readings within a millisecond are one glitch.
+        // Many readings within one millisecond do not confirm a jump.
         for _ in 0..<1_000 {
             #expect(keeper.now(wall: at(day), monotonicMilliseconds: 1) == at(1))
         }
-        // The glitch is over, and comes back: it begins anew.
+        // If the jump disappears and then returns, its confirmation starts over.
         #expect(keeper.now(wall: at(1_000), monotonicMilliseconds: 1_000) == at(1_000))
         #expect(keeper.now(wall: at(day), monotonicMilliseconds: 2_500) == at(2_500))
         #expect(keeper.now(wall: at(day + 1_500), monotonicMilliseconds: 4_000) == at(4_000))
@@ -92,7 +93,8 @@ import Testing
 
     private static let day: Int64 = 86_400_000
 
-    /// Reads both clocks each second, the wall clock `ahead` milliseconds ahead of where it was.
+    /// Reads the time once per simulated second. `ahead` gives the wall clock's offset in
+    /// milliseconds for each second.
     private func run(
         _ keeper: inout TimeKeeper,
         from begin: Int64,
@@ -112,12 +114,12 @@ import Testing
         let step = 400 * Self.day
         #expect(run(&keeper, from: 0) { _ in step } == at(12_000))
         #expect(keeper.step == TimeKeeper.Step(ahead: TimeSpan(milliseconds: step)))
-        // However long it takes.
+        // The jump is never accepted automatically, however long it lasts.
         #expect(run(&keeper, from: 12_000, seconds: 7_200) { _ in step } == at(7_212_000))
         keeper.judge(isRight: false, wall: at(7_212_000 + step))
         #expect(run(&keeper, from: 7_212_000) { _ in step } == at(7_224_000))
         #expect(keeper.step?.isRefused == true)
-        // Set right again it is followed as before, and the next step is another one.
+        // Once corrected, the clock is followed again. A later jump needs a new decision.
         #expect(run(&keeper, from: 7_224_000) { _ in 5 } == at(7_236_005))
         #expect(keeper.step == nil)
         #expect(run(&keeper, from: 7_236_000) { _ in step } == at(7_248_005))
@@ -127,14 +129,15 @@ import Testing
         #expect(keeper.step == nil && keeper.alarm == TimeSpan(milliseconds: 0))
     }
 
-    /// Twenty hours are believed, twenty more within the hour are not; nor is a clock that runs much too fast.
+    /// A jump of 20 hours is accepted, but a second one within an hour is not. A clock that runs
+    /// much too fast is not followed either.
     @Test func manySmallStepsAreNoWayAround() {
         let part = Self.day * 5 / 6
         var keeper = TimeKeeper(wall: at(0), monotonicMilliseconds: 0, floor: .zero)
         #expect(run(&keeper, from: 0) { _ in part } == at(12_000 + part))
         #expect(run(&keeper, from: 12_000) { _ in 2 * part } == at(24_000 + part))
         #expect(keeper.step?.ahead == TimeSpan(milliseconds: part))
-        // An hour later, too.
+        // The second jump is still not accepted an hour later.
         _ = run(&keeper, from: 24_000, seconds: 4_000) { _ in 2 * part }
         #expect(keeper.step?.ahead == TimeSpan(milliseconds: part))
 
@@ -143,8 +146,8 @@ import Testing
         #expect(time <= at(3_000_000 + Self.day) && fast.step != nil)
     }
 
-    /// Time that a node has missed because it did not run is believed up to 30 days, whether it was off, stopped or suspended;
-    /// after an open question a day again.
+    /// A gap of up to 30 days is accepted if the node was not running (off, stopped or suspended).
+    /// If an earlier jump is still unresolved, the limit is one day.
     @Test func aStartBelievesMore() {
         func start(_ days: Int64, _ limit: Int64) -> TimeKeeper {
             TimeKeeper(
@@ -179,13 +182,14 @@ import Testing
         )
         #expect(run(&laptop, from: year) { _ in 0 } == at(weekend + 12_000))
         #expect(laptop.step != nil)
-        // Both clocks leapt, and the machine was not suspended: the process was stopped, or both are wrong.
+        // Both clocks jumped, but the machine was not suspended. Either the process was paused or
+        // both clocks are wrong.
         var stopped = TimeKeeper(wall: at(0), monotonicMilliseconds: 0, floor: .zero)
         #expect(run(&stopped, from: weekend) { _ in 0 } == at(11_000))
         #expect(stopped.step != nil)
     }
 
-    /// Where most clocks agree they are right, however far they step.
+    /// If a majority of clocks agree, a jump of any size is accepted without an admin.
     @Test func theMedianNeedsNobody() {
         var keeper = TimeKeeper(wall: at(0), monotonicMilliseconds: 0, floor: .zero)
         for second in Int64(0)...3 {
@@ -197,8 +201,10 @@ import Testing
         #expect(keeper.now(wall: wall, isMedian: true, monotonicMilliseconds: 4_000) == wall)
     }
 
-    /// Goal: time never falls, and is never ahead of the wall clock except where that fell back.
-    /// Method: a random wall clock that steps both ways; a naive model keeps the two rates.
+    /// Goal: time never goes backwards, and is ahead of the wall clock only after the wall clock
+    /// has jumped back.
+    /// Method: the wall clock jumps randomly in both directions. A naive model tracks the wall and
+    /// monotonic clocks.
     @Test(arguments: UInt64(1)...64)
     func neverFallsUnderRandomClocks(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
@@ -217,7 +223,8 @@ import Testing
             let place: Comment = "SIM_SEED=\(seed) step=\(step)"
             #expect(now >= last, place)
             let expected = last + TimeSpan(milliseconds: elapsed)
-            // At least the monotonic rate, but for the jitter that is allowed; more only up to the wall clock.
+            // Time advances at least at the monotonic rate, minus the allowed jitter. It advances
+            // faster only to reach the wall clock.
             #expect((now - expected).milliseconds >= -TimeKeeper.jitterMilliseconds, place)
             #expect(now <= max(expected, at(wall)), place)
             if now > at(wall) {

@@ -44,7 +44,8 @@ import Testing
         )
     }
 
-    /// Who watches learns nothing of how much happens in cases that are not theirs.
+    /// A resume token does not reveal how much activity there is in cases that the watcher can't
+    /// see.
     @Test func aFeedPositionTellsNothing() throws {
         let quiet = FeedPosition(incarnation: 1, positions: [1, 2])
         let busy = FeedPosition(incarnation: 1, positions: [.max, 4_000_000])
@@ -56,7 +57,8 @@ import Testing
         }
     }
 
-    /// Damaged tokens lead to a typed error that names the field, or to another position; never to a trap.
+    /// A corrupt token yields a typed error that names the field, or a different position. It never
+    /// traps.
     @Test(arguments: UInt64(1)...64)
     func damagedTokensAreTyped(seed: UInt64) {
         var random = SeededGenerator(seed: seed)

@@ -5,9 +5,10 @@ import Testing
 
 @testable import CaseFeatures
 
-/// Goal: a node refuses a request or a question with a field that it does not know, and skips one in an answer.
+/// Goal: a node refuses a request or query with an unknown field, but skips unknown fields in a
+/// response.
 @Suite struct UnknownFieldTests {
-    /// Field 99, the number 1.
+    /// The protobuf encoding of field 99 with the value 1.
     private let unknown: [UInt8] = [0x98, 0x06, 1]
 
     @Test func aClientsRequestIsRefusedByName() async throws {

@@ -119,7 +119,7 @@ import Testing
             ),
         ]
         for (wire, expected) in pairs { #expect(try action(wire) == expected) }
-        // Parking and assigning stand twice.
+        // The park and assign actions each appear twice.
         #expect(pairs.count == 36)
     }
 

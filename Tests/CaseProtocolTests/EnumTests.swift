@@ -2,7 +2,8 @@ import CaseModel
 import CaseProtocol
 import Testing
 
-/// Every value of the model has one in the protocol and comes back; every other number is refused by name.
+/// Every enum value of the model round-trips through the protocol. Any other number is refused with
+/// an error that names the field.
 @Suite struct EnumTests {
     private func fault(_ body: () throws(RequestFault) -> Void) -> String? {
         do {

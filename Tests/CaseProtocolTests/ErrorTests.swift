@@ -6,7 +6,7 @@ import Testing
 @Suite struct ErrorTests {
     private typealias Code = WireError.Code
 
-    /// Every refusal of the case machine with its code, kind and field, as the wire's page lists them.
+    /// Every `CaseRefusal` maps to the code, kind and field listed in the protocol documentation.
     @Test func everyRefusalHasItsCodeAndKind() {
         let id = PrincipalID("anna")
         let table: [(CaseRefusal, Int, String, String)] = [
@@ -54,7 +54,7 @@ import Testing
             #expect(!error.message.isEmpty, "\(refusal)")
         }
         #expect(WireError(CaseRefusal.staleVersion(current: 7)).detail.currentVersion == 7)
-        // A stable word for each.
+        // Each refusal has its own stable kind.
         #expect(Set(table.map(\.2)).count == table.count)
     }
 

@@ -2,7 +2,7 @@ import CaseModel
 import CaseProtocol
 import ClusterPrimitives
 
-/// A directory with one of each.
+/// A minimal directory with two queues, two teams and one agent.
 struct TestDirectory: DirectoryLookup {
     func details(of requester: PrincipalID) -> (name: String, address: String) { ("", "") }
 
@@ -33,7 +33,7 @@ enum Fixture {
 
     static let caseID = CaseID(tick: 5, shard: ShardID(3), sequence: 1)
 
-    /// What a text field must not take.
+    /// A text that is one byte over the limit.
     static let tooLong = String(repeating: "x", count: CaseLimits.textBytesMax + 1)
     static let longName = String(repeating: "å", count: CaseLimits.nameBytesMax / 2 + 1)
 }

@@ -8,7 +8,7 @@ import Testing
     private static let mark = "INTERNAL-MARK"
     private static let other = CaseID(tick: 9, shard: ShardID(1), sequence: 2)
 
-    /// A case with a mark wherever staff write for each other.
+    /// Returns a case with `mark` in every staff-only field.
     private func marked(_ status: CaseStatus = .parked) -> CaseRecord {
         let mark = Self.mark
         var record = CaseRecord(

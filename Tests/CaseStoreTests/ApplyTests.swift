@@ -5,7 +5,7 @@ import Testing
 
 @testable import CaseStore
 
-/// One entry at a time: what is written, what is passed over, what stops the replica.
+/// Tests which entries are written, which are skipped, and which stop the replica.
 @Suite struct ApplyTests {
     @Test func aCaseIsWrittenAndReadBack() throws {
         let fixture = try ShardFixture()
@@ -41,7 +41,7 @@ import Testing
         fixture.log.term = Term(4)
         fixture.log.now = noon + .seconds(5)
         let made = try fixture.succeed(People.kim, newCase())
-        // A leader whose clock is behind changes nothing of the time.
+        // A leader whose clock is behind does not move the shard's time back.
         fixture.log.now = noon
         let second = try fixture.succeed(People.kim, newCase())
         #expect(second.at == noon + .seconds(5))
@@ -73,7 +73,7 @@ import Testing
         #expect(throws: StoreError.gap(expected: LogIndex(2), got: LogIndex(3))) {
             try fixture.store.apply([entry])
         }
-        // Fatal: nothing is taken after it, also what would fit.
+        // A gap is fatal. The store then refuses all entries, even the correct next one.
         let next = Entry(term: Term(1), index: LogIndex(2), payload: [])
         #expect(throws: StoreError.stopped) { try fixture.store.apply([next]) }
     }
@@ -112,7 +112,8 @@ import Testing
         #expect(try fixture.store.replicaChecksum() == before)
     }
 
-    /// Goal: a transaction that several batches share is seen as a whole or not at all, and leaves the same rows.
+    /// Goal: a transaction that spans several batches becomes visible atomically, and produces the
+    /// same rows as separate transactions.
     @Test func anOpenTransactionIsSeenWhenItIsCommitted() throws {
         let fixture = try ShardFixture()
         let made = try fixture.succeed(People.kim, newCase())
@@ -128,14 +129,14 @@ import Testing
         #expect(try fixture.store.extend([entries[2]]).count == 1)
         #expect(fixture.store.state == before)
         #expect(try fixture.record(made.id).version == 1)
-        // One that does not follow on undoes all of it.
+        // An entry that leaves a gap rolls back the whole transaction.
         let gap = Entry(term: Term(1), index: LogIndex(99), payload: entries[3].payload)
         #expect(throws: StoreError.self) { try fixture.store.extend([gap]) }
         #expect(try fixture.record(made.id).version == 1)
     }
 
-    /// Rows of cases are kept back to the end of the transaction, up to a number; the audit names the newest entry in
-    /// them.
+    /// Up to `rowsMax` case rows are buffered until the transaction ends. Below and above that
+    /// limit, each row must point to its newest audit entry.
     @Test(arguments: [-1, 8])
     func manyCasesAreChangedInOneTransaction(beyondWhatIsKept: Int) throws {
         let fixture = try ShardFixture()
@@ -154,7 +155,7 @@ import Testing
         }
     }
 
-    /// The disk has room again.
+    /// Raises SQLite's page limit to simulate freed disk space.
     private func makeRoom(_ fixture: ShardFixture) throws {
         try fixture.store.file.onWriter { db throws(StoreError) in
             _ = try PreparedStatement.firstText(db, "PRAGMA max_page_count = 10000")
@@ -167,7 +168,8 @@ import Testing
         return true
     }
 
-    /// Goal: what is decided after a transaction was undone is decided on what the file holds.
+    /// Goal: after a rollback, commands run against the state in the file and not against buffered
+    /// rows.
     @Test func rowsThatWaitAreUndoneWithTheirTransaction() throws {
         let fixture = try ShardFixture(pagesMax: 60)
         let made = try fixture.succeed(People.kim, newCase())
@@ -235,7 +237,8 @@ import Testing
         let state = fixture.store.state
         #expect(try fixture.store.read { reader throws(StoreError) in try reader.state() } == state)
         #expect(try fixture.record(made.id).version == state.appliedIndex.rawValue)
-        // Room again: the same entry is taken, decided on what the file holds and not on what was undone.
+        // Once there is space, the entry is accepted. It runs against the state in the file,
+        // without the rolled-back changes.
         try makeRoom(fixture)
         fixture.log.add(command(People.boss, .note(text), on: made.id), key: "again")
         let entry = try #require(fixture.log.entries.last)

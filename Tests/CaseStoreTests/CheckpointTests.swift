@@ -6,7 +6,8 @@ import Testing
 
 @testable import CaseStore
 
-/// What a checkpoint says is durable, and that nothing waits for it or for readers.
+/// Tests that a checkpoint reports the right durable index, and that neither checkpoints nor
+/// readers block other work.
 @Suite struct CheckpointTests {
     private func size(_ path: String) throws -> Int {
         let attributes = try FileManager.default.attributesOfItem(atPath: path)
@@ -20,7 +21,7 @@ import Testing
         #expect(outcome.isComplete)
         #expect(outcome.durableIndex == LogIndex(1))
         #expect(outcome.walFrames == outcome.copiedFrames && outcome.walFrames > 0)
-        // The file alone, as after a power loss that took the write-ahead log with it.
+        // Copy only the database file, as if a power failure had destroyed the write-ahead log.
         let alone = fixture.directory.location("alone")
         try Data(contentsOf: URL(fileURLWithPath: fixture.location.path))
             .write(to: URL(fileURLWithPath: alone.path))
@@ -45,7 +46,7 @@ import Testing
     @Test func aReaderHoldsBackAndIsHeldBackByNothing() throws {
         let fixture = try ShardFixture()
         let made = try fixture.succeed(People.kim, newCase())
-        // Another thread's work in the middle of a read.
+        // Another thread applies entries and checkpoints while a read is open.
         let work: @Sendable () throws -> (Int, CheckpointOutcome) = {
             [store = fixture.store, first = fixture.log.entries[0]] in
             var log = LogMaker()
@@ -58,7 +59,7 @@ import Testing
             let before = try reader.state().appliedIndex
             let thread = WorkThread(work)
             done = Result { try thread.join() }
-            // This snapshot is what it was.
+            // The reader's snapshot is unchanged.
             #expect(try reader.state().appliedIndex == before)
             #expect(try reader.record(made.id)?.version == 1)
         }
@@ -108,13 +109,13 @@ import Testing
                 for _ in 0..<1_000 { _ = try reader.list(query) }
             }
         }
-        // The connection is as good as before, and a failed read stops nothing.
+        // The connection is still usable, and the failed read has not stopped the store.
         #expect(try store.replicaChecksum() != .zero)
         let next = Entry(term: Term(99), index: LogIndex(601), payload: [])
         #expect(try store.apply([next]).count == 1)
     }
 
-    /// Applying, reading and checkpointing at once; the result is as without.
+    /// Applying, reading and checkpointing concurrently gives the same result as applying alone.
     @Test func threadsDoNotDisturbEachOther() throws {
         let directory = try TemporaryDirectory()
         let store = try ShardStore(at: directory.location(), shard: shardUnderTest)

@@ -4,9 +4,9 @@ import Testing
 
 @testable import CaseStore
 
-/// Two processes that differ in everything that apply must not depend on.
+/// Compares two processes that differ in every setting that `apply` must not depend on.
 @Suite struct DeterminismTests {
-    /// What one process says of a replay.
+    /// The results that one process prints after replaying the log.
     private struct Report: Equatable {
         var log: String
         var rows: String
@@ -26,9 +26,9 @@ import Testing
         }
     }
 
-    /// Goal: the rows depend on the log alone.
-    /// Method: two processes, each with a hash seed of its own and another zone, locale and size of batches,
-    /// replay one log that a seed determines.
+    /// Goal: the rows depend only on the log.
+    /// Method: two processes replay the same seeded log with different hash seeds, time zones,
+    /// locales and batch sizes.
     @Test func processesWithOtherHashSeedsZonesAndLocalesAgree() async throws {
         let first = try await #require(
             processExitsWith: .success,

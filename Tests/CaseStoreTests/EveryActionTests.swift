@@ -4,7 +4,8 @@ import Testing
 
 @testable import CaseStore
 
-/// Every kind of action once through the real file, each with its row, history, audit entry and feed item.
+/// Applies every kind of action to a real store, and checks its row, history, audit entry and feed
+/// item.
 @Suite struct EveryActionTests {
     @Test func everyActionLeavesItsRows() throws {
         let fixture = try ShardFixture()
@@ -33,7 +34,7 @@ import Testing
             .closeByTimer, .archive, .release, .serviceLevel, .followQueue, .remind,
             .noAnswer,
         ]
-        // A split answers with another case: see `SplitTests`.
+        // A split returns a different case, so `SplitTests` covers it.
         #expect(seen.union(byCoordinator).union([.split]) == Set(ActionName.allCases))
         for id in ids {
             let verdict = try fixture.store.read { reader throws(StoreError) in

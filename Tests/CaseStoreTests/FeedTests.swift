@@ -4,7 +4,7 @@ import Testing
 
 @testable import CaseStore
 
-/// The feed: in order, bounded, and honest about what it no longer has.
+/// The feed is ordered and bounded, and reports when requested items have expired.
 @Suite struct FeedTests {
     private func feed(_ fixture: ShardFixture, after: UInt64, limit: Int = 1_000) throws -> FeedPage
     {
@@ -20,7 +20,7 @@ import Testing
         fixture.log.add(command(People.anna, .accept, on: made.id))
         fixture.log.add(command(People.anna, .note("n"), on: made.id))
         let results = try fixture.applyPending()
-        // What is refused is not told.
+        // The refused command produces no feed item.
         #expect(results.map(\.changes.count) == [1, 0, 1])
         guard case .items(let items) = try feed(fixture, after: 0) else {
             Issue.record("no items")
@@ -87,7 +87,8 @@ import Testing
         #expect(fixture.store.state.feedFloor == 0)
         fixture.log.now = end
         try fixture.apply(.ownerBack(epoch: firstEpoch, principal: People.bo.id))
-        // What has expired goes; who has seen the rest of a quiet shard goes on where they were.
+        // Expired items are removed. A watcher that has seen all of them can still resume, even on
+        // an idle shard.
         #expect(fixture.store.state.feedFloor == 4)
         #expect(try feed(fixture, after: 0) == .tooOld(last: 5))
         guard case .items(let items) = try feed(fixture, after: 4) else {
@@ -97,7 +98,8 @@ import Testing
         #expect(items.map(\.position) == [5])
     }
 
-    /// The settings' lifetimes come with the commands on cases, and stay until others come.
+    /// Case commands carry the retention settings. The shard uses them until a later command
+    /// carries different ones.
     @Test func theSettingsSayHowLong() throws {
         let fixture = try ShardFixture()
         let made = try fixture.succeed(People.kim, newCase())

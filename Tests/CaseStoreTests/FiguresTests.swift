@@ -4,14 +4,15 @@ import Testing
 
 @testable import CaseStore
 
-/// Goal: the figures are what the histories say. Method: a random log; each step's events are counted anew, by other means.
+/// Goal: the statistics agree with the case histories.
+/// Method: apply a random log and count its events independently.
 @Suite struct FiguresTests {
     @Test(arguments: UInt64(1)...6)
     func figuresAreWhatHistoriesSay(seed: UInt64) throws {
         let log = RandomLog(seed: seed, count: 2_000)
         let directory = try TemporaryDirectory()
         let store = try ShardStore(at: directory.location(), shard: shardUnderTest)
-        // Cut as differently as replicas cut them.
+        // Use random batch sizes, because replicas batch entries differently.
         var rest = log.entries[...]
         var random = SeededGenerator(seed: seed)
         while !rest.isEmpty {
@@ -41,7 +42,7 @@ import Testing
         )
         #expect(sum.reopened == count { $0 == .reopened })
         #expect(sum.surveys == count { if case .surveySubmitted = $0 { true } else { false } })
-        // A case out of the bin was counted before.
+        // A case restored from the bin has already been counted.
         let others = ActionName.allCases.filter { $0 != .restore && $0 != .thanks }
         let closed = count { $0.moves(to: .closed, by: others) }
         #expect(sum.closed == closed, "SIM_SEED=\(seed)")
@@ -58,7 +59,7 @@ import Testing
         #expect(sum.ratings == ratings && sum.solution.count == sum.resolved)
         let answered = log.naive.cases.count { $0.answers > 0 }
         #expect(sum.firstAnswer.count == UInt64(answered))
-        // Parted and added up again it is the same.
+        // The statistics per queue, agent and channel add up to the same totals.
         let parted = FigureQuery(bounds: [0, 10_000_000], parts: [.queue, .agent, .channel])
         var again = CaseFigures()
         let parts = try store.read { reader throws(StoreError) in try reader.figures(parted) }
@@ -67,7 +68,8 @@ import Testing
         try store.close()
     }
 
-    /// Those that were proposed, but for one that only repeats what the customer has answered and staff have not.
+    /// Counts the proposed solutions. A repeated solution does not count if only the customer has
+    /// written since the previous one.
     private static func solutions(in events: [CaseEvent]) -> UInt64 {
         var (count, isSolved) = (UInt64(0), false)
         for event in events {

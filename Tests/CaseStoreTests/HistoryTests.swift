@@ -5,7 +5,7 @@ import Testing
 
 @testable import CaseStore
 
-/// Who reads what of a history, and what an erasure leaves.
+/// Tests which history entries each role can read, and what remains after an erasure.
 @Suite struct HistoryTests {
     private let secret = "zq-secret"
 
@@ -90,7 +90,8 @@ import Testing
         #expect(items.map { $0.view(for: People.quality) } == [.changed, .changed, .changed])
     }
 
-    /// Content is gone from the file's bytes, pages that were freed included; the chain holds.
+    /// Erasure removes the content from the file, including its free pages. The audit chain stays
+    /// valid.
     @Test(arguments: [false, true])
     func anErasureLeavesNoContent(isLong: Bool) throws {
         let fixture = try ShardFixture()
@@ -108,11 +109,11 @@ import Testing
             .comment(CaseMessage(text: text, interaction: mail)),
             on: id
         )
-        // Its row is longer than a page of the file.
+        // Make the case's row larger than a database page.
         let value = String(text.prefix(CaseLimits.fieldValueBytesMax))
         let fields = (0..<3).map { NamedValue("own \($0)", value) }
         try fixture.succeed(People.boss, .update(FieldUpdate(fields: fields)), on: id)
-        // What waits for the end of the transaction is erased with it.
+        // The erasure also covers changes that are still buffered in the same transaction.
         fixture.log.add(command(People.boss, .note(text), on: id))
         fixture.log.add(command(People.boss, .erase(reason: "asked to"), on: id))
         try fixture.applyPending()
@@ -132,7 +133,7 @@ import Testing
             Issue.record("\(String(describing: verdict))")
             return
         }
-        // A checkpoint copies the write-ahead log into the file and cuts it.
+        // A checkpoint copies the write-ahead log into the file and truncates the log.
         #expect(try fixture.store.checkpoint().isComplete)
         let bytes = try Data(contentsOf: URL(fileURLWithPath: fixture.location.path))
         let wal = try Data(contentsOf: URL(fileURLWithPath: fixture.location.walPath))
@@ -144,7 +145,8 @@ import Testing
         #expect(try fixture.record(other.id).title == "kept")
     }
 
-    /// The feed names the customer for as long as it takes to tell them that the case is gone. Then no byte does.
+    /// The feed keeps the customer's name just long enough to notify them of the erasure. After
+    /// that the name is nowhere in the file.
     @Test(arguments: [false, true])
     func tenSecondsAfterAnErasureNothingNamesItsCustomer(isArchived: Bool) throws {
         let fixture = try ShardFixture()

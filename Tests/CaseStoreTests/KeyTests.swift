@@ -4,7 +4,8 @@ import Testing
 
 @testable import CaseStore
 
-/// Exactly once: keys, their expiry by replicated time, contacts' keys and claims.
+/// Tests exactly-once execution: idempotency keys, their expiry by replicated time, and the keys
+/// and claims of contacts.
 @Suite struct KeyTests {
     @Test func aRepeatedKeyAnswersAsAtFirstAndDoesNothing() throws {
         let fixture = try ShardFixture()
@@ -12,7 +13,7 @@ import Testing
         let note = command(People.boss, .note("once"), on: made.id)
         fixture.log.add(note, key: "k")
         let first = try fixture.applyPending()
-        // The same later, after more has happened to the case.
+        // Repeat the command later, after the case has changed again.
         try fixture.succeed(People.boss, .note("another"), on: made.id)
         fixture.log.now = noon + .seconds(3_600)
         fixture.log.add(note, key: "k")
@@ -45,7 +46,7 @@ import Testing
             return
         }
         try fixture.succeed(People.boss, .assign(People.facts(People.anna)), on: made.id)
-        // It would be accepted now; its answer was given.
+        // The command would succeed now, but its key returns the stored refusal.
         #expect(try fixture.act(People.anna, .accept, on: made.id, key: "early") == refused)
         #expect(try fixture.record(made.id).status == .assigned)
     }
@@ -56,7 +57,7 @@ import Testing
         try fixture.act(People.boss, .note("a"), on: made.id, key: "k")
         let other = try fixture.act(People.boss, .note("b"), on: made.id, key: "k")
         #expect(other == .refused(.keyReused))
-        // The first content still answers.
+        // The original request still gets its stored result.
         let again = try fixture.act(People.boss, .note("a"), on: made.id, key: "k")
         guard case .accepted = again else {
             Issue.record("\(again)")
@@ -82,11 +83,11 @@ import Testing
         fixture.log.now = noon + .days(1) + .seconds(-1)
         try fixture.act(People.boss, .note("n"), on: made.id, key: "k")
         #expect(try fixture.record(made.id).version == 2)
-        // A leader whose clock is behind brings nothing back, one that is ahead ends it.
+        // A leader with a fast clock expires the key. A leader with a slow clock can't revive it.
         fixture.log.now = noon + .days(1) + StoreLimits.keySlack
         try fixture.act(People.boss, .note("n"), on: made.id, key: "k")
         #expect(try fixture.record(made.id).version == 3)
-        // The new one counts from its own time.
+        // The reused key's lifetime starts at the time of reuse.
         fixture.log.now = noon + .days(2)
         try fixture.act(People.boss, .note("n"), on: made.id, key: "k")
         #expect(try fixture.record(made.id).version == 3)
@@ -167,7 +168,7 @@ import Testing
         let other = try fixture.succeed(People.mail, newCase("Another"))
         let record = ShardCommand.recordClaim(key: key, channel: channel, caseID: made.id)
         #expect(try fixture.apply(record) == .claimed(caseID: made.id))
-        // The first record stands.
+        // The first recorded case ID wins.
         let late = ShardCommand.recordClaim(key: key, channel: channel, caseID: other.id)
         #expect(try fixture.apply(late) == .claimed(caseID: made.id))
         fixture.log.now = noon + .days(400)

@@ -5,7 +5,7 @@ import Testing
 
 @testable import CaseStore
 
-/// Lists against a filter written down the plain way, and their pages against the whole.
+/// Compares lists with a naive filter, and paged results with the complete result.
 @Suite struct ListTests {
     private func store(_ log: RandomLog) throws -> (TemporaryDirectory, ShardStore) {
         let directory = try TemporaryDirectory()
@@ -23,7 +23,7 @@ import Testing
         }
         var query = CaseQuery(scope: actors.randomElement(using: &random) ?? nil)
         query.sort = CaseSort.allCases.randomElement(using: &random) ?? .created
-        // What was promised is for staff.
+        // Only staff may sort by service level deadline.
         if query.scope?.role == .requester, query.sort == .due { query.sort = .created }
         if Bool.random(using: &random) {
             query.statuses = CaseStatus.allCases.filter { _ in Bool.random(using: &random) }
@@ -136,7 +136,7 @@ import Testing
         }
     }
 
-    /// Of several queues at once, as a desk asks.
+    /// Checks the counts of several queues in one request, as a desk requests them.
     private func checkCounts(
         of query: CaseQuery,
         _ store: ShardStore,
@@ -164,7 +164,7 @@ import Testing
         }
     }
 
-    /// Another node that holds the shard looks for the same.
+    /// Encoding preserves every field of a query, so a replica on another node runs the same query.
     @Test func queriesTravelWhole() throws {
         var query = CaseQuery(scope: People.boss)
         query.needsHelpIn = QueueList([People.queue.id])
@@ -185,7 +185,8 @@ import Testing
         #expect(page == CasePage())
     }
 
-    /// What the dispatcher reads, from nothing or on from anywhere, comes to what there is.
+    /// The dispatcher finds exactly the live cases, whether it starts with a full scan or from a
+    /// feed position.
     @Test func theDispatcherReadsWhatThereIs() throws {
         let log = RandomLog(seed: 9, count: 2_000)
         let (directory, store) = try store(log)
@@ -251,13 +252,14 @@ import Testing
             )
             .contains("cases_owned")
         )
-        // What every desk asks at every change: a long queue is not looked through.
+        // Every desk runs this query on every change, so it must not scan a long queue.
         var waiting = CaseQuery(scope: People.anna)
         waiting.sort = .queue
         #expect(waiting.isTallied)
         let others = try #require(CaseSelection(waiting, of: .all, .doubtful))
         #expect(try plan(others.sql).contains("cases_elsewhere"))
-        // Searches read the texts alone; a customer's cases are found by the customer.
+        // A search reads only the text index. A customer's cases are found through the requester
+        // index.
         var search = CaseQuery(scope: People.anna)
         search.sort = .liveFirst
         search.words = CaseWords("lamp")

@@ -3,8 +3,9 @@ import ClusterPrimitives
 
 @testable import CaseStore
 
-/// A shard as arrays and dictionaries: what the store must answer and hold, without SQL, pages or caches.
-/// It shares `CaseMachine` with the store, which has tests of its own.
+/// A reference model of a shard, built from arrays and dictionaries without SQL, paging or caches.
+/// The store must match its results and contents. Both use `CaseMachine`, which is tested
+/// separately.
 struct NaiveShard {
     struct Key {
         var scope: IdempotencyScope
@@ -28,10 +29,10 @@ struct NaiveShard {
     var reservationsEnded: UInt64 = 0
     var night: UInt64 = 0
     var boundary = Timestamp.zero
-    /// In the order of their ids.
+    /// The cases, sorted by ID.
     var cases: [CaseRecord] = []
     var events: [CaseID: [CaseEvent]] = [:]
-    /// Of cases that were erased since: their figures stay.
+    /// The events of erased cases, which still count in the statistics.
     var erasedEvents: [CaseEvent] = []
     var keys: [Key] = []
     var claims: [KnownClaim] = []
@@ -39,7 +40,7 @@ struct NaiveShard {
     var closed: [QueueID: Timestamp] = [:]
     var service: (version: UInt64, queues: [QueueID: QueueService]) = (0, [:])
     var timers: [(at: Timestamp, id: CaseID, kind: CaseTimer.Kind)] = []
-    /// In the order of their cases and entries.
+    /// The pending deliveries, sorted by case and entry.
     var deliveries: [Delivery] = []
     var automatic: [String: (hour: Int64, count: UInt32)] = [:]
     var refused: Set<String> = []
@@ -330,7 +331,7 @@ struct NaiveShard {
         timers += record.timers.map { ($0.at, record.id, $0.kind) }
     }
 
-    /// The timers and mails that a step brings.
+    /// Records the timers and outgoing mails that a step produces.
     private mutating func note(_ step: CaseStep, after old: CaseRecord?, _ command: CaseCommand) {
         let id = step.record.id
         retime(step.record, after: old)

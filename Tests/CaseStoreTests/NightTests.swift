@@ -4,7 +4,8 @@ import Testing
 
 @testable import CaseStore
 
-/// Nightly runs: once, of what was closed before, and the archive's compact rows.
+/// Tests nightly runs and the archive's compact rows. A run archives each case closed before its
+/// boundary exactly once.
 @Suite struct NightTests {
     private func close(_ fixture: ShardFixture, raw: [UInt8] = []) throws -> CaseID {
         let made = try fixture.succeed(People.kim, newCase(raw: raw))
@@ -63,7 +64,7 @@ import Testing
         let boundary = noon + .seconds(30)
         _ = try begin(fixture, 1, boundary)
         _ = try archive(fixture, 1, boundary, limit: 2)
-        // Begun again, with another boundary: the first stands.
+        // Beginning the same run again with another boundary keeps the first boundary.
         let moved = noon + .seconds(90)
         _ = try begin(fixture, 1, moved)
         #expect(fixture.store.state.nightBoundary == boundary)
@@ -86,7 +87,8 @@ import Testing
             return
         }
         _ = try begin(fixture, 2, boundary)
-        // An earlier night is covered by the later one; another boundary is not this night's.
+        // An earlier run counts as done once a later one has begun. A request with the wrong
+        // boundary is refused.
         #expect(try archive(fixture, 1, noon) == done)
         guard case .refused = try archive(fixture, 2, boundary + .seconds(1)) else {
             Issue.record("archived with another boundary")

@@ -4,7 +4,7 @@ import RaftCore
 
 @testable import CaseStore
 
-/// A log that a seed determines, with what a naive shard answers to each entry.
+/// A seeded random log, with the result that `NaiveShard` gives for each entry.
 struct RandomLog {
     private(set) var maker = LogMaker()
     private(set) var naive: NaiveShard
@@ -34,7 +34,8 @@ struct RandomLog {
         answers.append(naive.apply(command, at: maker.now, index: index))
     }
 
-    /// Mostly by seconds; sometimes back, by days, or not at all.
+    /// Usually advances the clock by some seconds. Sometimes moves it back, jumps up to about a day
+    /// ahead, or leaves it unchanged.
     private mutating func advanceClock() {
         switch Int.random(in: 0..<100, using: &random) {
         case 0..<40: break
@@ -65,7 +66,7 @@ struct RandomLog {
     }
 
     private mutating func onCase(_ command: CaseCommand) -> ShardCommand {
-        // Some keys meet again with other content.
+        // The range is small enough that some keys are reused with different content.
         let key = "k\(Int.random(in: 0..<5_000, using: &random))"
         var command = command
         if chance(of: 60) { command.mail = MailFacts(domain: "example.com", incarnation: 1) }
@@ -138,7 +139,7 @@ struct RandomLog {
             .proposeSolution(note: "n", message: ""), .thanks, .thanks, .markRead,
             .rejectSolution(reason: "no"), .reopen(reason: "r"), .close(notes: "done"),
             .close(notes: "done"), chance(of: 50) ? .delete(reason: "spam") : .accept, .restore,
-            // Rarely: what is erased has no life any more.
+            // Erase rarely, because an erased case accepts no more commands.
             chance(of: 20) ? .erase(reason: "spam") : .resume, .addTag("vip"), .removeTag("vip"),
             .update(FieldUpdate(title: "title \(number)", priority: .urgent)),
             .escalate(reason: "e", target: .supervisor, summary: "s"),
@@ -159,7 +160,8 @@ struct RandomLog {
         return .recordClaim(key: key, channel: People.mail.id, caseID: record.id)
     }
 
-    /// Mostly about a mail that is on its way; now and then about an older try, or one that nobody began.
+    /// Returns a random delivery command. Most refer to a pending mail, and some to an outdated
+    /// attempt or one that never started.
     private mutating func drawDelivery() -> ShardCommand {
         let address = pick([People.kim, People.lee]).id.rawValue
         guard !naive.deliveries.isEmpty, !chance(of: 15) else {

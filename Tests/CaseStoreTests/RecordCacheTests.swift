@@ -4,7 +4,7 @@ import Testing
 
 @testable import CaseStore
 
-/// The cache of records holds what was put, within its bound.
+/// The record cache returns the stored records and stays within its size limit.
 @Suite struct RecordCacheTests {
     private func stored(_ number: UInt64, version: UInt64 = 1) -> StoredCase {
         let id = CaseID(tick: 1, shard: shardUnderTest, sequence: number % 1_000)

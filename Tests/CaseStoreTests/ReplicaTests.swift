@@ -5,9 +5,9 @@ import Testing
 
 @testable import CaseStore
 
-/// The store against a naive shard, and replicas against each other, on random logs.
+/// Uses random logs to compare the store with `NaiveShard`, and replicas with each other.
 @Suite struct ReplicaTests {
-    /// Small, so that a log of a few hundred entries meets every bound.
+    /// The limits are small, so that a log of a few hundred entries reaches all of them.
     private static let retention = StoreRetention(
         keyLifetime: .days(1),
         keySlack: .seconds(60),
@@ -99,8 +99,8 @@ import Testing
         }
     }
 
-    /// Replicas meet the same log in other batches, with restarts, checkpoints, repeated entries and a
-    /// snapshot in between; each ends with the same rows.
+    /// Replicas that apply the same log end with the same rows, despite different batches,
+    /// restarts, checkpoints, repeated entries and snapshots.
     @Test(arguments: UInt64(100)...112)
     func replicasAgreeHoweverTheLogIsCut(seed: UInt64) throws {
         let directory = try TemporaryDirectory()
@@ -112,7 +112,7 @@ import Testing
         var store = try open(directory, "second")
         var copies = 0
         while store.appliedIndex.rawValue < UInt64(log.entries.count) {
-            // Some of what is sent was applied before.
+            // Include some entries that were already applied.
             let start = max(
                 0,
                 Int(store.appliedIndex.rawValue) - Int.random(in: 0...5, using: &random)
@@ -133,7 +133,8 @@ import Testing
                 try store.close()
                 store = try open(directory, "copy\(copies)")
                 #expect(store.appliedIndex == info.index)
-                // Goes on in the copy, and a later reopening under the old name would lose that.
+                // Rename the copy to the original name, so that a later reopen continues from the
+                // copy.
                 let name = "second"
                 for suffix in ["", "-wal", "-shm"] {
                     try SystemFiles().remove(directory.location(name).path + suffix)
@@ -151,8 +152,8 @@ import Testing
         #expect(store.state == first.state, "SIM_SEED=\(seed)")
     }
 
-    /// A crash leaves the file and a part of its write-ahead log. Whatever part: the store opens at the end of
-    /// some batch, with exactly that batch's rows, and the log brings it up again.
+    /// A crash may leave any prefix of the write-ahead log. The store must open exactly at the end
+    /// of some batch, and then catch up from the Raft log.
     @Test(arguments: UInt64(200)...215)
     func aCrashLeavesTheEndOfSomeBatch(seed: UInt64) throws {
         let directory = try TemporaryDirectory()
@@ -162,8 +163,8 @@ import Testing
         var checksums = [LogIndex.zero: try store.replicaChecksum()]
         var rest = log.entries[...]
         var checkpointed = LogIndex.zero
-        // A checkpoint syncs the write-ahead log, and the next write starts it anew: only what was written
-        // since may be lost.
+        // A checkpoint syncs the write-ahead log, and the next write restarts that log. Only writes
+        // after the checkpoint can be lost.
         var isSynced = false
         let crashAfter = Int.random(in: 3...12, using: &random)
         for _ in 0..<crashAfter where !rest.isEmpty {

@@ -5,7 +5,7 @@ import Testing
 
 @testable import CaseStore
 
-/// Searches by words, over live and ended cases.
+/// Tests searching live and ended cases by words.
 @Suite struct SearchTests {
     @Test(arguments: [
         ("lamp", true), ("LAMP kitchen", true), ("kitchen tchen", true), ("lamp cellar", false),
@@ -35,7 +35,8 @@ import Testing
         #expect(CaseWords(id.description.lowercased()).fit(record))
     }
 
-    /// Goal: a search finds what has ended too, below what has not, and the last one to end first; live, closed and archived.
+    /// Goal: a search lists live cases first. Closed and archived cases follow, with the most
+    /// recently ended first.
     @Test func whatHasEndedStandsBelow() throws {
         let fixture = try ShardFixture()
         func make(_ title: String) throws -> CaseID {
@@ -76,8 +77,8 @@ import Testing
         }
     }
 
-    /// Goal: one read of many cases ends in time, says how far it came, and the next one goes on there. `SEARCH_CASES` sets
-    /// their number, to measure with.
+    /// Goal: a search over many cases stops within its time limit and returns a position from which
+    /// the next read continues. Set `SEARCH_CASES` to change the number of cases for benchmarks.
     @Test func aSearchOfManyCasesEndsInTime() throws {
         let count =
             ProcessInfo.processInfo.environment["SEARCH_CASES"].flatMap { Int($0) } ?? 12_000
@@ -91,7 +92,8 @@ import Testing
             try fixture.applyPending()
         }
         let clock = ContinuousClock()
-        // For an agent who may see none of them each one that fits is read, and no other.
+        // For an agent who may see none of the cases, the search reads every matching case but no
+        // others.
         for (words, actor, hits) in [
             ("rare", People.anna, 1), ("lamp", People.anna, 50), ("lamp", People.sven, 0),
         ] {

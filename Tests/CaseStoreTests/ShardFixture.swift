@@ -6,7 +6,7 @@ import Testing
 
 @testable import CaseStore
 
-/// A directory of its own, removed at the end of the test.
+/// A unique directory that is removed at the end of the test.
 final class TemporaryDirectory {
     let path: String
 
@@ -18,7 +18,7 @@ final class TemporaryDirectory {
     }
 
     deinit {
-        // A leftover in the temporary directory harms nobody.
+        // Ignore errors, because leftover temporary files are harmless.
         _ = try? FileManager.default.removeItem(atPath: path)
     }
 
@@ -27,7 +27,7 @@ final class TemporaryDirectory {
     }
 }
 
-/// Who acts in these tests.
+/// The actors, teams and queues used in these tests.
 enum People {
     static let team = TeamID("support")
     static let otherTeam = TeamID("sales")
@@ -59,7 +59,7 @@ let noon = Timestamp(millisecondsSince1970: 1_772_366_400_000)
 let shardUnderTest = ShardID(7)
 let firstEpoch = Epoch(incarnation: 1, term: Term(3))
 
-/// A log in the making: gives commands their index, time and key.
+/// Builds a log by giving each command an index, a timestamp and an idempotency key.
 struct LogMaker {
     private(set) var entries: [Entry] = []
     var now = noon
@@ -84,7 +84,7 @@ struct LogMaker {
         )
     }
 
-    /// A case command under a new key, or the given one.
+    /// Appends a case command with the given idempotency key, or with a new key if `key` is nil.
     mutating func add(_ command: CaseCommand, key: String? = nil, hash: String? = nil) {
         keyCount += 1
         add(.onCase(command, scope(command, key: key ?? "key-\(keyCount)", hash: hash)))
@@ -101,7 +101,7 @@ struct LogMaker {
     }
 }
 
-/// A store with a log of its own, one entry a batch.
+/// A store with its own log. Each command is normally applied as a separate batch.
 final class ShardFixture {
     let directory: TemporaryDirectory
     let location: StoreLocation
@@ -133,21 +133,21 @@ final class ShardFixture {
         )
     }
 
-    /// Applies what the log holds and the store has not.
+    /// Applies the log entries that the store has not applied yet.
     @discardableResult
     func applyPending() throws -> [AppliedResult] {
         let pending = log.entries.filter { $0.index > store.appliedIndex }
         return try store.apply(pending)
     }
 
-    /// Applies one shard command and returns its answer.
+    /// Applies one shard command and returns its result.
     @discardableResult
     func apply(_ command: ShardCommand) throws -> ShardResult {
         log.add(command)
         return try answer(of: applyPending())
     }
 
-    /// Applies one command on a case and returns its answer.
+    /// Applies one case command and returns its result.
     @discardableResult
     func act(
         _ actor: Actor,
@@ -194,7 +194,8 @@ enum FixtureError: Error {
     case noAnswer
 }
 
-/// A salt that differs with the content and not with the run.
+/// Builds a case command. Its salt is derived from the action's name, so it is the same in every
+/// run.
 func command(
     _ actor: Actor,
     _ action: CaseAction,

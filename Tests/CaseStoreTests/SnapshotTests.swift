@@ -6,7 +6,7 @@ import Testing
 
 @testable import CaseStore
 
-/// Copies, and their installation with a crash after every step.
+/// Tests creating snapshots, and installing them with a crash after each step.
 @Suite struct SnapshotTests {
     private let entries = RandomLog(seed: 41, count: 200).entries
 
@@ -18,7 +18,7 @@ import Testing
         let info = try store.snapshot(to: directory.location("copy"))
         #expect(info.index == LogIndex(120))
         #expect(info.term == store.appliedTerm)
-        // The original goes on; the copy is what it was, in one file.
+        // Later writes to the original do not affect the snapshot, which is a single file.
         _ = try store.apply(Array(entries.dropFirst(120)))
         let names = try SystemFiles().names(in: directory.path).filter { $0.hasPrefix("copy") }
         #expect(names == ["copy.sqlite"])
@@ -29,12 +29,12 @@ import Testing
         #expect(try copy.replicaChecksum() == store.replicaChecksum())
     }
 
-    /// After how many of its steps an installation crashes.
+    /// The point at which an installation crashes.
     private enum Crash: Int, CaseIterable {
         case whileReceiving, received, prepared, named, walRemoved, swapped, never
     }
 
-    /// Files whose operations stop at a point, as a crash would make them.
+    /// A file system that fails a chosen rename, to simulate a crash at that point.
     private struct FailingFiles: StoreFiles {
         let failingRename: String?
 
@@ -63,7 +63,8 @@ import Testing
         let old = try ShardStore(at: location, shard: shardUnderTest)
         _ = try old.apply(Array(entries.prefix(30)))
         let oldSum = try old.replicaChecksum()
-        // As a crash leaves them: closing would fold the write-ahead log into the file.
+        // Save and restore the files as a crash would leave them. Closing merges the write-ahead
+        // log into the database file.
         let wal = try Data(contentsOf: URL(fileURLWithPath: location.walPath))
         let file = try Data(contentsOf: URL(fileURLWithPath: location.path))
         try old.close()
@@ -78,7 +79,7 @@ import Testing
         )
         try install(installer, info, bytes, until: crash)
         let isNamed = crash.rawValue >= Crash.named.rawValue
-        // The restart.
+        // Simulate the restart.
         let restarted = SnapshotInstaller(location: location, kind: .shard(shardUnderTest))
         let swapped = try restarted.recover(named: isNamed ? info : nil)
         #expect(swapped == (crash == .named || crash == .walRemoved))
@@ -119,7 +120,7 @@ import Testing
         }
     }
 
-    /// A sender that heard no answer sends it again, and then the power goes.
+    /// The sender gets no response and resends the snapshot. Then the receiver loses power.
     @Test func aSnapshotThatComesAgainDoesNotTakeTheStoreBack() throws {
         let directory = try TemporaryDirectory()
         let location = directory.location("shard-7")
@@ -135,7 +136,7 @@ import Testing
         try bytes.write(to: URL(fileURLWithPath: try installer.begin()))
         #expect(try installer.prepare(info, over: applied) == nil)
         try store.close()
-        // The log's newest snapshot is still that one.
+        // The log still names this snapshot as its newest, but recovery must not install it again.
         #expect(try !installer.recover(named: info))
         let again = try ShardStore(at: location, shard: shardUnderTest)
         #expect(again.appliedIndex == applied)

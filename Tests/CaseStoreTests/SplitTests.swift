@@ -4,12 +4,12 @@ import Testing
 
 @testable import CaseStore
 
-/// Goal: a split changes two cases in one command, or none.
+/// Goal: a split changes both cases atomically in one command.
 @Suite struct SplitTests {
     private let fixture: ShardFixture
     private let id: CaseID
 
-    /// Kim's case, with Ben's mail as entry 2 and a note as entry 3.
+    /// Creates Kim's case, with Ben's mail as entry 2 and a note as entry 3.
     init() throws {
         fixture = try ShardFixture()
         id = try fixture.succeed(People.kim, newCase()).id

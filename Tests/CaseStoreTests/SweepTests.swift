@@ -4,11 +4,11 @@ import Testing
 
 @testable import CaseStore
 
-/// The coordinator's pages: never early, never twice, fenced by the epoch.
+/// The coordinator's paged sweeps never act early or twice, and are fenced by the epoch.
 @Suite struct SweepTests {
     private let window = TimeSpan.days(7)
 
-    /// A resolved case; its close is due seven days later.
+    /// Creates a resolved case that is due to close in seven days.
     private func resolve(_ fixture: ShardFixture) throws -> CaseID {
         let made = try fixture.succeed(People.anna, newCase(asOwner: true))
         try fixture.succeed(People.anna, .proposeSolution(note: "n", message: "m"), on: made.id)
@@ -65,7 +65,8 @@ import Testing
         #expect(try fixture.record(silent).status == .closed)
     }
 
-    /// Longer promises hold for what waits already, and what is late stays late.
+    /// A longer service level also applies to cases that are already waiting, but a late case stays
+    /// late.
     @Test func whatIsPromisedNowDecides() throws {
         let fixture = try ShardFixture()
         func promise(_ hours: Int64, version: UInt64) throws {
@@ -223,7 +224,8 @@ import Testing
         }
         #expect(try ids.map { try fixture.record($0).status } == [.new, .new, .new])
         #expect(try fixture.record(other).owner == People.bo.id)
-        // What was under way when they left comes too late, whoever sent it.
+        // Commands that were in flight when Anna was removed can't make her an owner, regardless of
+        // who sent them.
         let late: [(Actor, CaseAction, CaseID?)] = [
             (People.anna, .assignToMe, ids[0]),
             (People.boss, .assign(People.facts(People.anna)), ids[0]),
@@ -244,7 +246,8 @@ import Testing
                 "\(action.name)"
             )
         }
-        // A resolved case keeps its owner until it comes back: then it goes to the queue.
+        // A resolved case keeps its removed owner until it is reopened. It then returns to the
+        // queue.
         try fixture.reopen()
         try fixture.succeed(People.kim, .rejectSolution(reason: "no"), on: resolved)
         #expect(try fixture.record(resolved).status == .new)

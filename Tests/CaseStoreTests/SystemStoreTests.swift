@@ -5,7 +5,7 @@ import Testing
 
 @testable import CaseStore
 
-/// The system group's records against a dictionary.
+/// Compares the system store's records with a dictionary as the reference model.
 @Suite struct SystemStoreTests {
     private func randomBatch(
         _ random: inout SeededGenerator,
@@ -27,7 +27,8 @@ import Testing
         }
     }
 
-    /// Byte for byte: composed and decomposed letters are two keys.
+    /// Builds the model's key from bytes, so that composed and decomposed Unicode letters are
+    /// different keys.
     private func name(_ kind: UInt8, _ key: String) -> String { "\(kind):\(Array(key.utf8))" }
 
     @Test(arguments: UInt64(1)...12)
@@ -39,7 +40,7 @@ import Testing
         for round in 0..<40 {
             let batch = randomBatch(&random, from: store.appliedIndex, into: &model)
             try store.apply(batch)
-            // The same again changes nothing.
+            // Applying the same batch again changes nothing.
             try store.apply(batch)
             switch Int.random(in: 0..<8, using: &random) {
             case 0:

@@ -15,7 +15,8 @@ import Testing
         }
     }
 
-    /// Solves an urgent case that has called for help, and says whether the customer's answer makes it call again.
+    /// Resolves an urgent case that has called for help. Returns whether the customer's reply makes
+    /// the case call for help again.
     private func callsAgain(after answer: CaseAction, _ fixture: ShardFixture) throws -> Bool {
         let id = try fixture.succeed(People.anna, newCase(priority: .urgent, asOwner: true)).id
         try fixture.succeed(People.system, .callForHelp(.urgent), on: id)

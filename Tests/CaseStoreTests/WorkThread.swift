@@ -1,7 +1,7 @@
 import Foundation
 import Synchronization
 
-/// Runs a closure on a thread of its own; `join` waits for what came of it.
+/// Runs a closure on its own thread. `join` waits for the result.
 final class WorkThread<Value: Sendable>: Sendable {
     private let done = DispatchSemaphore(value: 0)
     private let result = Mutex<Result<Value, any Error>?>(nil)

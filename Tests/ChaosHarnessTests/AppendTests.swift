@@ -2,7 +2,7 @@ import Testing
 
 @testable import ChaosHarness
 
-/// Histories of one list, good and bad.
+/// Tests the append checker with valid and invalid histories.
 struct AppendTests {
     private func append(
         _ text: String,

@@ -4,7 +4,7 @@ import Testing
 
 @testable import ChaosHarness
 
-/// Sets, timers, feeds and secrets, good and bad.
+/// Tests the set, timer, feed and secrecy checkers with valid and invalid histories.
 struct CheckTests {
     // MARK: Sets
 
@@ -51,7 +51,8 @@ struct CheckTests {
         #expect(timers([(close, 13_000), ("archive", 12_000)]).count == 1)
         #expect(timers([(close, 13_000), ("release", 14_000), ("archive", 15_000)]).count == 1)
         #expect(timers([]).count == 2)
-        // By the shard's own word in time, and yet far too soon by everybody else's clock.
+        // The case closed on time according to the shard's timestamps, but far too early by the
+        // harness's clock.
         #expect(timers([(close, 13_000), ("archive", 15_000)], seenClosed: 1_500_000).count == 1)
     }
 

@@ -2,7 +2,7 @@ import Testing
 
 @testable import ChaosHarness
 
-/// What a plan may ask for, whatever the seed.
+/// Tests the properties that a fault plan must have for every seed.
 struct PlanTests {
     private func plan(_ seed: UInt64, minutes: Int = 6, nodes: Int = 3) -> FaultPlan {
         FaultPlan(FaultPlan.Settings(seed: seed, lasts: minutes * 60_000, nodes: nodes))
@@ -38,14 +38,15 @@ struct PlanTests {
         }
     }
 
-    /// Ten seeds that share an hour meet each fault at least ten times, by the plan already.
+    /// Ten plans that last one hour in total contain each kind of fault at least ten times.
     @Test func anHourOverTenSeedsMeetsEveryFault() {
         var counts: [FaultKind: Int] = [:]
         for seed in UInt64(1)...10 { counts.merge(plan(seed).counts) { $0 + $1 } }
         for kind in FaultKind.allCases { #expect(counts[kind, default: 0] >= 10, "\(kind)") }
     }
 
-    /// A disk forgets exactly where the next end of the process is a power cut.
+    /// A disk is set to lose unsynced data if and only if the next fault that stops the process is
+    /// a power cut.
     @Test(arguments: UInt64(1)...10)
     func aDiskForgetsBeforeAPowerCut(seed: UInt64) {
         let plan = plan(seed)
@@ -57,7 +58,7 @@ struct PlanTests {
         }
     }
 
-    /// What is held again is what was planned then, moved to the beginning.
+    /// A replayed part of a plan contains the original faults, shifted to start at time zero.
     @Test func knownPiecesArePartsOfTheirPlans() {
         for known in KnownPiece.all {
             let whole = FaultPlan(FaultPlan.Settings(seed: known.seed, lasts: known.lasts))

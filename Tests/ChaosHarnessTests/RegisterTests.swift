@@ -3,7 +3,7 @@ import Testing
 
 @testable import ChaosHarness
 
-/// Histories of one register, good and bad, as clients could have them.
+/// Tests the register checker with valid and invalid client histories.
 struct RegisterTests {
     private typealias Step = RegisterModel.Step
     private let start = RegisterModel.State(version: 1, value: "a")
@@ -44,7 +44,8 @@ struct RegisterTests {
         )
     }
 
-    /// What a leader that reads without asking anybody shows, when it has been replaced.
+    /// A replaced leader would produce this history if it served reads without confirming its
+    /// leadership.
     @Test func aStaleReadIsFound() throws {
         let found = try #require(violation([write(1, "b", .written(2), 0, 1), read(1, "a", 2, 3)]))
         #expect(found.check == "linearizable")

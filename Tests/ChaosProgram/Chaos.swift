@@ -1,4 +1,5 @@
-// Real nodes under faults: one run, or several one after the other, from seeds that repeat the plans.
+// Runs real nodes under injected faults, once or several times in sequence. The same seed
+// reproduces the same fault plan.
 
 import ArgumentParser
 import ChaosHarness
@@ -96,7 +97,7 @@ struct Chaos: AsyncParsableCommand {
                 throw ValidationError("--faults: there is no '\(name)'")
             }
         }
-        // In the table's order: the plan must not depend on the order of the words.
+        // Use declaration order, so that the plan does not depend on the order of the arguments.
         return FaultKind.allCases.filter { kinds.contains($0) }
     }
 
@@ -134,7 +135,7 @@ struct Chaos: AsyncParsableCommand {
         if reports.contains(where: { !$0.violations.isEmpty }) { throw ExitCode(1) }
     }
 
-    /// Which plans are asked for, and how much of them.
+    /// Returns the options for each run requested on the command line.
     private func plans() -> [ChaosOptions] {
         guard !known else {
             return KnownPiece.all.map { piece in
@@ -180,7 +181,7 @@ struct Chaos: AsyncParsableCommand {
         return report
     }
 
-    /// As a shell has it for SIGINT.
+    /// The exit code that shells use for SIGINT.
     private static let interrupted: Int32 = 130
 
     private static func numbered(_ path: String, _ number: Int) -> String {
@@ -189,7 +190,8 @@ struct Chaos: AsyncParsableCommand {
         return "\(stem)-\(number).\(url.pathExtension.isEmpty ? "html" : url.pathExtension)"
     }
 
-    /// Progress is not the result: with JSON it goes to the other stream. Unbuffered: it is there to be read.
+    /// Prints a progress line without buffering. With JSON output, progress goes to standard error
+    /// to keep it out of the result.
     private func say(_ line: String) {
         let stream = output == .json ? FileHandle.standardError : .standardOutput
         stream.write(Data((line + "\n").utf8))
@@ -198,9 +200,10 @@ struct Chaos: AsyncParsableCommand {
 
 extension ChaosHosts: ExpressibleByArgument {}
 
-/// Breaks off what runs at the first signal that asks the program to end; the second one ends it.
+/// Cancels the current run on the first termination signal. A second signal terminates the program.
 ///
-/// One for the whole program: a source that was made anew for each run heard nothing after the first one.
+/// The program uses a single instance, because signal sources that were recreated for each run
+/// received no signals after the first run.
 private final class Interruption: Sendable {
     private struct State {
         var isInterrupted = false
@@ -212,7 +215,7 @@ private final class Interruption: Sendable {
 
     init(_ onSignal: @escaping @Sendable () -> Void) { self.onSignal = onSignal }
 
-    /// Hears signals for as long as the sources are kept.
+    /// Handles signals for as long as the caller retains the returned sources.
     func listen() -> [any DispatchSourceSignal] {
         [SIGINT, SIGTERM, SIGHUP].map { number in
             signal(number, SIG_IGN)
@@ -235,7 +238,8 @@ private final class Interruption: Sendable {
         running?.cancel()
     }
 
-    /// This is to be broken off from now on.
+    /// Registers the task to cancel on a signal. Cancels it immediately if a signal has already
+    /// arrived.
     func breaksOff(_ task: Task<ChaosReport, any Error>) {
         let isLate = state.withLock { state in
             state.running = task

@@ -1,11 +1,11 @@
 import ChaosHarness
 import Foundation
 
-/// What all runs together came to.
+/// The combined results of all runs.
 struct Summary {
     let reports: [ChaosReport]
 
-    /// Violations that are shown of one check; a broken promise is often broken many times.
+    /// The maximum number of violations shown per check, because one bug often causes many.
     static let shownPerCheck = 3
 
     func write(asJSON: Bool) {
@@ -36,7 +36,7 @@ struct Summary {
         }
     }
 
-    /// How often each fault was met, and for how long nothing was served.
+    /// Prints how often each fault was injected and how long the cluster was unavailable.
     private func table() {
         print("\nfault             times   without service, ms: middle, longest")
         for kind in FaultKind.allCases {

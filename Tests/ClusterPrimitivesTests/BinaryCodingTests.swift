@@ -1,7 +1,8 @@
 import ClusterPrimitives
 import Testing
 
-/// Goal: what is written comes back, and no bytes whatever trap the reader or make it allocate without end.
+/// Goal: values survive a round trip, and no input makes the reader trap or allocate unbounded
+/// memory.
 @Suite struct BinaryCodingTests {
     @Test(arguments: [
         UInt64(0), 1, 127, 128, 16_383, 16_384, UInt64(UInt32.max), UInt64.max >> 1, .max,
@@ -44,7 +45,7 @@ import Testing
         faults([2, 0xC3, 0x28]) { _ = try $0.string() }
         faults([3, 0xED, 0xA0, 0x80]) { _ = try $0.string() }
         faults([5, 1]) { _ = try $0.data() }
-        // A length that would fill the memory is more than what is left.
+        // A huge length is rejected before allocation, because it exceeds the remaining bytes.
         faults([0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 1]) { _ = try $0.data() }
         faults([0xFF, 0xFF, 0xFF, 0xFF, 0x0F, 0]) { _ = try $0.array(of: Timestamp.self) }
         faults([0x80, 0x80, 0x80, 0x80, 0x10]) { _ = try $0.unsigned32() }
@@ -63,7 +64,7 @@ import Testing
         for _ in 0..<100 {
             let count = Int(generator.next() % 24)
             let bytes = (0..<count).map { _ in UInt8(truncatingIfNeeded: generator.next()) }
-            // A slice that doesn't begin at 0 finds a reader that counts from the wrong place.
+            // Use a slice with a nonzero start index to catch indexing bugs in the reader.
             var reader = ByteReader(([9, 9, 9] + bytes)[3...])
             do throws(DecodingFault) {
                 while reader.remaining > 0 {

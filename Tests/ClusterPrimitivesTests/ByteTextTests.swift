@@ -1,7 +1,7 @@
 import ClusterPrimitives
 import Testing
 
-/// Texts are the same if their bytes are, whatever Unicode says of them, and hash accordingly.
+/// Strings are compared and hashed by their bytes, regardless of Unicode equivalence.
 @Suite struct ByteTextTests {
     private struct Key: Hashable {
         let text: String
@@ -13,14 +13,16 @@ import Testing
         let (composed, decomposed) = ("caf\u{E9}", "cafe\u{301}")
         #expect(composed == decomposed, "Swift's own equality folds them")
         #expect(!composed.hasSameBytes(as: decomposed))
-        // As long, and equal to Swift: two marks in another order.
+        // These strings differ only in the order of two combining marks. They have the same length,
+        // and Swift considers them equal.
         let (below, above) = ("a\u{323}\u{307}", "a\u{307}\u{323}")
         #expect(below == above && below.utf8.count == above.utf8.count)
         #expect(!below.hasSameBytes(as: above))
         #expect(Set([Key(text: below), Key(text: above), Key(text: below)]).count == 2)
     }
 
-    /// Short ones stand in the value, long ones on the heap, and a piece of another text somewhere within it.
+    /// The result does not depend on storage: inline for short strings, on the heap for long
+    /// strings, or sliced from another string.
     @Test(arguments: [
         "", "a", "fifteen bytes !", "sixteen bytes !!", String(repeating: "x", count: 300),
     ])
@@ -32,7 +34,7 @@ import Testing
         #expect(Key(text: text + "ab").hashValue != Key(text: text + "ba").hashValue)
     }
 
-    /// They are compared in pieces: a difference counts wherever it stands.
+    /// Strings are compared in chunks, so check that a difference is detected at every position.
     @Test(arguments: 1...40)
     func oneOtherByteMakesAnotherText(count: Int) {
         let bytes = [UInt8](repeating: UInt8(ascii: "x"), count: count)

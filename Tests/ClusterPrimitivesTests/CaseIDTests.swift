@@ -1,7 +1,7 @@
 import ClusterPrimitives
 import Testing
 
-/// A case id survives being read out over the phone, and a shard never gives one twice.
+/// A case ID can be read out safely over the phone, and a shard never issues the same ID twice.
 @Suite struct CaseIDTests {
     private static let alphabet = Array("0123456789ABCDEFGHJKMNPQRSTVWXYZ")
 
@@ -48,7 +48,8 @@ import Testing
         }
     }
 
-    /// Any two different neighbours, not only those that random ids have.
+    /// Checks the swap of every pair of different adjacent characters, not only the pairs that
+    /// occur in random IDs.
     @Test func everyPairOfNeighboursIsToldApart() {
         for first in UInt64(0)..<32 {
             for second in UInt64(0)..<32 where first != second {
@@ -107,7 +108,8 @@ import Testing
         }
         let spilled = CaseID.next(after: last, at: time, in: shard)
         #expect(spilled.tick == 124 && spilled.sequence == 0)
-        // Time that has not caught up yet goes on from there, and so does time before the epoch.
+        // If the clock is earlier than the last ID or the epoch, numbering continues from the last
+        // ID.
         #expect(CaseID.next(after: spilled, at: time, in: shard).tick == 124)
         #expect(CaseID.next(after: spilled, at: .zero, in: shard) > spilled)
         #expect(CaseID.next(after: nil, at: .zero, in: shard).tick == 0)

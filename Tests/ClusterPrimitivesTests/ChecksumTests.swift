@@ -1,9 +1,10 @@
 import ClusterPrimitives
 import Testing
 
-/// Known answers, and the ways that code differs from the textbook: steps of eight, seeds, sequences.
+/// Tests known vectors, and the parts that differ from the textbook algorithm: eight-byte steps,
+/// seeds and generic sequences.
 @Suite struct ChecksumTests {
-    /// RFC 3720, appendix B.4, and the catalogue's check value.
+    /// The vectors come from RFC 3720, appendix B.4, plus the check value from the CRC catalogue.
     @Test func crc32cKnownAnswers() {
         #expect(CRC32C.checksum("123456789".utf8) == 0xE306_9283)
         #expect(CRC32C.checksum([UInt8]()) == 0)
@@ -21,7 +22,7 @@ import Testing
             let first = CRC32C.checksum(bytes[..<cut])
             #expect(CRC32C.checksum(bytes[cut...], seed: first) == whole)
         }
-        // A sequence without contiguous storage takes another way.
+        // A sequence without contiguous storage takes a different code path.
         #expect(CRC32C.checksum(bytes.lazy.map { $0 }) == whole)
         #expect(bitwise(bytes) == whole)
     }
@@ -35,7 +36,7 @@ import Testing
         return ~crc
     }
 
-    /// FIPS 180-2, appendix B.
+    /// The vectors come from FIPS 180-2, appendix B.
     @Test func sha256KnownAnswers() {
         #expect(
             SHA256Digest(hashing: Array("abc".utf8)).description
@@ -58,7 +59,8 @@ import Testing
         }
     }
 
-    /// Fixed by what is stored and replayed from seeds.
+    /// The generator's output must never change, because stored data and replays from seeds depend
+    /// on it.
     @Test func theSeededSourceStands() {
         var generator = SeededGenerator(seed: 1_234_567)
         #expect(generator.next() == 6_457_827_717_110_365_317)

@@ -1,4 +1,4 @@
-// Runs simulated worlds, one seed after the other, until the time is up or one fails.
+// Runs simulations with consecutive seeds until the time is up or a simulation fails.
 
 import ArgumentParser
 import ClusterPrimitives
@@ -34,7 +34,7 @@ struct ClusterSimulation: ParsableCommand {
     var listFaults = false
     #endif
 
-    /// True if there is nothing to run.
+    /// Handles the options for deliberate bugs. Returns true if there is nothing left to run.
     private func prepare() throws -> Bool {
         #if CASECLUSTER_FAULTS
         if listFaults {

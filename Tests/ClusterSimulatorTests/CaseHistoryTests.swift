@@ -4,7 +4,7 @@ import ClusterSimulator
 import HistoryChecker
 import Testing
 
-/// Histories of one case, good and bad, as a cluster could show them.
+/// Tests the checker with valid and invalid histories of one case.
 @Suite struct CaseHistoryTests {
     private typealias Step = Operation<CaseInput, CaseOutput>
 

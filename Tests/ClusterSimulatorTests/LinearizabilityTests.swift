@@ -3,19 +3,20 @@ import ClusterSimulator
 import HistoryChecker
 import Testing
 
-/// A register: the smallest object that shows every kind of wrong.
+/// A register, the simplest model that can show every kind of violation.
 private struct Register: SequentialModel {
     enum Input: Equatable {
         case write(Int)
         case read
-        /// Writes `to` if it holds `from`.
+        /// Writes `to` if the register holds `from`.
         case swap(from: Int, to: Int)
         case add(Int)
     }
 
     var initial: Int { 0 }
 
-    /// A write answers 0, a read what it saw, a swap 1 or 0, an addition the sum.
+    /// A write outputs 0, a read outputs the value, a swap outputs 1 on success or 0 on failure,
+    /// and an addition outputs the sum.
     func next(_ state: Int, _ input: Input, _ output: Int?) -> Int? {
         switch input {
         case .write(let value): output == nil || output == 0 ? value : nil
@@ -154,7 +155,8 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
     }
 }
 
-/// Against the plain definition: every order of every subset of the unknown ones.
+/// Compares the checker with a brute-force search, which tries every order with every subset of the
+/// operations whose outcome is unknown.
 @Suite struct AgainstBruteForce {
     @Test(arguments: UInt64(1)...400)
     func sameAsTryingEveryOrder(seed: UInt64) {
@@ -200,7 +202,8 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
 }
 
 @Test func givesUpAndSaysSo() {
-    // Many concurrent writes, and a read that none explains: every order has to be looked at.
+    // Many concurrent writes and a read that matches none of them force the checker to try every
+    // order.
     let writes = (1...30).map { write($0, 0, 100) }
     let found = LinearizabilityChecker(Register(), stepsMax: 10_000).check(
         writes + [read(99, 200, 201)]

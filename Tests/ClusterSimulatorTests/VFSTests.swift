@@ -7,7 +7,7 @@ import GRDB
 import RaftCore
 import Testing
 
-/// A machine whose name no other test has.
+/// A simulated machine. Its name must be unique across tests.
 private final class Machine {
     let name: String
     let disk = SimulatedDisk()
@@ -24,7 +24,8 @@ private final class Machine {
     }
 }
 
-/// One row a committed transaction: `n` counts them. What survives must be a prefix of what was committed.
+/// Each transaction inserts one row, numbered by `n`. The rows that survive must be a prefix of the
+/// committed rows.
 @Suite struct VFSTests {
     private func open(_ machine: Machine) throws -> DatabaseQueue {
         let uri = "file:/\(machine.name)/db.sqlite?vfs=\(SimulatedVFS.name)"
@@ -96,9 +97,9 @@ private final class Machine {
         try queue.writeWithoutTransaction { db in try db.execute(sql: "INSERT INTO t VALUES (1)") }
     }
 
-    /// Cuts the power in the midst of any operation, in both journal modes, tearing what was not synced;
-    /// with EXTRA (which also syncs the directory that a journal leaves) every committed transaction must be
-    /// there afterwards, and nothing of an unfinished one.
+    /// Cuts the power during a random operation and tears unsynced writes, in both journal modes.
+    /// Every committed transaction must survive, and no partial transaction may appear. Uses
+    /// `synchronous = EXTRA`, which also syncs the directory after deleting a journal.
     @Test(arguments: UInt64(1)...80)
     func recoversFromAPowerCutAnywhere(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
@@ -128,7 +129,7 @@ private final class Machine {
                 committed = number
             }
         } catch is DatabaseError {
-            // The power went.
+            // This error is the expected power cut.
         }
         machine.disk.cutPower(using: &random)
         let again = try open(machine)
@@ -144,8 +145,8 @@ private final class Machine {
         #expect(count == committed || count == committed + 1, "SEED=\(seed) \(committed)")
     }
 
-    /// The real store: what a completed checkpoint covered is there after any power cut, and the rest is a
-    /// prefix of what was applied.
+    /// After any power cut, the real store contains everything up to its last completed checkpoint,
+    /// plus a prefix of the later entries.
     @Test(arguments: UInt64(1)...40)
     func aShardsStoreKeepsWhatACheckpointCovered(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)

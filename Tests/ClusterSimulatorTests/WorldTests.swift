@@ -2,7 +2,7 @@ import Testing
 
 @testable import ClusterSimulator
 
-/// Short worlds: long ones, from fresh seeds, are run by Deploy/simulate.
+/// Runs short simulations. Deploy/simulate runs long ones with new seeds.
 @Suite struct WorldTests {
     private func run(_ seed: UInt64) throws -> WorldReport {
         var options = WorldOptions(seed: seed)
@@ -10,7 +10,7 @@ import Testing
         return try World(options).run()
     }
 
-    /// What happened depends on the seed alone.
+    /// A simulation depends only on its seed.
     @Test func oneSeedOneTrace() throws {
         let first = try run(11)
         let second = try run(11)
@@ -22,13 +22,20 @@ import Testing
     @Test(arguments: [UInt64(5), 8])
     func fixedWorlds(seed: UInt64) throws { _ = try run(seed) }
 
-    /// Whole worlds that failed once: in the first two a snapshot contradicts what a follower had acknowledged and
-    /// nobody committed; in the third somebody takes a case after they have left the directory; in the next two a
-    /// replica that may not stand for election protects a leader that is gone, and a node whose clock is wrong is given
-    /// leadership back; in the last but two a group's voters need the votes of those who have left it, and in the last but
-    /// one a node that has just started goes by a clock that is far ahead for a moment. In 97 a node that is being replaced
-    /// leads a shard and may not read the map any more; in 1293 one is given a shard while its disk is full. The others
-    /// found fault with the simulated cluster itself.
+    /// Runs the full simulations for seeds that once failed:
+    ///
+    /// - 1_005_073_078 and 279_763_956: a snapshot conflicts with entries that a follower
+    ///   acknowledged but that were never committed.
+    /// - 579_711_757: an agent claims a case after being removed from the directory.
+    /// - 280_584_184: a replica that may not campaign rejects candidates although its leader is
+    ///   gone.
+    /// - 413_037_726: leadership returns to a node whose clock is wrong.
+    /// - 2_781_928_693: a group's voters need the votes of removed members.
+    /// - 321_445_478: a node that has just started trusts a clock that is briefly far ahead.
+    /// - 97: a node that is being replaced leads a shard but may no longer read the shard map.
+    /// - 1_293: a node is assigned a shard while its disk is full.
+    ///
+    /// The other seeds exposed bugs in the simulator itself.
     @Test(arguments: [
         UInt64(1_005_073_078), 279_763_956, 579_711_757, 280_584_184, 413_037_726,
         231_139_045, 243_951_926, 969_339_521, 1_026_989_721,

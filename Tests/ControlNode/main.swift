@@ -1,6 +1,6 @@
-// A node whose replication log does not sync once it serves: the control for the crash tests. Under a
-// library that throws unsynced data away it must lose what it acknowledged; if it does not, those tests
-// prove nothing.
+// The negative control for the crash tests: a node that stops syncing its replication log after
+// startup. When unsynced data is discarded, it must lose acknowledged writes. Otherwise the crash
+// tests prove nothing.
 
 import CaseNode
 import Foundation
@@ -9,7 +9,8 @@ import ReplicationLog
 import ServiceLifecycle
 import Synchronization
 
-/// On while the node starts, so that what is lost is what clients were told, not the log itself.
+/// Syncing is enabled during startup, so that a crash loses acknowledged writes but not the log
+/// itself.
 let syncs = Atomic(true)
 
 final class UnsyncedFile: LogFile {

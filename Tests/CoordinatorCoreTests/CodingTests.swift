@@ -4,7 +4,7 @@ import Testing
 
 @testable import CoordinatorCore
 
-/// Bytes that come back as they went, and bytes that never were.
+/// Tests encoding round trips and the decoding of invalid bytes.
 @Suite struct CodingTests {
     static let epoch = Epoch(incarnation: 2, term: Term(300))
     static let node = NodeID(7)
@@ -120,7 +120,8 @@ import Testing
         #expect(try StampedSystemCommand(decoding: bare.encodedBytes) == bare)
     }
 
-    /// Every tag from the first on, without a gap: a case that is forgotten in a list above shows.
+    /// The tags must be consecutive from 1, which detects an enum case missing from the lists
+    /// above.
     @Test func theListsHoldEveryCase() {
         #expect(Self.commands.map(\.fieldNumber).sorted() == (1...28).map { UInt8($0) })
         #expect(Self.refusals.map(\.fieldNumber).sorted() == (1...18).map { UInt8($0) })
@@ -141,8 +142,8 @@ import Testing
         #expect(throws: DecodingFault.self) { try SystemCommand(decoding: [0]) }
     }
 
-    /// Goal: decoding is total, and what decodes encodes to something that decodes to the same.
-    /// Method: cut, flip and splice the bytes of real commands.
+    /// Goal: decoding never traps, and every decoded value survives a round trip.
+    /// Method: truncate the bytes of real commands, flip bits and insert bytes.
     @Test(arguments: UInt64(1)...8)
     func spoiltBytesNeverTrap(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
@@ -203,7 +204,7 @@ import Testing
         }
     }
 
-    /// Goal: no row, however spoilt, traps.
+    /// Goal: loading a corrupted row never traps.
     @Test(arguments: UInt64(1)...4)
     func spoiltRowsNeverTrap(seed: UInt64) {
         var random = SeededGenerator(seed: seed)

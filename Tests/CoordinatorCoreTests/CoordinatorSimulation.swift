@@ -3,10 +3,10 @@ import ClusterPrimitives
 
 @testable import CoordinatorCore
 
-/// A system group, its shards and its coordinators, on one clock and from one seed.
+/// Simulates a system group, its shards and its coordinators with one clock and one seed.
 ///
-/// Messages take a few ticks; when `isFaulty`, they and their answers get lost, and a coordinator
-/// that was deposed goes on for a while, as one that woke from a stall does.
+/// Messages take a few ticks. If `isFaulty` is set, requests and responses get lost, and a deposed
+/// coordinator keeps running for a while, as it would after a stall.
 struct CoordinatorSimulation {
     static let tickMilliseconds: Int64 = 100
     private static let tellTicksMax = PlannerLimits.tellMillisecondsMax / tickMilliseconds
@@ -26,17 +26,17 @@ struct CoordinatorSimulation {
     var isFaulty = false
     var pageMax = 500
     var presence = PresenceTimes()
-    /// Milliseconds since the start: what really passed.
+    /// The milliseconds elapsed since the start, without clock error.
     var trueTime: Int64 = 0
-    /// What the present leader's clock is off by, in milliseconds.
+    /// The error of the current leader's clock, in milliseconds.
     var clockError: Int64 = 0
-    /// By term; the last one is the present one unless `isLeaderless`.
+    /// The coordinators, ordered by term. The last is the current one unless `isLeaderless` is set.
     private(set) var coordinators: [(term: Term, value: Coordinator)] = []
     private(set) var isLeaderless = true
     private var deliveries: [(atTime: Int64, term: Term, delivery: Delivery)] = []
     private(set) var outMax = 0
     private(set) var stopped = 0
-    /// Cases that people took by themselves.
+    /// The number of cases that agents claimed themselves.
     private(set) var taken = 0
     /// Cases in the order in which the present coordinator offered them.
     private(set) var offers: [(id: CaseID, agent: PrincipalID)] = []
@@ -49,7 +49,7 @@ struct CoordinatorSimulation {
         self.zone = zone
     }
 
-    /// The time stamped on what is proposed now; never falls.
+    /// The timestamp for a command proposed now. It never decreases.
     var now: Timestamp {
         let clock = TestCluster.start + TimeSpan(milliseconds: trueTime + clockError)
         return max(cluster.state.now, clock)
@@ -59,7 +59,8 @@ struct CoordinatorSimulation {
 
     // MARK: Leaders
 
-    /// The next term's leader begins to coordinate. The one before goes on until it hears of it.
+    /// Starts a coordinator for the next term. The previous coordinator keeps running until it
+    /// learns of the change.
     mutating func elect() {
         cluster.term = cluster.term.next
         apply(.beginEpoch(cluster.epoch))
@@ -72,7 +73,8 @@ struct CoordinatorSimulation {
         isLeaderless = false
     }
 
-    /// Nobody leads. The one before may not know.
+    /// Leaves the group without a leader. The old coordinator keeps running unless `forgets` is
+    /// true.
     mutating func depose(forgets: Bool) {
         isLeaderless = true
         if forgets { coordinators = [] }
@@ -80,7 +82,7 @@ struct CoordinatorSimulation {
 
     // MARK: Shards
 
-    /// A case is resolved; a due time that moved earlier is announced.
+    /// Adds a resolved case, and notifies the coordinator if the shard is now due earlier.
     mutating func addCase(to position: Int, dueAt: Timestamp) {
         let known = shards[position].firstDue
         shards[position].cases.append(SimulatedShard.Case(dueAt: dueAt))
@@ -91,13 +93,14 @@ struct CoordinatorSimulation {
 
     // MARK: People
 
-    /// Cases of a shard moved; the coordinator mostly hears of it.
+    /// Notifies the coordinator that a shard's cases changed. The notification may be lost.
     mutating func announce(_ position: Int) {
         guard let present = coordinators.last, !(isFaulty && chance(10)) else { return }
         deliver(.event(.shardChanged(ShardID(UInt16(position)))), to: present.term)
     }
 
-    /// Somebody takes a case, if a coordinator has a place for them: an old one, too, that doesn't know it yet.
+    /// Makes an agent claim a case if a randomly chosen coordinator grants a reservation. That
+    /// coordinator may already be deposed.
     mutating func take(_ id: CaseID, by agent: PrincipalID) {
         guard let position = coordinators.indices.randomElement(using: &random),
             case .reserved(let place) = coordinators[position].value.reserve(for: agent, id)
@@ -107,7 +110,7 @@ struct CoordinatorSimulation {
         }
     }
 
-    /// An agent does something at a desk.
+    /// Reports an agent's desk activity to the coordinator.
     mutating func act(_ id: PrincipalID) {
         guard let present = coordinators.last else { return }
         let sign = PresenceSign(id: id, idle: .seconds(0), closed: nil, typing: [])
@@ -120,7 +123,7 @@ struct CoordinatorSimulation {
         deliver(.event(.presence(report)), to: present.term)
     }
 
-    /// What the present coordinator tells people.
+    /// The dispatch board of the current coordinator.
     var board: DispatchBoard? {
         guard var coordinator = coordinators.last?.value else { return nil }
         return coordinator.board(cluster.state)
@@ -134,7 +137,7 @@ struct CoordinatorSimulation {
 
     // MARK: Time
 
-    /// A tenth of a second passes.
+    /// Advances time by 100 ms.
     mutating func tick() {
         trueTime += Self.tickMilliseconds
         let due = deliveries.filter { $0.atTime <= trueTime }
@@ -161,10 +164,11 @@ struct CoordinatorSimulation {
         var ticks = Int64.random(in: 1...2, using: &random)
         let isTake = if case .take = delivery { true } else { false }
         if isFaulty, chance(isTake ? 30 : 5) {
-            // A command that is late is not proposed any more; anything else may come long after.
+            // Shard commands expire, so their delay is bounded. Other messages may arrive much
+            // later.
             switch delivery {
             case .tell: ticks = Self.tellTicksMax
-            // Long after the place was taken back.
+            // Deliver the claim long after its reservation has expired.
             case .take: ticks = 70
             default: ticks = 40
             }
@@ -228,7 +232,8 @@ struct CoordinatorSimulation {
             deliver(.event(.reservationUsed(reservation, wasAccepted: isTheirs)), to: term)
         case .propose(let command, let attemptID):
             var answer = ProposalAnswer.failed
-            // Without a leader nothing commits; with a later one it does, under that one's term.
+            // A proposal fails if there is no leader. With a newer leader, it commits in that
+            // leader's term.
             if !isLeaderless, !(isFaulty && chance(5)) { answer = ProposalAnswer(apply(command)) }
             if !(isFaulty && chance(10)) {
                 deliver(.event(.proposalAnswered(attemptID, answer)), to: term)

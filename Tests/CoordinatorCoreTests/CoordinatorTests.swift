@@ -5,9 +5,10 @@ import Testing
 @testable import CoordinatorCore
 
 @Suite struct SweepTests {
-    /// Goal: work begins within 1 s of being due, never early, and no shard is asked for nothing.
-    /// Method: cases with random due times, some moving a shard's first due time earlier; no
-    /// faults.
+    /// Goal: a sweep begins within 1 s of the due time, never early, and shards get no needless
+    /// requests.
+    /// Method: add cases with random due times, some earlier than the shard's first due time.
+    /// Inject no faults.
     @Test(arguments: UInt64(1)...8)
     func sweepsBeginWithinASecond(seed: UInt64) throws {
         var world = CoordinatorSimulation(seed: seed, shardCount: 40)
@@ -21,7 +22,7 @@ import Testing
             }
             world.tick()
         }
-        // All at once: more shards than slots.
+        // Make all shards due at the same time, which exceeds the limit on concurrent sweeps.
         let together = world.now + .seconds(3)
         for position in 0..<40 {
             for _ in 0..<30 { world.addCase(to: position, dueAt: together) }
@@ -34,13 +35,13 @@ import Testing
                 let late = TestCluster.start.rawValue + closedAt - known.dueAt.rawValue
                 #expect((0...1_000).contains(late), "SIM_SEED=\(seed) late by \(late) ms")
             }
-            // Asked once at the start and once a minute; an announcement that crosses an answer may
-            // add a few.
+            // Each shard is polled at the start and once a minute. A notification that races with a
+            // response may add a few sweeps.
             #expect(shard.emptySweeps <= 1 + 2 + 3, "SIM_SEED=\(seed)")
         }
     }
 
-    /// Goal: a long page of one shard holds up nobody else's first.
+    /// Goal: a shard with many pages does not delay the first page of other shards.
     @Test func pagesShareTheSlots() {
         var world = CoordinatorSimulation(seed: 1, shardCount: 64)
         world.pageMax = 1
@@ -56,7 +57,8 @@ import Testing
         #expect(world.outMax <= PlannerLimits.sweepsInFlightMax)
     }
 
-    /// Goal: what fell due while nobody coordinated is done at once on recovery.
+    /// Goal: cases that became due while there was no coordinator are handled immediately after
+    /// recovery.
     @Test func outagesAreCaughtUp() {
         var world = CoordinatorSimulation(seed: 1, shardCount: 8)
         world.elect()
@@ -70,7 +72,7 @@ import Testing
         #expect(world.shards.allSatisfy { $0.firstDue == nil })
     }
 
-    /// Goal: an announcement that is lost costs a minute, not the case.
+    /// Goal: a lost notification delays a case by only a minute.
     @Test func lostAnnouncementsAreFound() {
         var world = CoordinatorSimulation(seed: 1, shardCount: 2)
         world.elect()
@@ -80,7 +82,7 @@ import Testing
         #expect(world.shards[1].firstDue == nil)
     }
 
-    /// Goal: a shard that answers but can't do anything is not asked in a tight loop.
+    /// Goal: a shard that responds but makes no progress is not polled in a tight loop.
     @Test func aStuckShardIsAskedSlowly() {
         var sweeps = SweepPlanner(epoch: Epoch(incarnation: 1, term: Term(1)), shardCount: 1)
         var attempts: UInt64 = 0
@@ -102,10 +104,10 @@ import Testing
 }
 
 @Suite struct CoordinatorFailoverTests {
-    /// Goal: whatever gets lost and whoever coordinates, each case closes once and not early,
-    /// nights follow each other without one running twice, and when the faults end everything is
-    /// caught up. Method: losses, delays, elections, deposed coordinators that go on, clocks that
-    /// step; then calm.
+    /// Goal: despite losses and failovers, each case closes once and not early, and nightly jobs
+    /// run in order and only once. All work completes after the faults end.
+    /// Method: inject losses, delays, elections, stale coordinators and clock jumps, then run
+    /// without faults.
     @Test(arguments: UInt64(1)...16)
     func faultsLoseNothing(seed: UInt64) throws {
         var world = CoordinatorSimulation(seed: seed, shardCount: 6, schedule: "every 5s")
@@ -131,8 +133,8 @@ import Testing
         }
         world.isFaulty = false
         world.elect()
-        // The first half of the calm works off what is left; a night that overruns swallows the
-        // next.
+        // Use the first half of the fault-free period to clear the backlog. A nightly job that
+        // overruns causes the next one to be skipped.
         world.run(milliseconds: 50_000)
         let calm = world.cluster.state.nextNightNumber
         world.run(milliseconds: 50_000)
@@ -182,7 +184,7 @@ import Testing
         }
     }
 
-    /// Goal: a coordinator that woke from a stall moves nothing, and stops.
+    /// Goal: a deposed coordinator that resumes after a stall changes nothing and stops.
     @Test func aDeposedCoordinatorStops() {
         var world = CoordinatorSimulation(seed: 1, shardCount: 2)
         world.elect()
@@ -199,7 +201,7 @@ import Testing
         var coordinator = Coordinator(epoch: old, shardCount: 4)
         let tick = CoordinatorEvent.tick(now: cluster.now, state: cluster.state, zone: .utc)
         let effects = coordinator.step(tick)
-        // A sweep and an end of old places for each shard.
+        // Each shard gets a sweep and a command that ends old reservations.
         #expect(effects.count == 8)
         guard case .tell(_, _, let attemptID)? = effects.first else {
             Issue.record("\(effects)")
@@ -209,7 +211,7 @@ import Testing
         #expect(coordinator.step(tick) == [])
     }
 
-    /// Goal: an answer to an earlier try, or one that comes twice, is passed over.
+    /// Goal: responses to earlier attempts and duplicate responses are ignored.
     @Test func lateAnswersArePassedOver() {
         let cluster = TestCluster.founded(shards: 1)
         var coordinator = Coordinator(epoch: cluster.epoch, shardCount: 1)
@@ -225,15 +227,15 @@ import Testing
         }
         #expect(first != second)
         let more = ShardAnswer.page(count: 1, more: true, nextDueAt: nil)
-        // The next page comes with the tick after the answer to the second.
+        // Only the first response to the second attempt makes the next tick request another page.
         for (answered, pages) in [(first, 0), (second, 1), (second, 0)] {
             #expect(coordinator.step(.shardAnswered(answered, more)) == [])
             #expect(coordinator.step(tick).count == pages)
         }
     }
 
-    /// Goal: a node that coordinates again, after another did, is not moved by answers to what its first
-    /// coordinator asked: no refusal of that one stops it, and no page passes for one of its own tries.
+    /// Goal: a node that becomes coordinator again ignores responses to requests from its earlier
+    /// epoch. An old refusal must not stop it, and an old page must not match a new attempt.
     @Test func answersToAPredecessorArePassedOver() {
         let cluster = TestCluster.founded(shards: 1)
         let tick = CoordinatorEvent.tick(now: cluster.now, state: cluster.state, zone: .utc)
@@ -254,13 +256,13 @@ import Testing
     }
 }
 
-/// Step by step, with the answers that a simulation rarely gives.
+/// Drives the coordinator step by step with responses that the simulation rarely produces.
 @Suite struct CoordinatorStepTests {
     private func tick(_ cluster: TestCluster) -> CoordinatorEvent {
         .tick(now: cluster.now, state: cluster.state, zone: .utc)
     }
 
-    /// What one shard is told, sweeps apart, with the errands.
+    /// Returns the shard commands and their attempt IDs, except `sweep` and `endReservations`.
     private func told(
         _ effects: [CoordinatorEffect]
     ) -> [(command: ShardCommand, attemptID: AttemptID)] {
@@ -272,7 +274,7 @@ import Testing
         }
     }
 
-    /// Goal: a return goes out only when nothing about the leaving is on its way any more.
+    /// Goal: `ownerBack` is sent only when no `ownerGone` for that owner is still in flight.
     @Test func aReturnWaitsForTheLeaving() throws {
         var cluster = TestCluster.founded(shards: 1)
         let anna = PrincipalID("anna")
@@ -287,7 +289,7 @@ import Testing
         for _ in 1..<PlannerLimits.timeoutTicks {
             #expect(told(coordinator.step(tick(cluster))).isEmpty)
         }
-        // Lost sight of: now nothing of it can be proposed any more.
+        // The `ownerGone` attempt has timed out, so it can no longer be proposed.
         let later = (0..<3).flatMap { _ in told(coordinator.step(tick(cluster))) }
         #expect(
             later.map(\.command) == [.ownerBack(epoch: cluster.epoch, principal: anna)]
@@ -296,7 +298,7 @@ import Testing
         #expect(coordinator.step(.shardAnswered(gone.attemptID, page)) == [])
     }
 
-    /// Goal: a shard that does not know of the night is told again that it begins.
+    /// Goal: `beginNight` is sent again to a shard that does not know of the current nightly job.
     @Test func aShardThatForgotTheNightBeginsItAgain() throws {
         var cluster = TestCluster.founded(shards: 1)
         cluster.advance(.days(2))
@@ -326,15 +328,15 @@ import Testing
 }
 
 @Suite struct NightSimulationTests {
-    /// Central European rules, made by hand so that these tests run anywhere.
+    /// Builds the Central European zone rules by hand, so that these tests need no zone files.
     static func stockholm() throws -> ZoneRules {
         let footer = "CET-1CEST,M3.5.0,M10.5.0/3"
         return try ZoneRules(tzif: ZoneFiles.build(offsets: [3_600, 7_200], footer: footer))
     }
 
-    /// Goal: each calendar day has exactly one night, at its instant, over both changes of the
-    /// clocks. Method: a year, day by day, with the seconds around each night simulated; a failover
-    /// now and then.
+    /// Goal: the nightly job runs exactly once per calendar day and on time, across both daylight
+    /// saving transitions.
+    /// Method: simulate the seconds around each job for a year, with occasional failovers.
     @Test(arguments: ["00:00", "02:00", "02:30", "03:00", "23:45"])
     func oneNightADayForAYear(time: String) throws {
         let zone = try Self.stockholm()
@@ -364,7 +366,8 @@ import Testing
         #expect(gaps.allSatisfy { (22...25).contains($0) })
     }
 
-    /// Goal: nights that nobody could run are caught up as one, at once, and none runs twice.
+    /// Goal: missed nightly jobs are combined into a single job that runs immediately and only
+    /// once.
     @Test func missedNightsAreCaughtUp() throws {
         let zone = try Self.stockholm()
         var world = CoordinatorSimulation(seed: 1, shardCount: 2, zone: zone)
@@ -385,8 +388,8 @@ import Testing
         #expect(world.cluster.state.lastNight?.number == 1)
     }
 
-    /// Goal: a night that a failover interrupted is finished by the next coordinator under its own
-    /// number.
+    /// Goal: after a failover, the next coordinator finishes the interrupted nightly job under its
+    /// original number.
     @Test func anInterruptedNightGoesOn() throws {
         var world = CoordinatorSimulation(seed: 3, shardCount: 30, schedule: "every 60s")
         world.pageMax = 1
@@ -407,8 +410,8 @@ import Testing
         #expect(world.shards.allSatisfy { $0.faults == [] })
     }
 
-    /// Goal: another schedule counts from the last boundary; nothing runs for the past that is
-    /// done.
+    /// Goal: a new schedule starts from the last boundary, so no completed period is processed
+    /// again.
     @Test func aChangedScheduleRunsNothingTwice() throws {
         var world = CoordinatorSimulation(seed: 1, shardCount: 1, schedule: "every 5s")
         world.elect()

@@ -4,7 +4,7 @@ import Testing
 
 @testable import CoordinatorCore
 
-/// The directory's chain of evidence.
+/// Tests the directory's audit chain.
 @Suite struct DirectoryChangeTests {
     private func changes(_ cluster: TestCluster) throws -> [DirectoryChange] {
         try cluster.rows.filter { $0.key.kind == DirectoryChange.recordKind }
@@ -22,7 +22,7 @@ import Testing
         cluster.ask(.putQueue(louder), key: "3")
         cluster.ask(.setSettings([NamedValue("zone", "Europe/Stockholm")]), key: "4")
         cluster.ask(.removeQueue(queue.id), key: "5")
-        // The cluster's own steps are no person's.
+        // Changes that the cluster makes itself are not audited.
         cluster.must(.putTeam(Team(id: TeamID("a"))))
         let found = try changes(cluster)
         #expect(found.map(\.number) == [1, 2, 3, 4])
@@ -50,7 +50,7 @@ import Testing
         #expect(try cluster.reloaded() == cluster.state)
     }
 
-    /// An erasure must not find a customer here.
+    /// The audit chain must hold no customer data, so that an erasure has nothing to remove there.
     @Test func customersAreNotNamed() throws {
         var cluster = TestCluster.founded()
         cluster.ask(.putPrincipal(.requester("kund", contacts: ["k@example.com"])), key: "1")
@@ -65,7 +65,7 @@ import Testing
         #expect(found.allSatisfy { $0.name.isEmpty && $0.before == nil && $0.after == nil })
     }
 
-    /// Under the name of somebody who left nobody else begins; they themselves may come back.
+    /// A removed user's name cannot be given to a new user, but the removed user can be restored.
     @Test func whoWasRemovedCanReturn() throws {
         var cluster = TestCluster.founded()
         let anna = DirectoryEntry.agent("anna", teams: ["default"])

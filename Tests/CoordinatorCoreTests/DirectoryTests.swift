@@ -46,7 +46,8 @@ import Testing
         )
     }
 
-    /// What each command carries is in one order on every node, and follows each change.
+    /// Every command carries this list, so it must have the same order on all nodes and reflect
+    /// each change.
     @Test func queuesWhereACommentPendsAreKeptSorted() {
         var cluster = TestCluster.founded()
         cluster.must(.putTeam(Team(id: TeamID("a"))))
@@ -231,7 +232,7 @@ import Testing
         for (queue, refusal) in cases {
             #expect(cluster.apply(.putQueue(queue)).refusal == refusal)
         }
-        // A queue may change, and give up, its own recipients.
+        // A queue can change or remove its own recipients.
         cluster.must(
             .putQueue(WorkQueue(id: QueueID("q"), team: team, recipients: ["c@d", "a@b"])),
             .putQueue(WorkQueue(id: QueueID("q"), team: team)),
@@ -274,7 +275,7 @@ import Testing
         #expect(cluster.apply(.putPrincipal(demoted)).refusal == .lastAdmin)
         let second = PrincipalID("root2")
         cluster.must(.putPrincipal(DirectoryEntry(id: second, role: .admin)))
-        // Another admin who can't get in is none.
+        // A second admin without a token does not count.
         #expect(cluster.apply(.putPrincipal(demoted)).refusal == .lastAdmin)
         #expect(cluster.apply(.removePrincipal(root)).refusal == .lastAdmin)
         let token = NewToken(id: "t-2", secretHash: TestCluster.hash("2"), principal: second)
@@ -294,7 +295,8 @@ import Testing
         #expect(cluster.state.directoryVersion == version)
     }
 
-    /// Cases name people by these names: whoever came to one a second time would have the former holder's.
+    /// Cases refer to users by name, so a new user with an old name would inherit the former user's
+    /// cases.
     @Test func aNameIsNeverGivenAgain() throws {
         var cluster = TestCluster.founded()
         let anna = PrincipalID("anna")
@@ -309,7 +311,7 @@ import Testing
         }
         #expect(try cluster.reloaded() == cluster.state)
         #expect(cluster.state.hasKnown(anna))
-        // The address is theirs who has it now.
+        // Unlike a name, an address can be reused.
         let other = DirectoryEntry(
             id: PrincipalID("anna2"),
             role: .requester,
@@ -376,7 +378,7 @@ import Testing
         cluster.must(.putPrincipal(.agent("anna")))
         let back = try #require(cluster.state.pendingNotices.first)
         #expect(back.kind == .back && back.generation > gone.generation)
-        cluster.must(done(gone, 0, cluster))  // Late, of the notice before: passed over.
+        cluster.must(done(gone, 0, cluster))  // Ignored: refers to the previous notice.
         #expect(cluster.state.pendingNotices == [back])
         for shard in 0..<UInt16(3) { cluster.must(done(back, shard, cluster)) }
         #expect(cluster.state.notices.isEmpty)

@@ -3,16 +3,16 @@ import ClusterPrimitives
 
 @testable import CoordinatorCore
 
-/// A shard as the dispatcher sees it: who has which case, and a feed of what moved.
+/// A model of a shard for the dispatcher: case ownership and a feed of changes.
 struct DispatchShard {
     private static let pageMax = 20
 
     private(set) var cases: [CaseID: DispatchCase] = [:]
     private var feed: [DispatchCase] = []
     private var reservationsEnded: UInt64 = 0
-    /// Items that the feed has forgotten.
+    /// The number of items trimmed from the feed.
     private var floor = 0
-    /// In the order in which offers were carried out.
+    /// The offered cases, in the order in which the offers were applied.
     private(set) var offered: [DispatchCase] = []
 
     func inHand(of agent: PrincipalID) -> Int {
@@ -28,7 +28,7 @@ struct DispatchShard {
 
     mutating func end(through number: UInt64) { reservationsEnded = max(reservationsEnded, number) }
 
-    /// Gives a waiting case to somebody.
+    /// Assigns a waiting case to an agent.
     mutating func give(
         _ id: CaseID,
         to agent: PrincipalID,
@@ -45,7 +45,7 @@ struct DispatchShard {
         return true
     }
 
-    /// Forgets the feed, as a store does in time.
+    /// Discards the feed's items, as a real store eventually does.
     mutating func trim() { floor = feed.count }
 
     func page(from place: DispatchPlace) -> DispatchPage {

@@ -4,9 +4,9 @@ import Testing
 
 @testable import CoordinatorCore
 
-/// Goal: nobody gets more than the maximum, and whoever is free gets what waits, in order.
-/// Method: a coordinator, shards and people on one clock; messages get lost, coordinators follow each other and the old one
-/// goes on for a while, people take cases by themselves at the same time.
+/// Goal: no agent exceeds their maximum, and free agents get waiting cases in order.
+/// Method: simulate a coordinator, shards and agents on one clock. Messages get lost, deposed
+/// coordinators keep running for a while, and agents claim cases concurrently.
 @Suite struct DispatchTests {
     private static let agents = ["anna", "bo", "cid"].map { PrincipalID($0) }
     private static let maximum = 3
@@ -50,7 +50,8 @@ import Testing
             return id
         }
 
-        /// Time passes, and everybody accepts what they are offered: nobody gets a second offer before.
+        /// Advances time and accepts every offer, because an agent gets no second offer before
+        /// accepting the first.
         mutating func run(milliseconds: Int64) {
             for _ in 0..<(milliseconds / CoordinatorSimulation.tickMilliseconds) { tick() }
         }
@@ -68,7 +69,7 @@ import Testing
             }
         }
 
-        /// Somebody is done with a case.
+        /// Resolves a random case that an agent is working on.
         mutating func finishOne() {
             let held = world.shards.flatMap(\.desk.cases.values).filter(\.isInHand)
                 .sorted { $0.id < $1.id }
@@ -91,7 +92,7 @@ import Testing
     @Test(arguments: UInt64(1)...60)
     func nobodyGetsTooMany(seed: UInt64) {
         var centre = Centre(seed: seed)
-        // In every other centre people take their cases by themselves.
+        // With odd seeds the agents are away, so they only get the cases that they claim.
         let presence = seed.isMultiple(of: 2) ? Presence.available : .away
         for agent in Self.agents { centre.world.cluster.must(.setPresence(agent, presence)) }
         centre.world.elect()
@@ -126,7 +127,8 @@ import Testing
         #expect(centre.waiting == 0 || free.isEmpty, "SIM_SEED=\(seed) \(centre.waiting) wait")
     }
 
-    /// By priority, then by how long they wait; each to who has the fewest.
+    /// Cases are offered by priority, then by waiting time. Each goes to the agent with the fewest
+    /// cases.
     @Test func theFirstInLineComesFirst() {
         var centre = Centre(seed: 3)
         let early = [centre.make(.low), centre.make(), centre.make(), centre.make(.urgent)]
@@ -171,7 +173,8 @@ import Testing
         #expect(centre.waiting == 0)
     }
 
-    /// What nobody can have stays, says why, and holds nothing else up.
+    /// A case that no agent can take keeps waiting without blocking other cases, and the board
+    /// shows the reason.
     @Test func whatNobodyCanHaveSaysWhy() throws {
         var centre = Centre(seed: 5)
         let team = TeamID("default")
@@ -196,7 +199,8 @@ import Testing
         #expect(centre.waiting == 0 && centre.world.board?.lanes.isEmpty == true)
     }
 
-    /// A switch that somebody left on brings them nothing after they have gone; a click does, and no click turns it on.
+    /// An agent who is marked available but has left gets no cases until they are active again.
+    /// Activity does not make an away agent available.
     @Test func onlyWhoIsThereGetsCases() throws {
         var centre = Centre(seed: 8)
         centre.world.presence.quiet = .seconds(10)
@@ -215,7 +219,8 @@ import Testing
         #expect(centre.waiting == 0 && centre.inHand(Self.agents[0]) == 1)
     }
 
-    /// While a call rings at somebody they get nothing else; of other cases they get as many as they may have.
+    /// An agent with a ringing call gets no other offers. Cases that are not calls are offered up
+    /// to the agent's maximum.
     @Test func oneCallRingsAtATime() throws {
         var centre = Centre(seed: 9)
         for agent in Self.agents.dropFirst() {
@@ -239,11 +244,12 @@ import Testing
         centre.world.announce(position)
         centre.make()
         centre.world.run(milliseconds: 2_000)
-        // None of them was accepted.
+        // The agent holds three offers without having accepted any.
         #expect(centre.waiting == 0 && centre.inHand(Self.agents[0]) == 3)
     }
 
-    /// A case that an absent owner had goes before all others of its priority; one that an AI agent had goes to people.
+    /// A case released from an absent owner goes before all others of its priority. A case released
+    /// from an AI agent goes to a human.
     @Test func whatCameBackIsNext() throws {
         var centre = Centre(seed: 10)
         let early = centre.make()
@@ -257,7 +263,8 @@ import Testing
         #expect(centre.world.offers.map(\.id) == [back, early])
     }
 
-    /// Also while the directory does not know yet that they are away.
+    /// An agent who misses an offer gets no other offer, even before the directory marks them as
+    /// away.
     @Test func whoMissesAnOfferGetsNoOther() {
         var centre = Centre(seed: 7)
         for agent in Self.agents.dropFirst() {
@@ -275,7 +282,7 @@ import Testing
         #expect(centre.waiting == 1 && centre.world.offers.map(\.id) == [id])
     }
 
-    /// An offer that ran out: somebody else gets the case, and who let it is not there.
+    /// When an offer expires, another agent gets the case and the first agent is marked as away.
     @Test func whoMissesAnOfferIsAway() {
         var centre = Centre(seed: 6)
         centre.world.elect()

@@ -97,7 +97,7 @@ import Testing
         #expect(cluster.state.activeMembers.map(\.id) == [NodeID(1)])
     }
 
-    /// Goal: machines that got each other's addresses can say so, one after the other.
+    /// Goal: two nodes that swapped addresses can update their records one after the other.
     @Test func membersMaySwapAddresses() {
         var cluster = TestCluster.founded(nodes: 1)
         cluster.must(.addMember(TestCluster.member(2)), .addMember(TestCluster.member(3)))
@@ -113,7 +113,7 @@ import Testing
         )
     }
 
-    /// A wiped node under its old id would have forgotten its votes.
+    /// A wiped node that reused its old ID would have forgotten its votes.
     @Test func anIDIsNeverUsedAgain() {
         var cluster = TestCluster.founded(nodes: 1)
         cluster.must(.addMember(TestCluster.member(2)), .removeMember(NodeID(2)))
@@ -174,7 +174,7 @@ import Testing
                 learners: [],
                 configurationIndex: LogIndex(9)
             ),
-            .reportShard(  // Late.
+            .reportShard(  // An outdated report.
                 shard: shard,
                 voters: [NodeID(1)],
                 learners: [],

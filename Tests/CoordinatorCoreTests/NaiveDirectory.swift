@@ -3,9 +3,8 @@ import ClusterPrimitives
 
 @testable import CoordinatorCore
 
-/// The directory as one would first write it: plain dictionaries, every rule looked up by scanning,
-/// nothing remembered that can be derived. It says whether a command is accepted, not with which
-/// words it is refused.
+/// A naive reference model of the directory: plain dictionaries, linear scans and no derived state.
+/// It decides only whether a command is accepted, not the reason for a refusal.
 struct NaiveDirectory {
     var teams: Set<String> = ["default"]
     var queues: [String: (team: String, recipients: Set<String>)] = ["default": ("default", [])]
@@ -17,9 +16,9 @@ struct NaiveDirectory {
         "t-root": ("root", "root", .admin, true)
     ]
     var presence: [String: Presence] = [:]
-    /// By principal: whether they left (or came back), and which shards know.
+    /// For each principal: whether they left or returned, and which shards have been notified.
     var notices: [String: (isGone: Bool, told: Set<Int>)] = [:]
-    /// Names of those who were removed.
+    /// The names of removed principals.
     var former: Set<String> = []
     var defaultQueue = "default"
     let shardCount: Int
@@ -35,7 +34,7 @@ struct NaiveDirectory {
                 || locksOut { tokens[$0]?.principal == id })
     }
 
-    /// Without these tokens no admin gets in, though one does now.
+    /// Returns whether losing these tokens would remove the last valid admin token.
     private func locksOut(_ isLost: (String) -> Bool) -> Bool {
         let ways = tokens.filter { $0.value.isLive && $0.value.role == .admin }.map(\.key)
         return !ways.isEmpty && ways.allSatisfy(isLost)

@@ -4,11 +4,12 @@ import Testing
 
 @testable import CoordinatorCore
 
-/// Where replicas belong while members come, go and are replaced.
+/// Tests replica placement as members join, leave and are replaced.
 @Suite struct PlacementTests {
     private func ids(_ numbers: [UInt64]) -> [NodeID] { numbers.map { NodeID($0) } }
 
-    /// Does what the coordinator proposes, and reports each shard as its leader would when it is there.
+    /// Applies the coordinator's proposed placements, and reports each move as complete, as the
+    /// shard's leader would.
     private func settle(_ cluster: inout TestCluster, index: inout UInt64) {
         for _ in 0..<32 {
             let changes = Placement.changes(cluster.state)
@@ -44,7 +45,7 @@ import Testing
         #expect(cluster.state.learnersWanted(of: first) == ids([2]))
         #expect(cluster.state.belongs(NodeID(2), to: first))
         #expect(Placement.systemVoters(cluster.state, voting: ids([1])) == ids([1]))
-        // What it has learned by then is not in the way of the third.
+        // The second node's role as a learner must not block placement on the third node.
         for shard in UInt16(0)..<4 {
             cluster.must(
                 .reportShard(
@@ -59,13 +60,14 @@ import Testing
         let changes = Placement.changes(cluster.state)
         #expect(changes.count == 4)
         #expect(changes.allSatisfy { $0.nodes.sorted() == ids([1, 2, 3]) })
-        // Leadership is to be shared: each node comes first for some shard.
+        // Leadership is balanced: each node is the preferred leader of at least one shard.
         #expect(Set(changes.compactMap(\.nodes.first)) == Set(ids([1, 2, 3])))
         #expect(Placement.systemVoters(cluster.state, voting: ids([1])) == ids([1, 2, 3]))
     }
 
-    /// Goal: a join that never came can be taken back, whatever it was to hold, and leaves no shard with two voters, of which
-    /// neither may be lost. A member that votes stays; one that only follows may go.
+    /// Goal: a node that was added but never started can be removed, even if shards were assigned
+    /// to it. No shard is left with two voters, which would tolerate no failure. A learner can be
+    /// removed, but a voter cannot.
     @Test func aJoinThatNeverCameIsTakenBack() {
         var cluster = TestCluster.founded(shards: 4, nodes: 1)
         cluster.must(.addMember(TestCluster.member(2)))
@@ -134,8 +136,8 @@ import Testing
         #expect(second == .exists(field: "successor", id: "4"))
     }
 
-    /// Goal: whoever joins or is replaced, every shard has its replicas on different nodes that stay, loads
-    /// differ by one at most, and it all comes to rest.
+    /// Goal: after any joins and replacements, placement converges. Each shard has its replicas on
+    /// distinct remaining nodes, and node loads differ by at most one.
     @Test(arguments: UInt64(1)...24)
     func randomMembersComeToRest(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
@@ -191,7 +193,7 @@ import Testing
         #expect((0..<5).map { again.firstVoters(of: ShardID($0)) } == first)
     }
 
-    /// A coordinator says where replicas belong once, and the next one goes on.
+    /// A coordinator proposes a placement only once, and its successor continues the work.
     @Test func theCoordinatorPlansAndItsSuccessorGoesOn() {
         var cluster = TestCluster.founded(shards: 2, nodes: 1)
         cluster.must(.addMember(TestCluster.member(2)), .addMember(TestCluster.member(3)))

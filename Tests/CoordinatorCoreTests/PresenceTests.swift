@@ -4,8 +4,8 @@ import Testing
 
 @testable import CoordinatorCore
 
-/// Goal: whoever works keeps their cases, and whoever has gone does not keep a customer waiting.
-/// Method: nodes with people, and the coordinator whom they tell, on a clock that the test moves.
+/// Goal: active agents keep their cases, and absent agents do not keep customers waiting.
+/// Method: nodes report agent activity to the coordinator while the test controls the clock.
 @Suite struct PresenceTests {
     private struct Centre {
         static let eva = PrincipalID("eva")
@@ -25,7 +25,7 @@ import Testing
             book.begin(at: now)
         }
 
-        /// Time passes, and nodes that are up tell who is there.
+        /// Advances time while the running nodes send presence reports.
         mutating func wait(_ seconds: Int64) {
             let end = now + .seconds(seconds)
             while now < end {
@@ -46,7 +46,7 @@ import Testing
             book.hear(report, at: now)
         }
 
-        /// A node forgets who was there.
+        /// Restarts a node, which loses its presence log.
         mutating func restart(_ node: Int) {
             logs[node] = PresenceLog()
             beganAt[node] = now
@@ -87,7 +87,8 @@ import Testing
         #expect(absences.last.map { centre.now - $0.since } == .seconds(5))
     }
 
-    /// A page that is loaded anew closes the desk for a moment; whoever closes the last one has gone home.
+    /// An agent counts as absent a minute after closing their last desk. The delay allows for page
+    /// reloads, which close the desk briefly.
     @Test func aMinuteAfterTheLastDesk() {
         var centre = Centre(nodes: 2)
         centre.logs[0].opened(Centre.eva)
@@ -107,13 +108,13 @@ import Testing
         centre.logs[1].closed(Centre.eva, at: centre.now)
         centre.wait(70)
         #expect(!centre.isThere())
-        // The case that they have typed on stays theirs for ten minutes all the same.
+        // The agent still keeps the case on which they typed for ten minutes.
         #expect(centre.isTyping)
         centre.wait(540)
         #expect(!centre.isTyping)
     }
 
-    /// An agent who says that they go is gone at once, until they do something again.
+    /// An agent who goes offline counts as absent immediately, until they are active again.
     @Test func whoSaysSoIsGone() {
         var centre = Centre()
         centre.act(on: Centre.id)
@@ -127,7 +128,8 @@ import Testing
         #expect(centre.isThere())
     }
 
-    /// A new coordinator does not know who is there; it hears only who has closed their desk.
+    /// A new coordinator has no presence history, so it initially treats agents as present unless
+    /// they have closed their desk.
     @Test func aNewCoordinatorCountsEverybody() {
         var centre = Centre()
         centre.wait(1_200)
@@ -141,7 +143,7 @@ import Testing
         #expect(!centre.isThere())
     }
 
-    /// The time for which the node of their browser was down does not count, up to an hour.
+    /// Downtime of the agent's node does not count as absence, for up to an hour.
     @Test func anOutageTakesNobodysCases() {
         var centre = Centre(nodes: 2)
         centre.wait(700)
@@ -155,7 +157,7 @@ import Testing
         #expect(centre.isThere())
         centre.wait(20)
         #expect(!centre.isThere())
-        // An act a moment before a short one is not lost either.
+        // Activity just before a short outage is not lost either.
         centre.act()
         centre.wait(200)
         centre.act()
@@ -169,7 +171,7 @@ import Testing
         #expect(!centre.isThere(), "by then they have found another node, or gone home")
     }
 
-    /// A call is work, however long nobody types.
+    /// An agent in a phone call counts as present, even without typing.
     @Test func whoeverIsInACallIsThere() {
         var centre = Centre()
         centre.logs[0].talked(Centre.eva, in: "pbx-1", hasEnded: false, at: centre.now)
@@ -182,8 +184,10 @@ import Testing
         #expect(!centre.isThere())
     }
 
-    /// Goal: nobody counts as gone who has done something at a node within ten minutes, whatever fails.
-    /// Method: people and nodes at random; the naive model only knows who did what when.
+    /// Goal: an agent who was active within the last ten minutes never counts as absent, despite
+    /// failures.
+    /// Method: generate random activity and node failures, and compare with a naive model that only
+    /// records activity times.
     @Test(arguments: UInt64(1)...40)
     func whoWorksIsThere(seed: UInt64) {
         var random = SeededGenerator(seed: seed)

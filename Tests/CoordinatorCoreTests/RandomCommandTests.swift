@@ -10,9 +10,9 @@ import Testing
     static let queues = ["default", "q", "r"]
     static let contacts = ["x@example.com", "+4612345678", "y@example.com"]
 
-    /// Goal: the state accepts, refuses and answers as the rules say, and its rows are all of it.
-    /// Method: random commands; a naive directory judges each; a second replica applies the same;
-    /// rows are loaded now and then, and the loaded state goes on in place of the first.
+    /// Goal: the state machine follows the rules, and its stored rows capture its whole state.
+    /// Method: apply random commands and compare with a naive directory and a second replica.
+    /// Occasionally reload the state from its rows and continue with that state.
     @Test(arguments: UInt64(1)...24)
     func agreesWithANaiveDirectory(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
@@ -51,7 +51,7 @@ import Testing
         func some(_ values: [String]) -> [String] {
             values.filter { _ in Int.random(in: 0..<3, using: &random) == 0 }
         }
-        // Whoever was removed has a successor under another name; now and then somebody tries the old one.
+        // A removed user is replaced under a new name. Occasionally try the old name as well.
         let name = pick(people)
         let names = [name] + (2..<100).map { "\(name)\($0)" }
         let free = names.first { state.formerNames[TextKey($0)] == nil } ?? name
@@ -161,9 +161,10 @@ import Testing
         }
     }
 
-    /// Goal: a command sent again under its key, however often and with whatever in between, is
-    /// carried out once. Method: every command is sent one to four times; a cluster that gets each
-    /// once ends up alike.
+    /// Goal: a command resent with the same idempotency key is executed once, regardless of the
+    /// commands in between.
+    /// Method: send every command one to four times, and compare with a cluster that receives each
+    /// command once.
     @Test(arguments: UInt64(1)...8)
     func repeatsAreCarriedOutOnce(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
@@ -187,8 +188,8 @@ import Testing
         }
     }
 
-    /// Goal: no command whatever traps or changes anything when it is refused, founded or not.
-    /// Method: the commands of the coding tests, in random order, by random principals at random
+    /// Goal: no command traps, and a refused command changes nothing, before or after bootstrap.
+    /// Method: apply the commands of the coding tests in random order, with random principals and
     /// times.
     @Test(arguments: UInt64(1)...8)
     func anyCommandIsTotal(seed: UInt64) throws {

@@ -5,7 +5,7 @@ import Testing
 
 @testable import CoordinatorCore
 
-/// When people work, from the text that somebody writes to the instant at which a promise is broken.
+/// Tests opening hours, from parsing their text to computing service level deadlines.
 @Suite struct ServiceHoursTests {
     private static func hours(
         _ text: String,
@@ -42,8 +42,9 @@ import Testing
         #expect(christmas.holidayTexts == ["2026-12-25"] && christmas.week.count == 7)
     }
 
-    /// Goal: both changes of the clocks, holidays and breaks are right. Method: Python's zoneinfo, and counting quarters of an
-    /// hour one by one, for 10,000 cases.
+    /// Goal: daylight saving transitions, holidays and breaks are handled correctly.
+    /// Method: compare 10,000 cases with a Python script that uses zoneinfo and counts in 15-minute
+    /// steps.
     @Test(.enabled(if: ZoneFiles.areThere), .enabled(if: python != nil, "no python3"))
     func agreesWithPython() throws {
         var random = SeededGenerator(seed: 1)

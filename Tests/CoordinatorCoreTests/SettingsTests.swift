@@ -110,8 +110,8 @@ import Testing
 }
 
 @Suite struct NameTests {
-    /// The shards compare owners as strings, which is canonical equivalence: no two ids may be
-    /// equivalent.
+    /// Shards compare owners as Swift strings, by Unicode canonical equivalence, so no two valid
+    /// IDs may be equivalent.
     @Test func noTwoAllowedScalarsAreEquivalent() {
         var seen: Set<String> = []
         var count = 0
@@ -120,7 +120,7 @@ import Testing
                 guard let scalar = Unicode.Scalar(value) else { continue }
                 count += 1
                 seen.insert(String(Character(scalar)))
-                // No combining mark: nothing composes across letters.
+                // Combining marks are not allowed, so adjacent scalars never compose.
                 #expect(scalar.properties.canonicalCombiningClass == .notReordered)
             }
         }
@@ -137,7 +137,7 @@ import Testing
             return
         }
         #expect(field == "team.id")
-        // Looked up byte for byte, so that the row named is the row there is.
+        // Lookups compare bytes, so an equivalent spelling does not match the stored row.
         let missing = cluster.apply(.removeTeam(TeamID("ko\u{308}"))).refusal
         #expect(missing == .notFound(field: "team.id", id: "ko\u{308}"))
     }

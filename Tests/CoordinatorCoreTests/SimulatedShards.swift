@@ -3,15 +3,15 @@ import ClusterPrimitives
 
 @testable import CoordinatorCore
 
-/// A shard as the coordinator sees it: cases that become due, closed ones, owners, and the epoch it
-/// obeys.
+/// A model of a shard for the coordinator: due cases, closed cases, owners and the highest epoch
+/// seen.
 struct SimulatedShard {
     struct Case {
         var dueAt: Timestamp
         var closedAt: Timestamp?
-        /// By the boundary of the night that archived it.
+        /// The boundary of the nightly job that archived the case.
         var archivedBefore: Timestamp?
-        /// When it was made, and when its close was applied, by the simulation's own clock.
+        /// The time at which the case was closed, by the simulation's true clock.
         var closedAtTrueTime: Int64?
     }
 
@@ -26,7 +26,7 @@ struct SimulatedShard {
 
     var firstDue: Timestamp? { cases.filter { $0.closedAt == nil }.map(\.dueAt).min() }
 
-    /// As the store does it, page by page.
+    /// Applies a command one page at a time, as the real store does.
     mutating func apply(
         _ command: ShardCommand,
         now: Timestamp,

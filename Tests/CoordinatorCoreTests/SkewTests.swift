@@ -5,14 +5,14 @@ import Testing
 @testable import CoordinatorCore
 
 @Suite struct SkewTests {
-    /// One shard with a case that is due, on a clock that lies behind the coordinator's.
+    /// A shard with one due case and a clock that is behind the coordinator's.
     private struct SlowShard {
         var skew: TimeSpan
         let due: Timestamp
         var closedAsOf: Timestamp?
         var refusals = 0
 
-        /// As a shard does: nothing for a time that it has not reached.
+        /// Like a real shard, refuses to sweep for a time that its clock has not reached.
         mutating func sweep(asOf: Timestamp, now: Timestamp) -> ShardResult {
             guard asOf <= now + TimeSpan(milliseconds: -skew.milliseconds) else {
                 refusals += 1
@@ -27,7 +27,7 @@ import Testing
         }
     }
 
-    /// Goal: clocks that differ, as all do, hold nothing up for ever.
+    /// Goal: clock skew never blocks a sweep forever.
     @Test(arguments: [Int64(0), 5, 150, 3_000, 45_000])
     func aShardWhoseClockLiesBehindIsSwept(skewMilliseconds: Int64) throws {
         let cluster = TestCluster.founded(shards: 1)
@@ -55,7 +55,8 @@ import Testing
         #expect(late.milliseconds <= 2 * skewMilliseconds + 3_000, "late by \(late)")
     }
 
-    /// Goal: a clock that lay hours behind for two seconds makes nothing late that falls due soon after, or later.
+    /// Goal: a clock that was hours behind for two seconds does not delay cases that become due
+    /// afterwards.
     @Test(arguments: [Int64(3), 4, 6, 10, 60])
     func aSkewThatIsOverMakesNothingLate(dueSeconds: Int64) throws {
         let cluster = TestCluster.founded(shards: 1)

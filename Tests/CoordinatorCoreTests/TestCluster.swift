@@ -4,7 +4,7 @@ import Testing
 
 @testable import CoordinatorCore
 
-/// One replica with a store beside it that does what its mutations say.
+/// One replica of the system state, with an in-memory store that applies its mutations.
 struct TestCluster {
     var state = SystemState()
     var rows: [SystemRecordKey: [UInt8]] = [:]
@@ -17,7 +17,7 @@ struct TestCluster {
 
     init() {}
 
-    /// A cluster with one node, or more.
+    /// Returns a bootstrapped cluster.
     static func founded(shards: UInt32 = 4, nodes: UInt64 = 1) -> TestCluster {
         var cluster = TestCluster()
         let result = cluster.apply(.initialize(founding(shards: shards, nodes: nodes)))
@@ -47,7 +47,7 @@ struct TestCluster {
 
     var epoch: Epoch { Epoch(incarnation: state.cluster?.incarnation ?? 1, term: term) }
 
-    /// Applies at the present time as the log would: encoded and decoded on the way.
+    /// Applies a command at the current time, after encoding and decoding it as the log would.
     @discardableResult
     mutating func apply(
         _ command: SystemCommand,
@@ -82,7 +82,7 @@ struct TestCluster {
         return outcome.result
     }
 
-    /// As an admin with a key.
+    /// Applies a command as the admin, with an idempotency key.
     @discardableResult
     mutating func ask(
         _ command: SystemCommand,
@@ -105,7 +105,7 @@ struct TestCluster {
         )
     }
 
-    /// Applies what the test takes for granted.
+    /// Applies setup commands, and fails the test if any is refused.
     mutating func must(_ commands: SystemCommand...) {
         for command in commands {
             let result = apply(command)
@@ -115,7 +115,7 @@ struct TestCluster {
 
     mutating func advance(_ span: TimeSpan) { now = now + span }
 
-    /// The rows as a store gives them back: in an order that means nothing.
+    /// Rebuilds the state from the rows, in arbitrary order as a store would return them.
     func reloaded() throws -> SystemState {
         try SystemState(records: rows.map { ($0.key, $0.value) })
     }

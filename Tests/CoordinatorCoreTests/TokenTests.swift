@@ -67,7 +67,7 @@ import Testing
             cluster.state.authenticate(tokenHash: TestCluster.hash(id), at: at) != nil
         }
         #expect(works("t1", end + TimeSpan(milliseconds: -1)) && !works("t1", end))
-        // A reader whose clock is behind does not bring it back.
+        // The token stays expired even for a caller whose clock is behind.
         cluster.advance(.seconds(11))
         cluster.must(.putTeam(Team(id: TeamID("later"))))
         #expect(!works("t1", TestCluster.start))
@@ -121,14 +121,15 @@ import Testing
         )
     }
 
-    /// Afterwards no admin could issue another one.
+    /// The last admin token cannot be revoked, because no admin could then issue another.
     @Test func theLastTokenOfAnAdminStays() {
         var cluster = cluster()
         let root = TestCluster.admin
         #expect(cluster.apply(.revokeToken("t-root")).refusal == .lastAdmin)
         let bo = PrincipalID("bo")
         cluster.must(.putPrincipal(DirectoryEntry(id: bo, role: .admin)))
-        // Neither one that ends before the next morning, nor a session, lets anybody in for long.
+        // Sessions and tokens that expire before the next morning do not count as lasting admin
+        // access.
         let brief = cluster.now + .seconds(3_600)
         for new in [
             NewToken(
@@ -150,7 +151,8 @@ import Testing
         #expect(cluster.apply(.revokeToken("own")).refusal == .lastAdmin)
     }
 
-    /// The owner of a node's disk gets in, however many lost tokens there are.
+    /// An operator with access to a node's disk can get a token even if lost tokens have used up
+    /// the limit.
     @Test func aNodesTokenFindsRoom() {
         var cluster = cluster()
         func new(_ id: String, _ kind: TokenKind) -> NewToken {
@@ -205,7 +207,7 @@ import Testing
         cluster.must(.revokeToken("t1"))
         #expect(!works("s2") && !works("t1"))
         #expect(cluster.apply(.beginSession(first)).refusal != nil)
-        // Nor anybody else's, nor with a session.
+        // A session cannot be started with another user's token or with another session.
         cluster.must(.issueToken(token("t2")), .beginSession(session("s3", of: anna, with: "t2")))
         for wrong in [
             session("s4", of: TestCluster.admin, with: "t2"), session("s4", of: anna, with: "s3"),
@@ -227,7 +229,8 @@ import Testing
         cluster.must(.beginSession(first), .beginSession(first))
         let again = cluster.apply(.beginSession(session("s2", of: anna, with: "link"))).refusal
         #expect(again == .notFound(field: "token.begun_with", id: "link"))
-        // Another reader had it first: the admin ends it by what was sent.
+        // If the wrong person used the link first, the admin can end that session by revoking the
+        // link.
         cluster.must(.revokeToken("link"))
         let hashOfFirst = first.secretHash
         #expect(cluster.state.authenticate(tokenHash: hashOfFirst, at: cluster.now) == nil)
@@ -244,7 +247,7 @@ import Testing
         #expect(cluster.state.sessionCount == most && cluster.state.token("s0") == nil)
         #expect(cluster.state.token("s1") != nil && cluster.state.token("t1") != nil)
         #expect(try cluster.reloaded() == cluster.state)
-        // Those that ended by themselves go in the night.
+        // The nightly job removes expired sessions.
         cluster.advance(.days(31))
         let epoch = cluster.epoch
         cluster.must(.beginEpoch(epoch), .planNight(number: 1, boundary: cluster.now, epoch: epoch))

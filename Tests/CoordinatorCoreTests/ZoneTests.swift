@@ -4,7 +4,7 @@ import Testing
 
 @testable import CoordinatorCore
 
-/// Zone files: those of the machine where it has some, and a few written by hand.
+/// Loads the machine's time zone files, if present, and builds synthetic ones.
 enum ZoneFiles {
     static let directory = "/usr/share/zoneinfo/"
 
@@ -12,15 +12,15 @@ enum ZoneFiles {
         FileManager.default.contents(atPath: directory + name).map { Array($0) }
     }
 
-    /// Without the machine's zone files these tests are skipped by name: the hand-made ones still
-    /// run.
+    /// Whether the machine has zone files. If not, the tests that need them are reported as
+    /// skipped.
     static let areThere = bytes("Europe/Stockholm") != nil
 
     static func rules(_ name: String) throws -> ZoneRules {
         try ZoneRules(tzif: try #require(bytes(name), "no zone file \(name)"))
     }
 
-    /// A version 2 file.
+    /// Builds a TZif file, version 2 by default.
     static func build(
         offsets: [Int32],
         changes: [(at: Int64, type: UInt8)] = [],
@@ -188,12 +188,13 @@ func utc(
         let zone = try ZoneRules(tzif: bytes)
         #expect(zone.offset(at: 999) == 0 && zone.offset(at: 1_000) == 3_600)
         #expect(zone.offset(at: 4_999_999) == 3_600)
-        #expect(zone.offset(at: 5_000_000) == -7_200)  // The rule, from the last change on.
+        #expect(zone.offset(at: 5_000_000) == -7_200)  // The footer rule applies.
         let endless = ZoneFiles.build(offsets: [0, 60], changes: [(at: 9, type: 1)], footer: "")
         #expect(try ZoneRules(tzif: endless).offset(at: 1 << 40) == 60)
     }
 
-    /// RFC 8536, 3.3.1: summer time all the year, in rules that touch at New Year.
+    /// RFC 8536, 3.3.1: permanent daylight saving time is expressed by rules whose end and start
+    /// meet at New Year.
     @Test func summerAllTheYear() throws {
         let bytes = ZoneFiles.build(offsets: [0], footer: "XXX3EDT4,0/0,J365/23")
         let zone = try ZoneRules(tzif: bytes)
@@ -208,7 +209,7 @@ func utc(
     }
 
     @Test func aDayThatIsNotThereHasNoNight() throws {
-        // Samoa crossed the date line: from the end of 29 December 2011, -10 h, to +14 h.
+        // Samoa crossed the date line at the end of 29 December 2011, from UTC-10 to UTC+14.
         let line = utc(2011, 12, 30, 10)
         let bytes = ZoneFiles.build(
             offsets: [-36_000, 50_400],
@@ -220,7 +221,7 @@ func utc(
             let date = CivilDay(number: CivilDay(year: 2011, month: 12, day: 1).number + day - 1)
             return zone.instant(of: date, minute: 120).map { $0.rawValue / 1_000 - line }
         }
-        let expected: [Int64?] = [-165_600, -79_200, nil, 7_200, 93_600]  // 02:00 each.
+        let expected: [Int64?] = [-165_600, -79_200, nil, 7_200, 93_600]  // 02:00 local.
         #expect(days == expected)
         let schedule = NightSchedule.daily(minute: 120)
         let before = Timestamp(rawValue: (line - 22 * 3_600) * 1_000)
@@ -232,7 +233,7 @@ func utc(
     }
 
     @Test func aGapAtMidnightMovesTheNightIntoTheDay() throws {
-        // From 00:00 to 01:00 on a day in March.
+        // The clocks jump from 00:00 to 01:00 on 10 March.
         let gap = utc(2030, 3, 10)
         let zone = try #require(
             ZoneRules(initialOffset: 0, changes: [ZoneRules.Change(at: gap, offset: 3_600)])
@@ -242,7 +243,8 @@ func utc(
         #expect(zone.instant(of: day, minute: 30)?.rawValue == gap * 1_000)
         #expect(zone.instant(of: day, minute: 60)?.rawValue == gap * 1_000)
         #expect(zone.instant(of: day, minute: 90)?.rawValue == (gap + 1_800) * 1_000)
-        // And out of the day: 23:45 on the ninth is skipped, the night begins on the tenth.
+        // A gap can also move the job to the next day: 23:45 on the 9th is skipped, so the job
+        // starts on the 10th.
         let late = try #require(
             ZoneRules(initialOffset: 0, changes: [.init(at: gap - 1_800, offset: 3_600)])
         )
@@ -251,7 +253,7 @@ func utc(
     }
 
     @Test func clocksThatGoBackOverMidnight() throws {
-        // At 00:30 back to 23:30 of the day before.
+        // At 00:30 the clocks go back to 23:30 of the previous day.
         let back = utc(2030, 11, 3, 0, 30)
         let zone = try #require(
             ZoneRules(initialOffset: 0, changes: [ZoneRules.Change(at: back, offset: -3_600)])
@@ -260,7 +262,7 @@ func utc(
         let schedule = NightSchedule.daily(minute: 15)
         let night = try #require(zone.instant(of: third, minute: 15))
         #expect(night.rawValue == (back - 900) * 1_000)
-        let now = Timestamp(rawValue: (back + 600) * 1_000)  // Local 23:40 on the second.
+        let now = Timestamp(rawValue: (back + 600) * 1_000)  // 23:40 local, 2 November.
         let before = try #require(zone.instant(of: third.previous, minute: 15))
         #expect(schedule.last(after: before, through: now, in: zone) == night)
         #expect(schedule.last(after: night, through: now, in: zone) == nil)
@@ -337,8 +339,9 @@ func utc(
         "Antarctica/Troll", "America/Santiago", "Etc/UTC",
     ]
 
-    /// Goal: the offset is right at any time. Method: the platform's own reader of the same files
-    /// says it too, around every change of a century and in between.
+    /// Goal: the UTC offset is correct at all times.
+    /// Method: compare with Foundation's `TimeZone` around and between all transitions of about a
+    /// century.
     @Test(.enabled(if: ZoneFiles.areThere, "no zone files on this machine"), arguments: names)
     func offsetsAgreeWithThePlatform(name: String) throws {
         let zone = try ZoneFiles.rules(name)
@@ -363,8 +366,9 @@ func utc(
         }
     }
 
-    /// Goal: a night is the first instant at which the clocks of its day show its time or later.
-    /// Method: for 2024–2040, walk through each day's minutes with the platform's offsets.
+    /// Goal: the nightly job starts at the first instant at which local time reaches or passes the
+    /// scheduled time.
+    /// Method: for each day of 2024–2040, search minute by minute with the platform's offsets.
     @Test(
         .enabled(if: ZoneFiles.areThere, "no zone files on this machine"),
         arguments: [
@@ -384,7 +388,7 @@ func utc(
             while day < CivilDay(year: 2040, month: 12, day: 31) {
                 let night = schedule.next(after: last, in: zone)
                 let target = day.localSeconds + Int64(minute) * 60
-                // Slowly: from well before the day, minute by minute where an offset changes near.
+                // Search naively: start two hours early and advance minute by minute.
                 var naive = target - offset(target) - 7_200
                 while naive + offset(naive) < target { naive += 60 }
                 #expect(night.rawValue == naive * 1_000, "\(name) \(day.number) \(minute)")

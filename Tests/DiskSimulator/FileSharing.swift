@@ -1,9 +1,10 @@
-/// What the connections to one file share: SQLite's file locks, and the index of its write-ahead log in
-/// shared memory with locks of its own. It lives as long as the processes: a crash begins a new one.
+/// The state shared by all connections to one file: SQLite's file locks, and the shared-memory WAL
+/// index with its own locks. A crash resets this state.
 ///
-/// The rules are those of SQLite's documentation of `xLock` and `xShmLock`. A holder is named by a number.
+/// The rules follow SQLite's documentation of `xLock` and `xShmLock`. Each lock holder is
+/// identified by a number.
 package final class FileSharing {
-    /// As SQLite numbers them.
+    /// The lock levels, with SQLite's numeric values.
     package enum Level: Int32, Comparable {
         case none = 0
         case shared = 1
@@ -14,7 +15,7 @@ package final class FileSharing {
         package static func < (left: Level, right: Level) -> Bool { left.rawValue < right.rawValue }
     }
 
-    /// Slots that `xShmLock` knows.
+    /// The number of lock slots for `xShmLock`.
     package static let slotCount = 8
 
     private var levels: [(holder: UInt64, level: Level)] = []
@@ -30,12 +31,11 @@ package final class FileSharing {
 
     // MARK: The file's lock
 
-    /// The level that a holder has.
     package func level(of holder: UInt64) -> Level {
         levels.first { $0.holder == holder }?.level ?? .none
     }
 
-    /// Raises a holder's lock; false if others are in the way.
+    /// Upgrades a holder's lock. Returns false if another holder has a conflicting lock.
     package func lock(_ wanted: Level, by holder: UInt64) -> Bool {
         let own = level(of: holder)
         guard wanted > own else { return true }
@@ -50,19 +50,19 @@ package final class FileSharing {
             set(wanted, for: holder)
         case .exclusive:
             guard !others.contains(where: { $0 >= .reserved }) else { return false }
-            // Keeps new readers out while the old ones leave.
+            // A pending lock blocks new readers while the existing readers finish.
             set(others.isEmpty ? .exclusive : .pending, for: holder)
             return others.isEmpty
         }
         return true
     }
 
-    /// Lowers a holder's lock.
+    /// Downgrades a holder's lock.
     package func unlock(_ wanted: Level, by holder: UInt64) {
         if level(of: holder) > wanted { set(wanted, for: holder) }
     }
 
-    /// Whether somebody means to write.
+    /// Whether any connection holds a reserved or stronger lock.
     package var isReserved: Bool { levels.contains { $0.level >= .reserved } }
 
     private func set(_ level: Level, for holder: UInt64) {
@@ -72,7 +72,8 @@ package final class FileSharing {
 
     // MARK: Shared memory
 
-    /// A region of shared memory, made if `mayExtend`; nil if there is none.
+    /// Returns a shared-memory region. If it does not exist, creates it if `mayExtend` is true and
+    /// otherwise returns nil.
     package func region(_ index: Int, bytes: Int, mayExtend: Bool) -> UnsafeMutableRawPointer? {
         while mayExtend, regions.count <= index {
             let fresh = UnsafeMutableRawBufferPointer.allocate(byteCount: bytes, alignment: 16)
@@ -82,7 +83,7 @@ package final class FileSharing {
         return index < regions.count ? regions[index].baseAddress : nil
     }
 
-    /// Takes slots, all or none.
+    /// Locks all slots in the range, or none if there is a conflict.
     package func lockSlots(_ range: Range<Int>, exclusively: Bool, by holder: UInt64) -> Bool {
         for index in range {
             if let owner = slots[index].exclusive, owner != holder { return false }
@@ -98,7 +99,6 @@ package final class FileSharing {
         return true
     }
 
-    /// Gives slots back.
     package func unlockSlots(_ range: Range<Int>, by holder: UInt64) {
         for index in range {
             if slots[index].exclusive == holder { slots[index].exclusive = nil }
@@ -106,7 +106,7 @@ package final class FileSharing {
         }
     }
 
-    /// A connection ends.
+    /// Releases all locks of a connection that closes.
     package func leave(_ holder: UInt64) {
         unlockSlots(0..<Self.slotCount, by: holder)
         set(.none, for: holder)

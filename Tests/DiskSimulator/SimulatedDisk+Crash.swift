@@ -1,8 +1,8 @@
 import ClusterPrimitives
 
-/// What a crash leaves of what was not synced.
+/// Simulates the effect of crashes on unsynced data.
 extension SimulatedDisk {
-    /// The process ends: everything written stays, and is as little durable as it was.
+    /// Simulates a process exit. Unsynced writes remain visible, but are still not durable.
     package func endProcess() {
         life += 1
         isOff = false
@@ -13,7 +13,7 @@ extension SimulatedDisk {
         for inode in names.values { inode.sharing = FileSharing() }
     }
 
-    /// The power goes and comes back, and nothing is left of what was not synced.
+    /// Simulates a power cut that loses all unsynced data.
     package func loseUnsynced() {
         endProcess()
         pendingNames = []
@@ -21,7 +21,7 @@ extension SimulatedDisk {
         for inode in inodesInOrder() { restart(inode) }
     }
 
-    /// The power goes and comes back. What was not synced is lost, or kept in any part, as `random` has it.
+    /// Simulates a power cut that keeps a random part of the unsynced data.
     package func cutPower(using random: inout SeededGenerator) {
         endProcess()
         let survivors = inodesInOrder()
@@ -30,7 +30,8 @@ extension SimulatedDisk {
         for change in pendingNames.prefix(kept) { Self.apply(change, to: &names) }
         pendingNames = []
         durableNames = names
-        // One fate for all is likelier to be told apart from another than a mixture.
+        // Sometimes lose all writes together, because a uniform outcome exposes bugs that a random
+        // mixture can hide.
         let mood = Int.random(in: 0..<4, using: &random)
         for inode in survivors {
             for change in inode.pending { settle(change, of: inode, mood: mood, &random) }
@@ -73,7 +74,8 @@ extension SimulatedDisk {
         }
     }
 
-    /// By name, so that a seed always gives the same disk; those without a name last.
+    /// Returns the inodes sorted by path, with unlinked inodes last, so that a seed always produces
+    /// the same disk.
     private func inodesInOrder() -> [Inode] {
         var found: [Inode] = []
         var seen: Set<ObjectIdentifier> = []

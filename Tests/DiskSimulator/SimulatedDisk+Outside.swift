@@ -1,6 +1,6 @@
-/// For whoever looks at a disk from outside, or damages it at rest.
+/// Helpers for tests that inspect a disk or corrupt its stored data.
 extension SimulatedDisk {
-    /// A disk of its own with what a loss of all unsynced data would leave.
+    /// Returns a copy of the disk that contains only the synced data.
     package func durableCopy() -> SimulatedDisk {
         let disk = SimulatedDisk()
         for (path, inode) in durableNames {
@@ -13,17 +13,17 @@ extension SimulatedDisk {
         return disk
     }
 
-    /// A file's present bytes.
+    /// Returns a file's current contents.
     package func bytes(_ path: String) -> [UInt8] { names[path]?.current ?? [] }
 
-    /// Changes one bit of a file that is at rest, in what was synced.
+    /// Flips one bit in the synced data of a file that is not in use.
     package func flipBit(_ bit: Int, ofByte offset: Int, in path: String) {
         guard let inode = names[path], offset < inode.durable.count else { return }
         inode.durable[offset] ^= 1 << UInt8(bit & 7)
         inode.current = inode.durable
     }
 
-    /// A disk of its own with the same content, all of it durable.
+    /// Returns a copy of the disk in which all current data is durable.
     package func copy() -> SimulatedDisk {
         let disk = SimulatedDisk()
         for (path, inode) in names {
@@ -36,20 +36,20 @@ extension SimulatedDisk {
         return disk
     }
 
-    /// Puts other bytes into a file, durably.
+    /// Durably replaces a file's contents.
     package func replace(_ path: String, with bytes: [UInt8]) {
         guard let inode = names[path] else { return }
         inode.current = bytes
         inode.durable = bytes
     }
 
-    /// Removes a name, durably.
+    /// Durably removes a file.
     package func drop(_ path: String) {
         names[path] = nil
         durableNames[path] = nil
     }
 
-    /// Gives a file another name, durably.
+    /// Durably renames a file.
     package func move(_ path: String, to newPath: String) {
         names[newPath] = names.removeValue(forKey: path)
         durableNames = names

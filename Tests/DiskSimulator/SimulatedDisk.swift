@@ -1,10 +1,10 @@
 import ClusterPrimitives
 
-/// Why a simulated disk did not do what was asked; each face gives it as its own error.
+/// An error of a simulated disk. Each file system adapter translates it to its own error type.
 package enum DiskFault: Error, Equatable, Sendable {
-    /// The power is off, or the handle is from before it was.
+    /// The power is off, or the handle was opened before the last crash.
     case off
-    /// No room.
+    /// The disk is full.
     case full
     /// There is no such file.
     case missing
@@ -14,17 +14,17 @@ package enum DiskFault: Error, Equatable, Sendable {
     case locked
 }
 
-/// One machine's disk, in memory: it knows what was synced, and forgets the rest when the power goes.
+/// An in-memory disk that tracks which data is synced and can lose the rest in a power cut.
 ///
-/// For every file it keeps the durable bytes and the changes since the last sync; for names the durable
-/// ones and the changes since the last sync of a directory. Whoever writes sees the present state.
-/// A power cut keeps of a file's changes any part, down to single sectors, and of the changes of names a
-/// prefix, as a journaling file system does.
+/// For both file contents and directory entries, it keeps the durable state and the changes since
+/// the last sync. Running code sees the current state. A power cut keeps any subset of a file's
+/// changes, down to single sectors. It keeps a prefix of the directory changes, as a journaling
+/// file system does.
 ///
-/// Nothing here depends on a hash's order: a seed gives the same disk in every run.
+/// Nothing depends on hash order, so a seed produces the same disk in every run.
 package final class SimulatedDisk {
-    /// The unit in which an unsynced write reaches the platter or not. The smallest in use: what a larger
-    /// one leaves is among what this one can leave.
+    /// The unit in which an unsynced write is kept or lost. This is the smallest real sector size,
+    /// so it also covers the outcomes of larger sizes.
     package static let sectorBytes = 512
 
     enum Change {
@@ -38,12 +38,12 @@ package final class SimulatedDisk {
         case remove(String)
     }
 
-    /// A file's content, whatever it is called.
+    /// A file's contents, independent of its name.
     package final class Inode {
         var durable: [UInt8] = []
         package internal(set) var current: [UInt8] = []
         var pending: [Change] = []
-        /// SQLite's locks and shared memory; of one life of the machine.
+        /// SQLite's locks and shared memory. A crash resets them.
         package internal(set) var sharing = FileSharing()
     }
 
@@ -51,43 +51,44 @@ package final class SimulatedDisk {
     package internal(set) var names: [String: Inode] = [:]
     var pendingNames: [NameChange] = []
     var locks: Set<String> = []
-    /// Handles of SQLite that were opened so far: each holds locks under its number.
+    /// The number of SQLite handles opened so far. Each handle uses its number as its lock holder
+    /// ID.
     package var holders: UInt64 = 0
-    /// Grows with each crash: handles from before fail.
+    /// Incremented on each crash, which invalidates older handles.
     package internal(set) var life: UInt64 = 0
 
-    /// Bytes that all files together may have.
+    /// The capacity of the disk.
     package var bytesMax = Int.max
-    /// Changing operations until the power goes in the midst of one; nil while it stays.
+    /// The number of mutating operations until a power cut interrupts one. Nil if no cut is
+    /// planned.
     package var operationsUntilCut: Int?
-    /// The power goes in the midst of the next write of the log's to a file whose path ends so; nil while it stays.
+    /// If set, a power cut interrupts the next log write to a file whose path has this suffix.
     package var cutSuffix: String?
-    /// Writes to files whose path ends so are refused for want of room; nil while none are.
+    /// If set, writes to files whose path has this suffix fail with a disk-full error.
     package var fullSuffix: String?
-    /// Syncs until one fails; nil while none does. What it was to make durable is lost with the power.
+    /// The number of syncs until one fails, or nil for no failure. The data of a failed sync can be
+    /// lost in a power cut.
     package var syncsUntilFailure: Int?
-    /// No operation succeeds until the next crash.
+    /// Whether the power is off. All operations fail until the test simulates a restart.
     package internal(set) var isOff = false
-    /// Changing operations that were begun.
+    /// The number of mutating operations started.
     package private(set) var operations = 0
-    /// Syncs among them.
+    /// The number of syncs, which are also counted in `operations`.
     package private(set) var syncs = 0
-    /// Unsynced writes of which a power cut left a part.
+    /// The number of unsynced writes that partly survived a power cut.
     package internal(set) var tornWrites: UInt64 = 0
-    /// Unsynced writes of which it left nothing.
+    /// The number of unsynced writes that were completely lost in a power cut.
     package internal(set) var lostWrites: UInt64 = 0
-    /// Operations refused for want of room.
+    /// The number of operations that failed because the disk was full.
     package private(set) var fullErrors: UInt64 = 0
-    /// Syncs that failed.
     package private(set) var failedSyncs: UInt64 = 0
 
-    /// An empty disk.
     package init() {}
 
-    /// Bytes of all files as whoever writes sees them.
+    /// The total size of all files, including unsynced data.
     package var bytesUsed: Int { names.values.reduce(0) { $0 + $1.current.count } }
 
-    /// All names, sorted.
+    /// All file paths, sorted.
     package var paths: [String] { names.keys.sorted() }
 
     // MARK: What the faces call
@@ -96,8 +97,9 @@ package final class SimulatedDisk {
         guard !isOff, life == self.life else { throw .off }
     }
 
-    /// Counts an operation that changes something.
-    /// - Returns: whether the power goes in the midst of it: do it, then fail.
+    /// Counts a mutating operation.
+    /// - Returns: whether a power cut interrupts the operation. If so, the caller must apply the
+    ///   change and then fail.
     func begin(_ life: UInt64) throws(DiskFault) -> Bool {
         try check(life)
         operations += 1
@@ -145,7 +147,8 @@ package final class SimulatedDisk {
         if isCut { throw .off }
     }
 
-    /// Makes all names durable: a journaling file system has one journal.
+    /// Makes the entries of all directories durable, because a journaling file system has a single
+    /// journal.
     package func syncNames(_ life: UInt64) throws(DiskFault) {
         try beginSync(life)
         durableNames = names

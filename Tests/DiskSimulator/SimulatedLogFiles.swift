@@ -5,18 +5,18 @@ package struct SimulatedLogFiles: LogFileSystem {
     private let disk: SimulatedDisk
     private let life: UInt64
 
-    /// Of the machine's present life: after a crash nothing works any more.
+    /// Creates a view that is valid until the machine's next crash.
     package init(_ disk: SimulatedDisk) {
         self.disk = disk
         life = disk.life
     }
 
-    /// Directories are there as soon as a file is.
+    /// Creates nothing, because directories exist implicitly.
     package func makeDirectory(_ path: String) throws(LogError) {
         try translating(.open, path) { () throws(DiskFault) in try disk.check(life) }
     }
 
-    /// The names directly in a directory, sorted.
+    /// Returns the sorted names of a directory's direct children.
     package func list(_ directory: String) throws(LogError) -> [String] {
         try translating(.read, directory) { () throws(DiskFault) in
             try disk.check(life)
@@ -24,40 +24,37 @@ package struct SimulatedLogFiles: LogFileSystem {
         }
     }
 
-    /// Makes an empty file.
+    /// Creates an empty file.
     package func create(_ path: String) throws(LogError) -> any LogFile {
         try translating(.open, path) { () throws(DiskFault) in
             SimulatedLogFile(disk, try disk.create(path, life), path, life)
         }
     }
 
-    /// Opens a file.
     package func open(_ path: String) throws(LogError) -> any LogFile {
         try translating(.open, path) { () throws(DiskFault) in
             SimulatedLogFile(disk, try disk.inode(path, life), path, life)
         }
     }
 
-    /// Removes a name.
     package func remove(_ path: String) throws(LogError) {
         try translating(.remove, path) { () throws(DiskFault) in try disk.remove(path, life) }
     }
 
-    /// Renames.
     package func rename(_ path: String, to newPath: String) throws(LogError) {
         try translating(.rename, path) { () throws(DiskFault) in
             try disk.rename(path, to: newPath, life)
         }
     }
 
-    /// Makes names durable.
+    /// Makes directory entries durable.
     package func synchronizeDirectory(_ path: String) throws(LogError) {
         try translating(.synchronizeDirectory, path) { () throws(DiskFault) in
             try disk.syncNames(life)
         }
     }
 
-    /// Takes the lock; a crash gives it back.
+    /// Acquires the lock. A crash releases it.
     package func lock(_ path: String) throws(LogError) -> any LogFile {
         try translating(.open, path) { () throws(DiskFault) in
             try disk.check(life)
@@ -143,7 +140,7 @@ extension SimulatedDisk.Inode {
 }
 
 extension SimulatedDisk {
-    /// The names directly in a directory, sorted by their bytes.
+    /// Returns the names of a directory's direct children, sorted bytewise.
     package func names(in directory: String) -> [String] {
         let prefix = directory + "/"
         return names.keys.filter { $0.hasPrefix(prefix) }
@@ -153,7 +150,7 @@ extension SimulatedDisk {
     }
 }
 
-/// Runs what the disk does and throws the log's errors.
+/// Runs a disk operation and translates its `DiskFault` to a `LogError`.
 private func translating<Value>(
     _ operation: LogOperation,
     _ path: String,

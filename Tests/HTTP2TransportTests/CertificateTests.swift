@@ -7,7 +7,7 @@ import Glibc
 import Darwin
 #endif
 
-/// The authority, the files it is written to, and what it refuses.
+/// Tests the certificate authority, its PEM files and its rejection of invalid input.
 @Suite struct CertificateTests {
     @Test func keyFileIsPrivateAndNeverOverwritten() throws {
         var template = Array("/tmp/casecluster-pem-XXXXXX".utf8CString)
@@ -89,7 +89,8 @@ import Darwin
         }
     }
 
-    /// The same key, names and uses; only how long it is valid, and the serial number, are others.
+    /// Renewal keeps the key, names and usages. Only the validity period and the serial number
+    /// change.
     @Test func aRenewedCertificateDiffersInItsValidityAlone() throws {
         let authority = try CertificateAuthority.make(commonName: "a", days: 1)
         let issued = try authority.issue(
@@ -118,7 +119,7 @@ import Darwin
         }
     }
 
-    /// What an authority has signed before its renewal is good for those who trust the renewed one.
+    /// Certificates signed before an authority's renewal remain valid under the renewed authority.
     @Test func aRenewedAuthorityIsTheSameOne() throws {
         let authority = try CertificateAuthority.make(commonName: "a", days: 1)
         let issued = try authority.issue(
@@ -130,7 +131,8 @@ import Darwin
         _ = try renewed.renew(certificatePEM: issued.certificatePEM, days: 1)
     }
 
-    /// A reader finds the old file or the new one, whatever a renewal before has left behind.
+    /// The certificate file is replaced atomically, even if an earlier renewal left a temporary
+    /// file.
     @Test func aCertificateIsReplacedWhole() throws {
         let folder = try PEMFolder()
         try folder.write("old", to: folder.certificate)

@@ -4,9 +4,9 @@ import Testing
 
 @testable import HTTP2Transport
 
-/// The life of a connection, told the time by hand.
+/// Tests the connection state machine with a manual clock.
 @Suite struct ConnectionStateTests {
-    /// A machine behind a reference, so that expectations can call what changes it.
+    /// Wraps the state machine in a class, so that `#expect` can call its mutating methods.
     private final class Machine {
         private var state: HTTP2StateMachine
 
@@ -54,7 +54,7 @@ import Testing
         #expect(machine.tick(now: Self.start + .seconds(19)).isEmpty)
         #expect(machine.tick(now: Self.start + .seconds(20)) == [.sendPing])
         #expect(machine.tick(now: Self.start + .seconds(29)).isEmpty)
-        // Any bytes prove that the peer lives.
+        // Any received bytes prove that the peer is alive.
         machine.received(now: Self.start + .seconds(29))
         #expect(machine.tick(now: Self.start + .seconds(31)).isEmpty)
         #expect(machine.tick(now: Self.start + .seconds(49)) == [.sendPing])
@@ -80,7 +80,7 @@ import Testing
         #expect(machine.admitStream())
         #expect(machine.drain(now: Self.start))
         #expect(!machine.drain(now: Self.start))
-        // What was under way is still let in.
+        // Streams that were already in flight are still admitted.
         #expect(machine.admitStream())
         #expect(machine.pingAcknowledged())
         #expect(!machine.pingAcknowledged())
@@ -88,7 +88,7 @@ import Testing
         machine.streamEnded(now: Self.start)
         machine.streamEnded(now: Self.start)
         #expect(machine.isDrained)
-        // A peer that does not answer the PING gets the second GOAWAY after a time.
+        // A peer that does not answer the PING gets the second GOAWAY after a timeout.
         let mute = self.machine { $0.keepaliveInterval = nil }
         mute.prefaceReceived()
         #expect(mute.drain(now: Self.start))
@@ -120,7 +120,8 @@ import Testing
             #expect(server.resetSent(.cancel, now: Self.start))
             #expect(client.resetSent(.protocolError, now: Self.start))
         }
-        // An honest caller whose calls all timed out is refused hundreds at once.
+        // Refused streams do not count: a legitimate client whose calls all timed out can cause
+        // hundreds in a burst.
         for _ in 0..<10 { #expect(server.resetSent(.refusedStream, now: Self.start)) }
         #expect(server.resetSent(.protocolError, now: Self.start))
         #expect(server.resetSent(.protocolError, now: Self.start))
@@ -128,7 +129,7 @@ import Testing
         #expect(server.resetSent(.protocolError, now: Self.start + .seconds(1)))
     }
 
-    /// The bucket lets through what a naive list of past takes would.
+    /// The token bucket admits the same requests as a naive model.
     @Test(arguments: UInt64(1)...64)
     func budget(seed: UInt64) {
         var random = SeededGenerator(seed: seed)

@@ -4,9 +4,10 @@ import Testing
 
 @testable import HTTP2Transport
 
-/// Goal: there is always a place for the next connection, and nobody loses one to a stranger.
+/// Goal: a new connection always gets a slot, and unauthenticated connections do not displace
+/// authenticated ones.
 @Suite struct ConnectionTableTests {
-    /// A connection without a socket, which knows whether it was closed.
+    /// A fake connection that records whether it was closed.
     private final class Connection {
         let channel = EmbeddedChannel()
         private(set) var isClosed = false
@@ -23,7 +24,7 @@ import Testing
         }
     }
 
-    /// Eight descriptors make seven places.
+    /// Eight file descriptors allow seven connections.
     private let table = ConnectionTable(descriptorsMax: 8)
 
     private func closed(_ connections: [Connection]) -> [Int] {
@@ -54,7 +55,7 @@ import Testing
         #expect(closed(customers).count == 97)
     }
 
-    /// Seven agents have all places: the eighth gets that of the one who waits for nothing.
+    /// When seven agents hold all slots, a new connection evicts the one with no request in flight.
     @Test func idleConnectionsGoBeforeThoseThatAreAnswered() {
         let staff = (0..<7).map { _ in Connection(table, .staff) }
         for busy in staff where busy !== staff[4] { table.keepsPlace(busy.channel, true) }
@@ -76,7 +77,7 @@ import Testing
         #expect(closed(all) == [0, 1], "whoever is being answered is not silent")
     }
 
-    /// Marks of what was heard don't grow with the number of requests.
+    /// The table's activity records do not grow with the number of requests.
     @Test func theOrderHoldsHoweverOftenSomebodyIsHeard() {
         let strangers = (0..<7).map { _ in Connection(table) }
         for round in 0..<10_000 { table.heard(strangers[round % 6].channel) }

@@ -4,9 +4,10 @@ import Testing
 
 @testable import HTTP2Transport
 
-/// A socket that turns out to be gone while something is written to it, as when the process slept too long.
+/// Tests a socket that is found closed during a write, for example after the process was suspended
+/// for a long time.
 @Suite struct GoneSocketTests {
-    /// Ends the channel within a write, as a socket does that the peer has reset.
+    /// Closes the channel during a write, like a socket that the peer has reset.
     private final class GoneOnWrite: ChannelOutboundHandler {
         typealias OutboundIn = ByteBuffer
 
@@ -54,13 +55,14 @@ import Testing
         func closed(_ end: HTTP2StreamEnd, on stream: HTTP2Stream) { ends += 1 }
     }
 
-    /// Its streams are over then, and the session, which still points at them, is asked for nothing more.
+    /// The connection's streams end with the socket. The session still points to them, so it must
+    /// not be asked for more frames.
     @Test func nothingIsLaidOutForStreamsThatAreOver() throws {
         let channel = EmbeddedChannel()
         let socket = GoneOnWrite()
         let connection = Connection()
         var limits = HTTP2Limits()
-        limits.writeBatchBytes = 1  // A frame a write.
+        limits.writeBatchBytes = 1  // Write each frame separately.
         let handler = HTTP2Handler(
             role: .client,
             limits: limits,
@@ -91,7 +93,7 @@ import Testing
         #expect(streams.allSatisfy { $0.connection == nil })
     }
 
-    /// What a stream's user holds on to keeps neither the connection nor its session.
+    /// Retaining a stream does not retain its closed connection or session.
     @Test func aConnectionThatEndedIsLetGo() throws {
         weak var gone: HTTP2Handler?
         var kept: HTTP2Stream?

@@ -4,9 +4,10 @@ import Testing
 
 @testable import HTTP2Transport
 
-/// A server of names that keeps silent about one host must hold up nobody else, nor that host once it is back.
+/// A DNS lookup that hangs must not block lookups of other hosts, or of the same host after it
+/// recovers.
 @Suite struct HostLookupsTests {
-    /// Lookups that are answered by hand, on a clock that is set by hand.
+    /// A fake resolver whose results and clock the test controls.
     private final class Names: Sendable {
         private struct State {
             var begun: [@Sendable () -> Void] = []
@@ -38,7 +39,7 @@ import Testing
             state.withLock { $0.now = $0.now + .milliseconds(milliseconds) }
         }
 
-        /// Ends the lookup that was begun at that place in the order.
+        /// Completes the lookup at `index`, counted in start order.
         func answer(_ index: Int, _ result: Result<HostLookups.Addresses, any Error>) {
             let body = state.withLock { state in
                 state.answers.append(result)

@@ -1,7 +1,8 @@
 import Foundation
 import HTTP2Transport
 
-/// A folder with a server's certificate, its key and the roots; gone with the object.
+/// A temporary folder with a server's certificate, key and trust roots. It is deleted when the
+/// object is released.
 final class PEMFolder {
     let path: String
     var certificate: String { path + "/node.pem" }
@@ -17,11 +18,11 @@ final class PEMFolder {
         do {
             try FileManager.default.removeItem(atPath: path)
         } catch {
-            // The system clears what is temporary.
+            // Ignore the error: the system cleans up temporary files.
         }
     }
 
-    /// What this authority has signed for `node.test`.
+    /// Writes a certificate for `node.test` signed by `authority`, its key and the trust root.
     func put(_ authority: CertificateAuthority) throws {
         let request = CertificateRequest(
             commonName: "node",

@@ -5,9 +5,9 @@ import Testing
 
 @testable import HTTP2Transport
 
-/// Two TLS handlers on embedded channels, with the bytes between them carried by hand.
+/// Tests two TLS handlers on embedded channels. The test moves the bytes between them.
 @Suite struct TLSHandlerTests {
-    /// Notes what a handler above TLS sees. Confined to its channel's loop.
+    /// Records the events that a handler above TLS receives. Confined to its channel's event loop.
     private final class Recorder: ChannelInboundHandler {
         typealias InboundIn = ByteBuffer
 
@@ -45,7 +45,7 @@ import Testing
         return End(channel: channel, recorder: recorder)
     }
 
-    /// Carries bytes both ways until there are none; in random pieces.
+    /// Moves bytes in both directions, in chunks of random size, until none are left.
     private func pump(_ left: End, _ right: End, _ random: inout SeededGenerator) throws {
         var isMoving = true
         while isMoving {
@@ -97,8 +97,8 @@ import Testing
         )
     }
 
-    /// New files count for connections made after the reload; one that stands is not touched. Files that
-    /// can't be used change nothing.
+    /// Reloaded files apply only to new connections. Invalid files leave the configuration
+    /// unchanged.
     @Test func aReloadIsForNewConnections() throws {
         let folder = try PEMFolder()
         let old = try CertificateAuthority.make(commonName: "old", days: 1)
@@ -139,7 +139,8 @@ import Testing
         #expect(standing.1.recorder.plain == Array("still here".utf8))
     }
 
-    /// However the wire cuts the bytes: one handshake, the same plain bytes, a clean end.
+    /// The handshake, the plaintext and the clean shutdown do not depend on how the bytes are
+    /// fragmented.
     @Test(arguments: UInt64(1)...16)
     func anyCut(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
@@ -190,7 +191,7 @@ import Testing
         #expect(client.recorder.errors.isEmpty == isGood)
     }
 
-    /// Silence during the handshake is not waited for longer than its time.
+    /// The handshake times out if the peer sends nothing.
     @Test func handshakeTimeout() throws {
         let contexts = try contexts()
         let server = try end(contexts.server, serverName: nil)
@@ -201,7 +202,7 @@ import Testing
         #expect(!server.recorder.isActive)
     }
 
-    /// Bytes that are no TLS, and TLS bytes with a bit turned: an error, never plain bytes.
+    /// Non-TLS data and TLS data with a flipped bit cause an error and never yield plaintext.
     @Test(arguments: UInt64(1)...32)
     func damage(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)

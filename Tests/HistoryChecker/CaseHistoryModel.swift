@@ -1,64 +1,60 @@
 import CaseModel
 import ClusterPrimitives
 
-/// What is asked of one case.
+/// An operation on one case.
 package enum CaseInput: Sendable {
-    /// A command, under a key of its own.
+    /// A command with a unique idempotency key.
     case command(CaseCommand)
-    /// Look at the case.
+    /// A client reads the case.
     case read
-    /// The coordinator closes it, because nobody answered.
+    /// The coordinator closes the case because the customer did not reply.
     case closeByTimer
-    /// The coordinator ends its parking.
+    /// The coordinator resumes the parked case.
     case resumeByTimer
-    /// The coordinator reminds its customer.
+    /// The coordinator reminds the customer.
     case reminded
-    /// Nothing came that it was waiting for.
+    /// The wait for a reply times out.
     case noAnswer
-    /// It is urgent, and calls for help.
+    /// The system calls for help because the case is urgent.
     case calledForHelp
-    /// The coordinator archives it.
+    /// The coordinator archives the case.
     case archive
-    /// The coordinator offers it to somebody.
+    /// The coordinator offers the case to an agent.
     case offered(PrincipalID)
-    /// Nobody accepted the offer in time.
+    /// The offer expires without being accepted.
     case offerEnded
-    /// Its owner is not there, or has left the directory.
+    /// The case is released because its owner is absent or was removed from the directory.
     case released
-    /// An answer has reached the customer by mail.
+    /// A reply was delivered to the customer by mail.
     case delivered
-    /// It has not, and won't.
+    /// The delivery of a mail failed permanently.
     case deliveryFailed
-    /// Somebody left the directory: what they have in hand is released.
+    /// An agent was removed from the directory, which releases their cases.
     case ownerGone(PrincipalID)
-    /// Somebody is back in the directory.
+    /// An agent was added to the directory again.
     case ownerBack(PrincipalID)
 }
 
-/// What is answered.
+/// The result of an operation on a case.
 package enum CaseOutput: Hashable, Sendable {
-    /// Carried out.
+    /// The command was executed.
     case accepted(version: UInt64, status: CaseStatus, owner: PrincipalID?)
-    /// Refused by rule.
+    /// A business rule rejected the command.
     case refused(CaseRefusal)
-    /// What a read saw; nil: no such case.
+    /// The result of a read. Nil means that the case does not exist.
     case seen(CaseView?)
 }
 
-/// What a read of a case shows.
+/// The fields of a case that a read returns.
 package struct CaseView: Hashable, Sendable {
-    /// Counts accepted commands.
+    /// The number of accepted commands.
     package var version: UInt64
-    /// Where it stands.
     package var status: CaseStatus
-    /// Who has it.
     package var owner: PrincipalID?
-    /// What it is about.
     package var title: String
-    /// How many entries its history has.
+    /// The number of entries in the case's history.
     package var entryCount: UInt64
 
-    /// Puts a view together.
     package init(
         version: UInt64,
         status: CaseStatus,
@@ -73,7 +69,6 @@ package struct CaseView: Hashable, Sendable {
         self.entryCount = entryCount
     }
 
-    /// Of a record.
     package init(_ record: CaseRecord) {
         version = record.version
         status = record.status
@@ -83,21 +78,21 @@ package struct CaseView: Hashable, Sendable {
     }
 }
 
-/// One case, used by one client at a time.
+/// The sequential model of one case.
 ///
-/// The rules are `CaseMachine`'s, which has tests of its own against a page written by hand; what is
-/// checked here is that replication keeps them. Time has no part in it: whether a timer acted too early
-/// is asked elsewhere, so here it may act whenever the case's status allows it.
+/// It uses the rules of `CaseMachine`, which is tested separately against a hand-written
+/// specification. This model checks that replication preserves those rules. It ignores time: a
+/// timer may fire whenever the case's status allows it. Other checks detect early timers.
 package struct CaseHistoryModel: SequentialModel {
-    /// A case, and what its shard knows of owners.
+    /// A case and its shard's list of removed owners.
     package struct State: Hashable, Sendable {
-        /// Nil before the case is made.
+        /// Nil until the case is created.
         var record: CaseRecord?
-        /// Who has left the directory, sorted.
+        /// The principals removed from the directory, sorted.
         var gone: [PrincipalID] = []
     }
 
-    /// The present, always.
+    /// The fixed time that the model uses as the current time.
     private static let now = Timestamp(millisecondsSince1970: 1_750_000_000_000)
     private static let system = Actor(id: PrincipalID("system"), role: .system)
     private let id: CaseID
@@ -113,16 +108,15 @@ package struct CaseHistoryModel: SequentialModel {
         )
     }
 
-    /// Of the case with this id.
     package init(_ id: CaseID, service: [QueueID: QueueService] = [:]) {
         self.id = id
         self.service = service
     }
 
-    /// Before the case is made.
+    /// The state before the case is created.
     package var initial: State { State() }
 
-    /// The case after it, if it can be.
+    /// Returns the state after the operation, or nil if its output is impossible in `state`.
     package func next(_ state: State, _ input: CaseInput, _ output: CaseOutput?) -> State? {
         switch input {
         case .read:
@@ -145,7 +139,8 @@ package struct CaseHistoryModel: SequentialModel {
         case .released: return byTimer(state, .release(note: "gone"), output)
         case .delivered: return byTimer(state, .delivered(Self.report("")), output)
         case .deliveryFailed:
-            // Which mail it was, the history doesn't say: an answer that is missed, or another one.
+            // The history does not say whether the failed mail was a reply, so try both
+            // possibilities.
             return byTimer(state, .deliveryFailed(Self.report("no")), output)
                 ?? byTimer(state, .deliveryFailed(Self.report("no", isAnswer: false)), output)
         case .ownerGone(let owner):
@@ -162,7 +157,8 @@ package struct CaseHistoryModel: SequentialModel {
         }
     }
 
-    /// What the rules refuse a command with in a state; nil if they don't, and for what is no command.
+    /// Returns the reason why the rules refuse a command in `state`. Returns nil if they accept it
+    /// or `input` is not a command.
     package func refusal(_ state: State, _ input: CaseInput) -> CaseRefusal? {
         guard case .command(let command) = input else { return nil }
         let facts = facts(of: state, command)
@@ -172,7 +168,7 @@ package struct CaseHistoryModel: SequentialModel {
         }
     }
 
-    /// Reads and refusals.
+    /// Returns true for reads and refusals, which change nothing.
     package func isIdle(_ input: CaseInput, _ output: CaseOutput) -> Bool {
         if case .accepted = output { false } else { true }
     }
@@ -195,7 +191,8 @@ package struct CaseHistoryModel: SequentialModel {
             assignment: AssignmentFacts(offerTime: .seconds(1))
         )
         let facts = facts(of: state, command)
-        // Timers are due at the end of time; the times that follow from a delivery need a future to lie in.
+        // Run timers in the distant future so that they are always due. Run delivery reports at
+        // `now`, because they set deadlines that must be later.
         let isReport = [.delivered, .deliveryFailed].contains(action.name)
         let at = isReport ? Self.now : .distantFuture
         switch CaseMachine.step(record, command, at: at, facts: facts) {
@@ -216,15 +213,17 @@ package struct CaseHistoryModel: SequentialModel {
             ownerIsGone: owner.map { state.gone.contains($0) } ?? false,
             candidateIsGone: state.gone.contains(command.candidate),
             service: service,
-            // Later versions only make a timer act less often, and the model lets timers act or not.
+            // The first version is enough: later versions only fire timers less often, and the
+            // model treats timers as optional.
             version: .first
         )
     }
 
     private func step(_ state: State, _ command: CaseCommand, _ output: CaseOutput?) -> State? {
-        // A matter of time: the clock was past the instant that the client named.
+        // Always allow this time-dependent refusal: the time that the client specified had already
+        // passed.
         if case .refused(.invalid("until", _)) = output { return state }
-        // The same: whoever moved it has had their ten minutes.
+        // This refusal also depends on time: the ten minutes for undoing a move had passed.
         if case .refused(.notOwner(.takeBack)) = output { return state }
         let facts = facts(of: state, command)
         switch CaseMachine.step(state.record, command, at: Self.now, facts: facts, newID: id) {
@@ -236,7 +235,8 @@ package struct CaseHistoryModel: SequentialModel {
         }
     }
 
-    /// Without times, and without the audit's head, which names the order in a way that no rule reads.
+    /// Normalizes timestamps and the audit hash, so that equivalent states compare equal. The hash
+    /// depends on the order of operations, but no rule reads it.
     private func timeless(_ record: CaseRecord) -> CaseRecord {
         var record = record
         record.auditHead = .zero

@@ -1,16 +1,16 @@
 /// One operation of a client, as the client saw it.
 package struct Operation<Input, Output> {
-    /// What was asked.
+    /// The request.
     package var input: Input
-    /// What was answered; nil if the client never learned it: it may have happened, at any time after
-    /// `invokedAt`, or never.
+    /// The response, or nil if the client received none. In that case the operation may have taken
+    /// effect at any time after `invokedAt`, or never.
     package var output: Output?
-    /// When it was asked, in any unit.
+    /// The time of the request, in any unit.
     package var invokedAt: Int64
-    /// When the answer came; nil without one.
+    /// The time of the response, or nil if there was none.
     package var returnedAt: Int64?
 
-    /// An operation with its answer.
+    /// Creates a completed operation.
     package init(_ input: Input, _ output: Output, from invokedAt: Int64, to returnedAt: Int64) {
         precondition(invokedAt <= returnedAt, "an answer comes after its question")
         self.input = input
@@ -19,7 +19,7 @@ package struct Operation<Input, Output> {
         self.returnedAt = returnedAt
     }
 
-    /// An operation whose outcome nobody knows.
+    /// Creates an operation with an unknown outcome.
     package init(unknown input: Input, from invokedAt: Int64) {
         self.input = input
         self.invokedAt = invokedAt
@@ -28,21 +28,22 @@ package struct Operation<Input, Output> {
 
 extension Operation: Sendable where Input: Sendable, Output: Sendable {}
 
-/// What an object does when it is used by one client at a time.
+/// Specifies how an object behaves when operations run one at a time.
 package protocol SequentialModel {
-    /// What the object holds. Equal states must behave the same from then on.
+    /// The object's state. Equal states must behave identically for all later operations.
     associatedtype State: Hashable
-    /// A question.
+    /// A request.
     associatedtype Input
-    /// An answer.
+    /// A response.
     associatedtype Output
 
-    /// Before the first operation.
+    /// The state before the first operation.
     var initial: State { get }
 
-    /// The state after `input` was answered with `output` (nil: with anything); nil if it can't be.
+    /// Returns the state after `input` produced `output`, or nil if that is impossible. A nil
+    /// `output` matches any result.
     func next(_ state: State, _ input: Input, _ output: Output?) -> State?
 
-    /// Whether an operation that was answered so changes nothing, in whatever state.
+    /// Returns whether an operation with this output leaves every state unchanged.
     func isIdle(_ input: Input, _ output: Output) -> Bool
 }

@@ -1,34 +1,36 @@
-/// What a history turned out to be.
+/// The result of a linearizability check.
 package enum Verdict: Equatable, Sendable {
-    /// Some order of the operations, each at one instant between question and answer, explains all answers.
+    /// A sequential order exists that produces all responses, with each operation taking effect
+    /// between its request and its response.
     case linearizable
-    /// No order does. `explained`: positions in the history of the most operations that one did explain.
+    /// No valid order exists. `explained` holds the history indexes of the longest valid partial
+    /// order.
     case violated(explained: [Int])
-    /// More than `steps` orders were looked at without an answer. Counts as failed.
+    /// The checker gave up after `steps` steps. This counts as a failure.
     case undecided(steps: Int)
 }
 
-/// Decides whether a history of one object is linearizable.
+/// Decides whether the history of one object is linearizable.
 ///
-/// The search of Wing and Gong (1993) with Lowe's memory (2017): take any operation that no unexplained
-/// one has ended before, see whether the model allows its answer, go on from there, and never look twice
-/// at the same set of explained operations in the same state.
+/// Uses the search of Wing and Gong (1993) with Lowe's memoization (2017). It picks an operation
+/// that started before any remaining operation returned, checks that the model allows its output,
+/// and continues from there. It never revisits the same set of linearized operations with the same
+/// state.
 ///
-/// An operation with an unknown outcome may be taken at any time after its question, or not at all.
+/// An operation with an unknown outcome may take effect at any time after its request, or never.
 ///
-/// Two branches are never looked at, since leaving them out loses no order that another does not show: an
-/// answered operation that may come next and never changes anything (a read, a refusal) comes next, for it
-/// could be moved here from wherever else it stood; an unknown one that would change nothing is not taken now.
+/// Two rules prune the search without changing the result. A completed operation that never changes
+/// state (a read or a refusal) is placed as early as possible. An operation with an unknown outcome
+/// is skipped while it would change nothing.
 package struct LinearizabilityChecker<Model: SequentialModel> {
-    /// A history's operation.
     package typealias Step = Operation<Model.Input, Model.Output>
 
     private let model: Model
     private let stepsMax: Int
 
     /// - Parameters:
-    ///   - model: what the object should do.
-    ///   - stepsMax: operations that are tried before the checker gives up.
+    ///   - model: the specification of the object.
+    ///   - stepsMax: the number of operations to try before giving up.
     package init(_ model: Model, stepsMax: Int = 1_000_000) {
         self.model = model
         self.stepsMax = stepsMax
@@ -39,7 +41,8 @@ package struct LinearizabilityChecker<Model: SequentialModel> {
         let state: Model.State
     }
 
-    /// The branch that is being looked at: what was taken last, and where to go on if it leads nowhere.
+    /// One level of the backtracking search: the operation chosen last and the next candidate to
+    /// try.
     private struct Level {
         let state: Model.State
         let candidates: [Int]
@@ -47,9 +50,9 @@ package struct LinearizabilityChecker<Model: SequentialModel> {
         var taken: Int?
     }
 
-    /// Looks for an order that explains the history.
+    /// Searches for a valid sequential order of the history.
     package func check(_ history: [Step]) -> Verdict {
-        // By question, then by place: the candidates come in a fixed order.
+        // Sort by request time, then by index, so that the order of candidates is deterministic.
         let order = history.indices.sorted {
             (history[$0].invokedAt, $0) < (history[$1].invokedAt, $1)
         }
@@ -65,7 +68,7 @@ package struct LinearizabilityChecker<Model: SequentialModel> {
         if mustExplain == 0 { return .linearizable }
         while var level = levels.popLast() {
             if let taken = level.taken {
-                // Came back from there: it led nowhere.
+                // Backtrack: the previous choice was a dead end.
                 level.taken = nil
                 explained.remove(taken)
                 path.removeLast()
@@ -102,7 +105,8 @@ package struct LinearizabilityChecker<Model: SequentialModel> {
         return .violated(explained: best.map { order[$0] }.sorted())
     }
 
-    /// Where to go on from a state: with what changes nothing, if there is something of the kind.
+    /// Builds the next search level. If a valid operation changes nothing, it becomes the only
+    /// candidate.
     private func level(_ state: Model.State, _ steps: [Step], _ explained: Explained) -> Level {
         let candidates = candidates(steps, explained)
         let idle = candidates.first { place in
@@ -115,11 +119,13 @@ package struct LinearizabilityChecker<Model: SequentialModel> {
         return Level(state: state, candidates: idle.map { [$0] } ?? candidates)
     }
 
-    /// What may come next: asked before any unexplained operation was answered.
+    /// Returns the operations that may come next: those that started before any remaining operation
+    /// returned.
     private func candidates(_ steps: [Step], _ explained: Explained) -> [Int] {
         var firstAnswer = Int64.max
         for index in steps.indices where !explained.contains(index) {
-            // Sorted by question: later ones can't have been answered before it.
+            // Steps are sorted by request time, so no later step can have returned before
+            // `firstAnswer`.
             guard steps[index].invokedAt <= firstAnswer else { break }
             firstAnswer = min(firstAnswer, steps[index].returnedAt ?? .max)
         }
@@ -128,13 +134,14 @@ package struct LinearizabilityChecker<Model: SequentialModel> {
             guard steps[index].invokedAt <= firstAnswer else { break }
             if !explained.contains(index) { found.append(index) }
         }
-        // Those with an answer first: the others mostly never happened.
+        // Try completed operations first, because most operations with an unknown outcome never
+        // took effect.
         return found.filter { steps[$0].returnedAt != nil }
             + found.filter { steps[$0].returnedAt == nil }
     }
 }
 
-/// A set of positions.
+/// A bit set of the indexes of linearized operations.
 private struct Explained: Hashable {
     private var words: [UInt64]
 

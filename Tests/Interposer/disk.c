@@ -1,13 +1,16 @@
-// disk: a disk that is full, slow, or fails to sync, as a file says from moment to moment.
+// disk: simulates a disk that is full, slow, or fails to sync. A control file switches the faults at run time.
 //
-// Files below the directory DISK_ROOT are on that disk. DISK_FAULTS names a file of 8 bytes, which is mapped
-// at the start and read at each call:
-//   byte 0      'f': no file grows: what would make one longer, or reserve room, fails with ENOSPC
-//               'e': fsync and fdatasync fail with EIO, after which the program had better stop
-//               anything else: the disk is well
-//   byte 1      set to 1 when a sync has failed
-//   bytes 4-7   little-endian: milliseconds that each sync takes longer
-// Reads, names and removals always work. Preload it before `unsynced`, which it hands everything on to.
+// The faults apply to files under the directory DISK_ROOT. DISK_FAULTS names the 8-byte control file, which is mapped
+// at startup and read on each call:
+//
+//     byte 0      'f': calls that would extend a file or reserve space fail with ENOSPC
+//                 'e': fsync and fdatasync fail with EIO, after which the program should stop
+//                 any other value: no failures
+//     byte 1      set to 1 when a sync has failed
+//     bytes 4-7   extra delay of each sync, in milliseconds (little-endian)
+//
+// Reads, directory operations and removals always succeed. Preload this library before `unsynced`, to which it forwards
+// all calls.
 //
 //     gcc -shared -fPIC -O2 -o libdisk.so disk.c -ldl
 //     DISK_ROOT=/path/to/data DISK_FAULTS=/path/to/faults LD_PRELOAD=$PWD/libdisk.so program
@@ -62,13 +65,13 @@ static int refuse(int number) {
 
 static int is_full(int fd) { return faults && faults[0] == 'f' && is_below_root(fd); }
 
-/// Whether the disk is full and the file would end there, behind its end.
+/// Returns whether the disk is full and writing up to `end` would extend the file.
 static int has_no_room(int fd, off_t end) {
     struct stat status;
     return is_full(fd) && fstat(fd, &status) == 0 && end > status.st_size;
 }
 
-/// Where a write of so many bytes without an offset ends.
+/// Returns the end offset of a write of `count` bytes at the descriptor's current position.
 static off_t end_of_write(int fd, size_t count) {
     struct stat status;
     if (fcntl(fd, F_GETFL) & O_APPEND)
@@ -134,7 +137,7 @@ int posix_fallocate64(int fd, off64_t offset, off64_t length) {
     return posix_fallocate(fd, offset, length);
 }
 
-/// Waits as long as the disk is slow; true if it fails.
+/// Sleeps for the configured sync delay, then returns true if the sync must fail.
 static int sync_fails(int fd) {
     if (!faults || !is_below_root(fd)) return 0;
     uint32_t late = (uint32_t)faults[4] | (uint32_t)faults[5] << 8 | (uint32_t)faults[6] << 16;

@@ -1,7 +1,7 @@
-// source: gives a program's calls an address of its own to come from.
+// source: sets the source address of a program's outgoing connections.
 //
-// Several nodes on one machine call from the same address of loopback, and nobody in between can say who
-// calls. With this library, each connection that was not bound is bound to SOURCE_ADDRESS, of IPv4, first.
+// Nodes on one machine normally connect from the same loopback address, so a proxy between them cannot tell them apart.
+// This library binds each unbound socket to the IPv4 address SOURCE_ADDRESS before it connects.
 //
 //     gcc -shared -fPIC -O2 -o libsource.so source.c -ldl
 //     SOURCE_ADDRESS=127.10.0.1 LD_PRELOAD=$PWD/libsource.so program
@@ -25,7 +25,7 @@ int connect(int descriptor, const struct sockaddr *to, socklen_t length) {
         if (getsockname(descriptor, (struct sockaddr *)&own, &size) == 0 && own.sin_port == 0) {
             memset(&own, 0, sizeof own);
             own.sin_family = AF_INET;
-            // A failure leaves the connection to come from wherever it comes: the caller sees no difference.
+            // Ignore failures: the connection then uses the default source address.
             if (inet_pton(AF_INET, address, &own.sin_addr) == 1)
                 (void)bind(descriptor, (struct sockaddr *)&own, sizeof own);
         }

@@ -1,14 +1,13 @@
-// timers: keeps libfaketime off the kernel's timers.
+// timers: stops libfaketime from changing kernel timers.
 //
-// libfaketime moves every absolute timer by what the wall clock is shifted, also those of clocks that it does
-// not shift. Swift's Task.sleep waits with an absolute timer of the monotonic clock, and would wait for months.
-// Preloaded before libfaketime, this gives the timers to the kernel as they are: right as long as nobody sets
-// one by the wall clock, and casenode sets none.
+// libfaketime shifts every absolute timer by the wall clock offset, even timers of clocks that it does not fake.
+// Swift's Task.sleep uses an absolute timer on the monotonic clock, so it would sleep for months. When preloaded before
+// libfaketime, this library passes timers to the kernel unchanged. That is correct because casenode sets no wall clock
+// timers.
 //
-// And it keeps libfaketime off jemalloc's first steps. At its first allocation jemalloc looks at the clock and makes a
-// condition variable, both are libfaketime's, which then first looks for the real ones, and that allocates: the
-// program stands still before its main function. So until this library's constructor is through, which allocates for
-// that reason, both are answered here.
+// This library also prevents a deadlock before main(). On its first allocation, jemalloc reads the clock and creates a
+// condition variable. libfaketime intercepts both calls and allocates memory while looking up the real functions. So
+// this library handles both calls itself until its constructor, which forces the first allocation, has finished.
 //
 //     gcc -shared -fPIC -O2 -o libtimers.so timers.c
 //     LD_PRELOAD="$PWD/libtimers.so libfaketimeMT.so.1" program
@@ -29,7 +28,7 @@ static int (*next_condition)(pthread_cond_t *, const pthread_condattr_t *);
 
 __attribute__((constructor)) static void begin(void) {
     free(malloc(1));
-    // The version of today's condition variables: without it one from before 2003 could be found.
+    // Request the current symbol version. Plain dlsym could return the implementation from before 2003.
     void *condition = dlvsym(RTLD_NEXT, "pthread_cond_init", "GLIBC_2.3.2");
     if (condition == NULL) condition = dlsym(RTLD_NEXT, "pthread_cond_init");
     next_condition = (int (*)(pthread_cond_t *, const pthread_condattr_t *))condition;

@@ -1,29 +1,29 @@
-// unsynced: makes a killed process lose what it had not synced.
+// unsynced: makes a killed process lose its unsynced writes.
 //
-// A process that dies leaves its writes in the kernel's page cache, so `kill -9` proves nothing about
-// fsync. This library keeps every write to a file below the directory UNSYNCED_ROOT in the memory of the
-// writing process, and gives it to the real file only in fsync, fdatasync, sync, or a write through a
-// descriptor with O_SYNC or O_DSYNC. After `kill -9` the files are what the last syncs made them.
+// The writes of a killed process survive in the kernel's page cache, so `kill -9` alone does not test fsync. This
+// library buffers all writes to files under the directory UNSYNCED_ROOT in process memory. It flushes them to the real
+// file only on fsync, fdatasync, sync, or a write through a descriptor with O_SYNC or O_DSYNC. After `kill -9`, the
+// files contain only synced data.
 //
 //     gcc -shared -fPIC -O2 -o libunsynced.so unsynced.c -ldl -lpthread
 //     UNSYNCED_ROOT=/path/to/data LD_PRELOAD=$PWD/libunsynced.so program
 //
-// How. Per inode: pages of 4 KiB that differ from the real file, the length that the process sees, and
-// how much of the real file still shows (truncation hides the rest). Reads, lengths and seeks answer from
-// that. A kill in the midst of a sync leaves part of it, as a real disk would.
+// For each inode, the library keeps the modified 4 KiB pages, the length that the process sees, and how much of the
+// real file is still visible after truncation. Reads, length queries and seeks use this state. A kill during a sync
+// leaves a partial write, as on a real disk.
 //
-// What it does at other ends: exit() and _exit() hand everything to the kernel without a sync, as a page
-// cache survives a process; any signal, and abort(), lose it.
+// exit() and _exit() flush all buffers to the kernel without a sync, because a page cache outlives its process. Fatal
+// signals and abort() lose the buffers.
 //
-// What passes straight through:
-//  - Names: create, rename, link and unlink hold at once, as if each directory were synced. A new name
-//    may therefore show a file without content, which is what a missing fsync before a rename deserves; a
-//    missing fsync of the directory is not noticed.
-//  - Files whose name ends in -shm: SQLite maps them, and rebuilds them after a crash.
-//  - Whatever does not go through these functions: stdio's own opens, io_uring, other processes. Only
-//    one process may write below the root; a child after fork sees a copy and hands nothing over.
-// A shared mapping of any other file below the root is refused (ENODEV), copy_file_range and sendfile to
-// or from one as well (EXDEV, EINVAL), so that nothing slips by unnoticed.
+// The following bypass the buffers:
+// - Directory operations. Create, rename, link and unlink take effect immediately, as if every directory were synced. A
+//   missing fsync before a rename therefore shows up as an empty file, but a missing directory fsync is not detected.
+// - Files whose name ends in -shm. SQLite maps them and rebuilds them after a crash.
+// - I/O that does not use the intercepted functions: files opened by stdio, io_uring and other processes. Only one
+//   process may write under the root. A forked child sees a copy of the buffers and never flushes it.
+//
+// To prevent unnoticed writes, these calls fail for all other files under the root: shared mappings (ENODEV),
+// copy_file_range (EXDEV) and sendfile (EINVAL).
 
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -54,13 +54,14 @@ typedef struct page {
 typedef struct inode {
     dev_t device;
     ino_t number;
-    int references;   // Descriptors of this process.
-    int writer;       // Own descriptor for reading and writing; closed only with the last reference,
-                      // because closing any descriptor drops the process's POSIX locks on the file.
+    int references;   // The number of descriptors open in this process.
+    // This library's own read-write descriptor. It is closed only with the last reference, because closing any
+    // descriptor drops the process's POSIX locks on the file.
+    int writer;     
     int is_unlinked;
     int is_dirty;
     off_t size;       // While dirty: the length that the process sees.
-    off_t shown;      // While dirty: bytes of the real file that still count; zeros follow.
+    off_t shown;      // While dirty: the visible length of the real file. Later bytes read as zeros.
     page **buckets;
     size_t bucket_count, page_count;
     pthread_mutex_t lock;
@@ -195,7 +196,7 @@ static void drop_pages(inode *i, uint64_t from) {
         }
 }
 
-// What the real file shows of [offset, offset + count): zeros where it is cut off or ends.
+// Reads [offset, offset + count) from the real file. Bytes past its visible length read as zeros.
 static int read_shown(inode *i, int fd, unsigned char *to, size_t count, off_t offset) {
     size_t done = 0;
     size_t visible = offset >= i->shown ? 0 : (size_t)(i->shown - offset);
@@ -274,7 +275,7 @@ static void overlay_truncate(inode *i, off_t length) {
     i->size = length;
 }
 
-// Gives everything to the real file. The caller syncs that.
+// Flushes all buffered changes to the real file. The caller is responsible for syncing it.
 static int hand_over(inode *i) {
     if (!i->is_dirty) return 0;
     struct stat status;
@@ -317,7 +318,7 @@ static void hand_over_all(void) {
 
 __attribute__((destructor)) static void finish(void) { hand_over_all(); }
 
-// Frees an inode that nobody can see any more. The table is locked.
+// Frees an inode that is no longer needed. The caller must hold the table lock.
 static void forget_if_unused(inode *i) {
     if (i->references > 0 || (i->is_dirty && !i->is_unlinked)) return;
     for (inode **at = &inodes; *at; at = &(*at)->next)
@@ -329,7 +330,7 @@ static void forget_if_unused(inode *i) {
     free(i);
 }
 
-// Descriptors.
+// Descriptor tracking.
 
 static int is_below_root(const char *path) {
     return root_length && !strncmp(path, root, root_length)
@@ -345,7 +346,7 @@ static int path_of(int fd, char *path) {
     return 0;
 }
 
-// Whether `path` leads below the root, whether it exists or not.
+// Returns whether `path` resolves to a location under the root. The file need not exist.
 static int leads_below_root(int directory, const char *path) {
     char whole[2 * PATH_MAX], parent[PATH_MAX], base[PATH_MAX];
     if (!root_length) return 0;
@@ -398,7 +399,7 @@ static void copy_descriptor(int from, int to) {
 static void track(int fd, int flags, int truncates) {
     char path[PATH_MAX];
     struct stat status;
-    forget_descriptor(fd);  // Somebody may have closed the number behind our back.
+    forget_descriptor(fd);  // The descriptor may have been closed by a call that is not intercepted.
     if (path_of(fd, path) || !is_below_root(path)) return;
     size_t length = strlen(path);
     if (length >= 4 && !strcmp(path + length - 4, "-shm")) return;
@@ -485,7 +486,7 @@ int creat64(const char *path, mode_t mode) { return creat(path, mode); }
 
 int close(int fd) {
     inode *i = tracked(fd);
-    // First the number: once the kernel has it back, another thread may get it.
+    // Untrack the descriptor first, because another thread may reuse its number once it is closed.
     if (i) forget_descriptor(fd);
     return real_close(fd);
 }
@@ -493,7 +494,7 @@ int close(int fd) {
 int fclose(FILE *stream) {
     start();
     int fd = fileno(stream);
-    // The stream's last bytes go to the file inside glibc.
+    // glibc writes the stream's remaining bytes directly to the file, bypassing this library.
     if (tracked(fd)) {
         fflush(stream);
         forget_descriptor(fd);
@@ -549,7 +550,7 @@ int fcntl64(int fd, int command, ...) {
     return fcntl_any(fd, command, argument);
 }
 
-// Data.
+// Reads and writes.
 
 static ssize_t write_at(inode *i, int fd, const void *from, size_t count, off_t offset) {
     if (offset < 0) { errno = EINVAL; return -1; }
@@ -620,7 +621,7 @@ ssize_t write(int fd, const void *from, size_t count) {
     return n;
 }
 
-// One call for each part; a short one ends it.
+// Makes one call per iovec, and stops after a short read or write.
 #define EACH_PART(call) \
     ssize_t sum = 0; \
     for (int part = 0; part < count; part++) { \
@@ -689,7 +690,7 @@ int truncate(const char *path, off_t length) {
 }
 int truncate64(const char *path, off_t length) { return truncate(path, length); }
 
-// Space is reserved at once, so that a full disk is noticed; the length waits for a sync.
+// Reserves space immediately, so that a full disk is detected. The real file's length changes only on sync.
 static int allocate(inode *i, int fd, off_t offset, off_t length) {
     if (offset < 0 || length <= 0) return EINVAL;
     if (real_fallocate(fd, FALLOC_FL_KEEP_SIZE, offset, length) && errno != EOPNOTSUPP)
@@ -740,7 +741,7 @@ int syncfs(int fd) {
     return real_syncfs(fd);
 }
 
-// Lengths.
+// File size queries.
 
 static int dirty_size(dev_t device, ino_t number, off_t *size) {
     pthread_mutex_lock(&table_lock);
@@ -795,7 +796,7 @@ int statx(int directory, const char *path, int flags, unsigned mask, struct stat
     return result;
 }
 
-// Names: an inode number that is free may be given to the next file, so its pages must go.
+// Drops the buffered pages of an unlinked file, because a new file may reuse its inode number.
 
 static void note_unlinked(const struct stat *status) {
     if (!S_ISREG(status->st_mode) || status->st_nlink > 1) return;
@@ -840,10 +841,10 @@ int rename(const char *old_path, const char *new_path) {
     return renameat2(AT_FDCWD, old_path, AT_FDCWD, new_path, 0);
 }
 
-// What can't be served.
+// Unsupported operations.
 
 void *mmap(void *address, size_t length, int protection, int flags, int fd, off_t offset) {
-    // The loader and the allocator map memory before anything is set up; that needs no table.
+    // The loader and the allocator call mmap before this library is initialized, so resolve only mmap here.
     if (!real_mmap) resolve_mmap();
     if (!(flags & MAP_ANONYMOUS) && fd >= 0 && fd < descriptors_max && by_descriptor[fd]) {
         inode *i = by_descriptor[fd];

@@ -15,7 +15,8 @@ struct Outside {
             for try await entry in client.entries(of: receipt.caseID) { print(entry.text) }
             for try await event in try client.watch(patience: .seconds(1)) { print(event.caseID) }
         } catch {
-            // Nobody is there in the check: that this is said in the library's own words is the point.
+            // No server runs during this check. It verifies that the library reports the failure
+            // with its own error type.
             print("\(error.code) \(error.kind): \(error.message)")
         }
         await client.shutdown()

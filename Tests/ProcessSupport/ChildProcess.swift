@@ -2,24 +2,23 @@ import Foundation
 import Glibc
 import Synchronization
 
-/// A program that was started, until its end.
+/// A child process started with `posix_spawn`.
 ///
-/// Rejected: Foundation's `Process`, which walks over all open descriptors of the caller at each start and reads
-/// behind an entry of `/proc/self/fd` doing so; a harness that starts hundreds of nodes dies of that. It also
-/// learns of the end from a socket that children started at the same moment inherit.
+/// Foundation's `Process` is unsuitable. On each start it scans all open descriptors and reads past
+/// the end of a `/proc/self/fd` entry, which crashes a harness that starts hundreds of nodes. It
+/// also detects exit through a socket that concurrently started children inherit.
 package final class ChildProcess: Sendable {
-    /// What is to be started.
     package struct Options: Sendable {
-        /// The program: a path, or a name to be looked for in `PATH`.
+        /// A path, or a program name to look up in `PATH`.
         package var program: String
         package var arguments: [String]
-        /// All that it gets, not what it gets besides.
+        /// The child's complete environment. It is not merged with the parent's.
         package var environment: [String: String]
-        /// Where it runs; nil for where the caller does.
+        /// The working directory, or nil to inherit the parent's.
         package var directory: String?
-        /// What it reads: nothing, as long as this is nil.
+        /// The descriptor for standard input, or nil for /dev/null.
         package var input: Int32?
-        /// Where it writes; nil for where the caller does.
+        /// The descriptor for standard output, or nil to inherit the parent's.
         package var output: Int32?
         package var errors: Int32?
 
@@ -34,7 +33,7 @@ package final class ChildProcess: Sendable {
         }
     }
 
-    /// The system would not start it.
+    /// The operating system failed to start the program.
     package struct NotStarted: Error, CustomStringConvertible {
         let program: String
         let code: Int32
@@ -44,17 +43,17 @@ package final class ChildProcess: Sendable {
     }
 
     private struct State: ~Copyable {
-        /// The exit code, or the signal's number negated.
+        /// The exit code, or the negated signal number.
         var status: Int32?
         var waiters: [CheckedContinuation<Int32, Never>] = []
     }
 
-    /// The number stays the child's until its end has been noted.
+    /// The process ID. It cannot be reused until the child's exit has been recorded.
     package let pid: pid_t
     private let state = Mutex(State())
     private let ended = DispatchGroup()
 
-    /// Where output goes that nobody reads.
+    /// A descriptor that discards output.
     package static let nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC)
 
     private init(pid: pid_t) {
@@ -62,8 +61,8 @@ package final class ChildProcess: Sendable {
         ended.enter()
     }
 
-    /// Starts a program in a process group of its own, with no other descriptors than its first three, and with
-    /// all signals as a program expects them.
+    /// Starts a program in its own process group, with only the three standard descriptors and
+    /// default signal handling.
     package static func start(_ options: Options) throws -> ChildProcess {
         var actions = posix_spawn_file_actions_t()
         posix_spawn_file_actions_init(&actions)
@@ -73,7 +72,7 @@ package final class ChildProcess: Sendable {
         } else {
             posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0)
         }
-        // From and to the same number closes on exec otherwise.
+        // Call dup2 even if both descriptors are the same, because that clears close-on-exec.
         posix_spawn_file_actions_adddup2(&actions, options.output ?? STDOUT_FILENO, STDOUT_FILENO)
         posix_spawn_file_actions_adddup2(&actions, options.errors ?? STDERR_FILENO, STDERR_FILENO)
         GNUExtension.closeFrom(&actions, STDERR_FILENO + 1)
@@ -112,10 +111,11 @@ package final class ChildProcess: Sendable {
         return child
     }
 
-    /// On a thread of its own.
+    /// Blocks until the child exits. Runs on a dedicated thread.
     private func awaitEnd() {
         var information = siginfo_t()
-        // Its number must not be given to another before nobody signals it any more.
+        // Wait without reaping, so that the PID cannot be reused while `signal` may still send to
+        // it.
         while waitid(P_PID, id_t(pid), &information, WEXITED | WNOWAIT) != 0 {
             precondition(errno == EINTR, "nobody else waits for this child")
         }
@@ -133,15 +133,15 @@ package final class ChildProcess: Sendable {
         for waiter in waiters { waiter.resume(returning: status) }
     }
 
-    /// Whether its end has not been noted yet.
+    /// True until the child's exit has been recorded.
     package var isRunning: Bool { state.withLock { $0.status == nil } }
 
-    /// Sends a signal, unless it has ended.
+    /// Sends a signal, unless the child has exited.
     package func signal(_ number: Int32) {
         state.withLock { if $0.status == nil { Glibc.kill(pid, number) } }
     }
 
-    /// Waits for the end: the exit code, or the signal's number negated.
+    /// Waits for the child to exit. Returns the exit code, or the negated signal number.
     package func end() async -> Int32 {
         await withCheckedContinuation { continuation in
             let status: Int32? = state.withLock { state in
@@ -153,8 +153,8 @@ package final class ChildProcess: Sendable {
         }
     }
 
-    /// Runs a program to its end, on the caller's thread.
-    /// - Returns: the exit code, or the signal's number negated.
+    /// Runs a program and blocks the calling thread until it exits.
+    /// - Returns: the exit code, or the negated signal number.
     package static func run(_ options: Options) throws -> Int32 {
         let child = try start(options)
         child.ended.wait()

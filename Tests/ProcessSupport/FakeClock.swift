@@ -2,14 +2,14 @@ import ClusterPrimitives
 import Foundation
 import Glibc
 
-/// Another date for nodes, by libfaketime: their wall clock begins at an instant, runs at the machine's rate and
-/// jumps for all of them when it is told to. Their monotonic clock stays the machine's.
+/// Fakes the wall clock of nodes with libfaketime. The clock starts at a given time, runs at normal
+/// speed, and can be made to jump for all nodes together. The monotonic clock is not affected.
 package final class FakeClock: Sendable {
     package struct NoLibrary: Error, CustomStringConvertible {
         package let description = "libfaketime is not installed (Debian: libfaketime)"
     }
 
-    /// What the library shares between processes could not be made.
+    /// libfaketime's shared semaphore could not be created.
     package struct NotShared: Error, CustomStringConvertible {
         let name: String
         let code: Int32
@@ -36,7 +36,7 @@ package final class FakeClock: Sendable {
     }
 
     deinit {
-        // What nodes that were killed left.
+        // Remove the semaphores and shared memory left by killed nodes.
         for number in 1...max(1, starts.withLock { $0 }) {
             for file in ["sem.\(name)-\(number)", "\(name)-\(number)"] {
                 unlink("\(Self.sharedMemory)/\(file)")
@@ -44,31 +44,32 @@ package final class FakeClock: Sendable {
         }
     }
 
-    /// What the nodes' clocks show.
+    /// The current time on the nodes' clocks.
     package var now: Timestamp {
         Self.machineTime() + TimeSpan(milliseconds: shiftMilliseconds.withLock { $0 })
     }
 
-    /// All nodes' clocks jump at once, to the whole second at or after `instant`.
+    /// Moves all nodes' clocks to `instant`, rounding the offset up to whole seconds.
     package func jump(to instant: Timestamp) throws {
         let seconds = ((instant - Self.machineTime()).milliseconds + 999) / 1_000
         try shift(milliseconds: seconds * 1_000)
     }
 
-    /// All nodes' clocks are so far ahead of the machine's from now on.
+    /// Sets how far all nodes' clocks are ahead of the machine's clock.
     package func shift(milliseconds: Int64) throws {
         shiftMilliseconds.withLock { $0 = milliseconds }
         let sign = milliseconds < 0 ? "-" : "+"
         let (seconds, rest) = milliseconds.magnitude.quotientAndRemainder(dividingBy: 1_000)
         let digits = String(rest + 1_000).dropFirst()
-        // In one piece: a node reads it at any moment.
+        // Write atomically, because a node may read the file at any time.
         try Data("\(sign)\(seconds).\(digits)\n".utf8).write(
             to: URL(filePath: path),
             options: .atomic
         )
     }
 
-    /// What gives a node this clock: for one start.
+    /// Returns the environment variables that make a node use this clock. They are valid for one
+    /// start only.
     package func environment() throws -> [String: String] {
         let number = starts.withLock { starts in
             starts += 1
@@ -83,23 +84,24 @@ package final class FakeClock: Sendable {
         ]
     }
 
-    /// Makes the semaphore and the memory that the library keeps for a process and its children.
+    /// Creates the semaphore and shared memory that libfaketime uses for a process and its
+    /// children.
     ///
-    /// Where they are not given, or not there, it makes some by itself, named after the process's number. It adds
-    /// them to the environment, which moves that; and the Swift runtime, which finds a program's arguments
-    /// beside it, finds none. And where a process of the same number was killed earlier, its semaphore is still
-    /// there: the library gives up then, and the program with it.
+    /// Otherwise libfaketime creates its own, named after the PID, which causes two problems.
+    /// First, adding their names to the environment relocates it, and the Swift runtime can no
+    /// longer find the program's arguments next to it. Second, if a killed process with the same
+    /// PID left its semaphore behind, libfaketime terminates the program.
     private static func share(_ name: String) throws {
         if let code = GNUExtension.makeSemaphore("/\(name)", value: 1) {
             throw NotShared(name: name, code: code)
         }
-        // Two counters at zero, and moments of which none is known yet: as the library begins by itself.
+        // Reproduce libfaketime's initial state: two zero counters, followed by unset timestamps.
         let words: [Int64] = [0, 0] + (0..<32).map { $0 % 2 == 0 ? 0 : -1 }
         let bytes = words.withUnsafeBytes { Data($0) }
         try bytes.write(to: URL(filePath: "\(sharedMemory)/\(name)"))
     }
 
-    /// What has to be preloaded.
+    /// The value for `LD_PRELOAD`.
     package var libraries: String { "\(timers.path) \(library)" }
 
     private var path: String { directory.path + "/shift" }
@@ -108,7 +110,7 @@ package final class FakeClock: Sendable {
         Timestamp(rawValue: Int64(Date().timeIntervalSince1970 * 1_000))
     }
 
-    /// Debian keeps it in a folder of its own, by the machine's architecture.
+    /// Finds libfaketime, which Debian installs in an architecture-specific directory.
     private static func library() throws -> String {
         let root = "/usr/lib"
         for folder in try FileManager.default.contentsOfDirectory(atPath: root) {

@@ -1,19 +1,19 @@
 import Glibc
 import Synchronization
 
-/// Below the numbers that the kernel gives to outgoing connections (32,768 and up): those may be taken between
-/// the look and the moment when somebody listens.
+/// Stays below the kernel's ephemeral ports (32,768 and up). An outgoing connection could take such
+/// a port between the check and its use.
 private let candidates = 12_000..<32_000
 
-/// Ports that were handed out: never twice by one process.
+/// The ports already returned. A process never returns the same port twice.
 private let handedOut = Mutex<Set<Int>>([])
 
-/// A port of loopback that nobody listens on now, and that no outgoing connection will take.
+/// Returns a free loopback port that no outgoing connection will take.
 package func freePort() -> Int {
     for _ in candidates {
         let port = Int.random(in: candidates)
-        // A node that is alone listens for others 10 above, and each serves its operations 90 above, unless it is told
-        // otherwise.
+        // By default, a single node listens for peers on port + 10, and every node serves its
+        // operations endpoint on port + 90.
         let all = [port, port + 10, port + 90]
         let areNew = handedOut.withLock { handedOut in
             guard handedOut.isDisjoint(with: all) else { return false }

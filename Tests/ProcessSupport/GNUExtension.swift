@@ -1,9 +1,10 @@
 import Glibc
 
-/// Functions of the C library that Swift's view of it leaves out: GNU's own, and those with a variable number of
-/// arguments. Looked up by name; the types are those of the manual pages.
+/// C library functions that Swift does not import: GNU extensions and variadic functions. They are
+/// looked up with `dlsym`, using the signatures from the manual pages.
 enum GNUExtension {
-    /// `posix_spawn_file_actions_addclosefrom_np`: the child gets no descriptor from this number on.
+    /// Calls `posix_spawn_file_actions_addclosefrom_np` to close the child's descriptors from
+    /// `first` upward.
     static func closeFrom(
         _ actions: UnsafeMutablePointer<posix_spawn_file_actions_t>,
         _ first: CInt
@@ -16,7 +17,7 @@ enum GNUExtension {
         precondition(code == 0, "there is memory for one more action")
     }
 
-    /// `posix_spawn_file_actions_addchdir_np`: where the child runs.
+    /// Calls `posix_spawn_file_actions_addchdir_np` to set the child's working directory.
     static func changeDirectory(
         _ actions: UnsafeMutablePointer<posix_spawn_file_actions_t>,
         _ path: String
@@ -29,8 +30,8 @@ enum GNUExtension {
         precondition(code == 0, "there is memory for one more action")
     }
 
-    /// `sem_open`: a new named semaphore with this value.
-    /// - Returns: an error number, or nil.
+    /// Creates a named semaphore with `sem_open`.
+    /// - Returns: the error number, or nil on success.
     static func makeSemaphore(_ name: String, value: CUnsignedInt) -> CInt? {
         typealias Call =
             @convention(c) (UnsafePointer<CChar>, CInt, mode_t, CUnsignedInt) ->

@@ -1,21 +1,20 @@
 import Foundation
 
-/// Builds the libraries that stand between a node and the system.
+/// Builds the preload libraries that intercept a node's C library calls.
 package enum Interposer {
-    /// A library that was built; gone when nobody holds it.
+    /// A built library. Its file is deleted when the last copy of this value is released.
     package struct Library: Sendable {
         let directory: TemporaryDirectory
-        /// Where it is.
         package let path: String
     }
 
-    /// The compiler refused.
+    /// Compilation failed.
     package struct NotBuilt: Error, CustomStringConvertible {
         let name: String
         package var description: String { "gcc could not build the interposer \(name)" }
     }
 
-    /// Builds one of `Tests/Interposer`, by its name there.
+    /// Builds `Tests/Interposer/<name>.c`.
     package static func build(_ name: String) throws -> Library {
         let directory = try TemporaryDirectory()
         let source = URL(filePath: #filePath).deletingLastPathComponent()

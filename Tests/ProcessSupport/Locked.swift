@@ -1,6 +1,6 @@
 import Synchronization
 
-/// A mutex that tasks can share: a reference, where `Mutex` itself can't be captured by nested tasks.
+/// Wraps a `Mutex` in a class, because nested tasks cannot capture a `Mutex` directly.
 package final class Locked<Value: Sendable>: Sendable {
     private let cell: Mutex<Value>
 

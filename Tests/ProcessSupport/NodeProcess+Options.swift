@@ -1,26 +1,27 @@
 extension NodeProcess {
-    /// What one start is told.
+    /// The options for one start of a node.
     package struct Options: Sendable {
-        /// Of this build.
+        /// The name of an executable in the build directory.
         package var program = "casenode"
-        /// What runs the program: a path and its first arguments; empty for nothing.
+        /// A command and its arguments that launch the program. Empty to run the program directly.
         package var wrapper: [String] = []
         package var dataDirectory: String
-        /// Where clients reach it.
+        /// The host that clients connect to.
         package var host = "127.0.0.1"
         package var port: Int
         package var arguments: [String] = []
-        /// Beside this process's own.
+        /// Variables added to this process's environment.
         package var environment: [String: String] = [:]
-        /// TLS with the certificate that the node makes for itself, or that `arguments` name.
+        /// Whether the node uses TLS, with its self-generated certificate or the one named in
+        /// `arguments`.
         package var hasTLS = false
-        /// Where its errors go, added to what is there; nil keeps them until it ends.
+        /// The file that standard error is appended to. If nil, the output stays in a pipe until
+        /// the node exits.
         package var errorPath: String?
 
-        /// The authority that a client has to trust then.
+        /// The CA certificate that clients must trust if the node generates its own certificate.
         package var authorityPath: String { dataDirectory + "/tls/ca.pem" }
 
-        /// Puts options together.
         package init(
             program: String = "casenode",
             dataDirectory: String,

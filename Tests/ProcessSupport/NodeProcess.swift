@@ -2,13 +2,13 @@ import CaseClient
 import Foundation
 import Glibc
 
-/// A real `casenode` process on loopback, in plain text unless asked for TLS.
+/// A real `casenode` process on loopback. It uses plaintext unless `hasTLS` is set.
 package final class NodeProcess: Sendable {
-    /// The node ended without ever listening.
+    /// The node exited before it began to listen.
     package struct DidNotStart: Error, CustomStringConvertible {
-        /// Its exit code, or the signal's number negated.
+        /// The exit code, or the negated signal number.
         package let status: Int32
-        /// What it said of it.
+        /// The node's error output.
         package let errors: String
         package var description: String { "exit \(status): \(errors)" }
     }
@@ -18,7 +18,7 @@ package final class NodeProcess: Sendable {
     private let output: Pipe
     private let errorOutput: Pipe
 
-    /// Where the programs of this build are.
+    /// The directory that contains this build's executables.
     package static let programs: URL = {
         if let path = ProcessInfo.processInfo.environment["CASECLUSTER_BIN"] {
             return URL(filePath: path)
@@ -27,7 +27,7 @@ package final class NodeProcess: Sendable {
             .deletingLastPathComponent().appending(path: ".build/debug")
     }()
 
-    /// Starts a node and waits until it says that it listens.
+    /// Starts a node and waits until it reports that it is listening.
     package static func start(_ options: Options) async throws -> NodeProcess {
         let node = try begin(options)
         try await node.untilItListens()
@@ -52,7 +52,7 @@ package final class NodeProcess: Sendable {
                 "--log-level", "error",
             ] + options.arguments + (options.hasTLS ? [] : ["--plaintext"])
         )
-        // No port but those that a test has chosen.
+        // Disable the console, so that the node opens only ports that the test chose.
         start.environment["CASENODE_CONSOLE_LISTEN_PORT"] = "off"
         start.environment.merge(options.environment) { $1 }
         start.environment["SWIFT_BACKTRACE"] = "enable=no"
@@ -60,7 +60,7 @@ package final class NodeProcess: Sendable {
         start.output = output.fileHandleForWriting.fileDescriptor
         start.errors = (errors ?? errorOutput.fileHandleForWriting).fileDescriptor
         process = try ChildProcess.start(start)
-        // The node has them now: what it writes ends with it.
+        // Close the parent's write ends, so that the pipes reach EOF when the node exits.
         output.fileHandleForWriting.closeFile()
         errorOutput.fileHandleForWriting.closeFile()
     }
@@ -71,7 +71,8 @@ package final class NodeProcess: Sendable {
         return FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
     }
 
-    /// What it said of its end, once it has ended: all of it, or where it goes into a file the last line.
+    /// The error output of a node that has exited. If it was written to a file, only the last line
+    /// is returned.
     package var complaint: String {
         get throws {
             guard let path = options.errorPath else {
@@ -83,7 +84,7 @@ package final class NodeProcess: Sendable {
         }
     }
 
-    /// Waits until it says that it listens, once.
+    /// Waits until the node reports that it is listening. Call this only once.
     package func untilItListens() async throws {
         let said = await firstLine(of: output.fileHandleForReading)
         guard said.contains("listens on") else {
@@ -92,13 +93,14 @@ package final class NodeProcess: Sendable {
         }
     }
 
-    /// Whether it had come to listen before it ended; for a node that nobody waited for.
+    /// Waits for the node to exit and returns whether it had begun to listen. Do not combine with
+    /// `untilItListens`.
     package func hadListened() async -> Bool {
         _ = await exit()
         return await firstLine(of: output.fileHandleForReading).contains("listens on")
     }
 
-    /// Empty at the end of the file.
+    /// Reads one line. Returns an empty string at EOF.
     private func firstLine(of handle: FileHandle) async -> String {
         await withCheckedContinuation { continuation in
             Thread.detachNewThread {
@@ -111,19 +113,18 @@ package final class NodeProcess: Sendable {
         }
     }
 
-    /// Waits for the end: the exit code, or the signal's number negated.
+    /// Waits for the node to exit. Returns the exit code, or the negated signal number.
     package func exit() async -> Int32 { await process.end() }
 
-    /// Sends a signal.
     package func signal(_ number: Int32) { process.signal(number) }
 
-    /// `kill -9`, and waits for the end.
+    /// Sends SIGKILL and waits for the node to exit.
     package func kill() async {
         signal(SIGKILL)
         _ = await exit()
     }
 
-    /// Asks for a clean stop, and waits for the end.
+    /// Requests a graceful shutdown and waits for the node to exit.
     package func stop() async -> Int32 {
         signal(SIGTERM)
         return await exit()
@@ -137,8 +138,8 @@ package final class NodeProcess: Sendable {
         }
     }
 
-    /// A client with a token. There is no other node to turn to, so it does not give an attempt up early: a second
-    /// one would find what the first had done.
+    /// Returns a client for this node. One attempt may use the whole deadline, because there is no
+    /// other node to try and a retry would see the first attempt's effects.
     package func client(token: String, deadline: Duration = .seconds(20)) throws -> CaseClient {
         try CaseClient(
             CaseClientConfiguration(

@@ -1,11 +1,9 @@
 import Foundation
 
-/// A directory of its own that goes when the test ends.
+/// A unique temporary directory that is deleted when this object is released.
 package final class TemporaryDirectory: Sendable {
-    /// Where it is.
     package let path: String
 
-    /// Makes it.
     package init() throws {
         let url = FileManager.default.temporaryDirectory
             .appending(path: "casecluster-\(UUID().uuidString.prefix(13))")
@@ -13,7 +11,8 @@ package final class TemporaryDirectory: Sendable {
         path = url.path(percentEncoded: false)
     }
 
-    /// Arguments that let nodes on loopback know each other in plain text, by a secret kept here.
+    /// Returns the arguments that let loopback nodes authenticate each other without TLS, using a
+    /// secret stored in this directory.
     package func peerSecret() throws -> [String] {
         let file = path + "/peer.secret"
         if !FileManager.default.fileExists(atPath: file) {

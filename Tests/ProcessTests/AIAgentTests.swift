@@ -3,7 +3,8 @@ import Foundation
 import ProcessSupport
 import Testing
 
-/// `caseagent` beside a real node: it suggests what it knows, and hands over what it does not.
+/// Runs `caseagent` against a real node. The agent suggests replies that it knows and escalates
+/// other cases.
 @Suite(.serialized, .timeLimit(.minutes(2)))
 struct AIAgentTests {
     private let directory: TemporaryDirectory
@@ -26,7 +27,7 @@ struct AIAgentTests {
         let cast: Cast
         let agent: ChildProcess
 
-        /// Waits until the case is as expected, as a supervisor sees it.
+        /// Polls the case as a supervisor until it satisfies the predicate.
         @discardableResult
         func wait(
             for caseID: String,
@@ -50,7 +51,7 @@ struct AIAgentTests {
         }
     }
 
-    /// A node whose default queue is as `adjust` has it, and the agent beside it.
+    /// Runs `body` with a node and the AI agent. `adjust` configures the default queue.
     private func withAgent(
         _ arguments: [String] = [],
         queue adjust: (inout QueueEntry) -> Void = { _ in },
@@ -87,7 +88,7 @@ struct AIAgentTests {
         #expect(await node.stop() == 0)
     }
 
-    /// A draft is beside whoever answers, and nothing to anybody else.
+    /// A draft is shown only to staff who reply. It does not change the case's status or owner.
     @Test func writesDraftsThatPeopleSend() async throws {
         try await withAgent { scene in
             let (kim, anna) = (scene.cast.kim, scene.cast.anna)
@@ -98,7 +99,7 @@ struct AIAgentTests {
             #expect(drafted.firstResponseAt == 0 && drafted.lastMessage.customers)
             #expect(try await !kim.get(known).hasDraft)
             for try await entry in kim.entries(of: known) { #expect(entry.kind == .created) }
-            // A decision on the case made before it came is not too late; an answer ends it.
+            // A draft does not make an earlier expected version stale. A reply removes the draft.
             try await anna.execute(.assignToMe, on: known, expecting: 1)
             try await anna.execute(.comment("Is the router's light on?"), on: known)
             #expect(try await !anna.get(known).hasDraft)
@@ -108,7 +109,8 @@ struct AIAgentTests {
             )
             let again = try await scene.wait(for: known) { $0.hasDraft }
             #expect(again.owner == "anna" && again.status == .open)
-            // A word in common says what it is about, and not what is asked.
+            // One matching keyword identifies the topic but not the question, so the agent
+            // escalates.
             let refund = try await scene.ask("I want a refund for my router.")
             let handed = try await scene.wait(for: refund) { $0.status == .escalated }
             #expect(handed.escalation.reason == "No text answers this." && !handed.hasDraft)
@@ -118,7 +120,8 @@ struct AIAgentTests {
         }
     }
 
-    /// Where the queue takes the risk it answers once; the rest is for people.
+    /// If the queue allows unreviewed replies, the AI agent replies once and escalates any
+    /// follow-up.
     @Test func answersWhereTheQueueLetsIt() async throws {
         try await withAgent(queue: { $0.aiSendsUnseen = true }) { scene in
             let kim = scene.cast.kim
@@ -136,7 +139,7 @@ struct AIAgentTests {
             try await kim.execute(.comment("It does not help."), on: known)
             let handed = try await scene.wait(for: known) { $0.status == .escalated }
             #expect(handed.escalation.reason == "The customer wrote again.")
-            // Nothing stays with a program that has ended.
+            // The AI agent gives up its cases when it is stopped.
             scene.agent.signal(SIGTERM)
             #expect(await scene.agent.end() == 0)
             let back = try await scene.wait(for: other) { $0.owner.isEmpty }
@@ -144,7 +147,8 @@ struct AIAgentTests {
         }
     }
 
-    /// A program that died says nothing: its cases come back because their customers wait.
+    /// A crashed AI agent cannot give up its cases. They are released once a customer has waited
+    /// too long.
     @Test func whatItHadWhenItDiedComesBack() async throws {
         let adjust: (inout QueueEntry) -> Void = {
             $0.aiSendsUnseen = true

@@ -1,6 +1,6 @@
 import Foundation
 
-/// A browser of few words: a request on a connection of its own each time, with the cookie of who has signed in.
+/// A minimal HTTP client. It opens a new connection for each request and sends the session cookie.
 struct Browser: Sendable {
     struct Failed: Error { let answer: String }
 
@@ -17,13 +17,13 @@ struct Browser: Sendable {
         cookie = String(line.dropFirst(Substring.setCookie.count).prefix { $0 != ";" })
     }
 
-    /// The status of a page.
+    /// Returns the HTTP status code of a page.
     func status(_ path: String) throws -> String {
         let answer = try send("GET", path, form: nil)
         return String(answer.split(separator: " ", maxSplits: 2).dropFirst().first ?? "nothing")
     }
 
-    /// Sends a request and gives the whole answer.
+    /// Sends a request and returns the whole response.
     private func send(_ method: String, _ path: String, form: String?) throws -> String {
         var head = "\(method) \(path) HTTP/1.1\r\nHost: desk\r\nConnection: close\r\n"
         head += "Sec-Fetch-Site: same-origin\r\nCookie: \(cookie)\r\n"

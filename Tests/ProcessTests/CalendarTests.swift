@@ -3,26 +3,31 @@ import ClusterPrimitives
 import ProcessSupport
 import Testing
 
-/// Goal: with the default settings, over nine days and the start of summer time, a case is closed after exactly
-/// seven days, by the cluster's clock, and archived in the night after.
-/// Method: three nodes under libfaketime, whose clocks jump from one moment of interest to shortly before the next.
+/// Goal: with default settings, a case closes after exactly seven days of cluster time and is
+/// archived the following night. The test spans nine days, including the start of daylight saving
+/// time.
+/// Method: run three nodes under libfaketime, and jump their clocks to shortly before each expected
+/// event.
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct CalendarTests {
-    /// The longest jump. The usual one leaves out all nights but those that matter; with 12 every night
-    /// is lived through.
+    /// The longest clock jump. The default skips all irrelevant nights. A value of 12 runs every
+    /// nightly job.
     static let stepHours = Int64(TestSize.number("CASECLUSTER_CLOCK_STEP_HOURS", else: 24 * 7))
     static let casesOfABatch = 16
-    /// Before a moment of interest: a jump is believed after two seconds, and then there must be time to see
-    /// that nothing has happened yet.
+    /// How long before an expected event a jump lands. Nodes accept a jump after two seconds, and
+    /// the test then needs time to check that nothing happened early.
     static let lead = TimeSpan(milliseconds: 6_000)
-    /// After it: work begins within 1 s of being due; the rest is for a machine that builds besides.
+    /// How late an event may be. Work starts within 1 s of the due time. The rest is tolerance for
+    /// a busy machine.
     static let late = TimeSpan(milliseconds: 5_000)
     static let zone = "Europe/Stockholm"
 
-    /// Saturday 2026-03-21 09:00 UTC. In Stockholm summer time begins on the 29th at 02:00, which that night lacks.
+    /// Saturday 2026-03-21 09:00 UTC. In Stockholm, daylight saving time begins on 29 March, so
+    /// 02:00 does not exist that night.
     static let begin = Timestamp(millisecondsSince1970: 1_774_083_600_000)
-    /// The nights from the 22nd on: 02:00 is 01:00 UTC, on the 29th the moment when the clocks go on from 02:00
-    /// to 03:00, and from then on 00:00 UTC.
+    /// The start times of the nightly jobs from 22 March on. Local 02:00 is 01:00 UTC at first. On
+    /// the 29th, the job starts when the clocks jump from 02:00 to 03:00. After that it starts at
+    /// 00:00 UTC.
     static let nights = (0..<10).map { day in
         begin + TimeSpan(milliseconds: (16 + day * 24 - (day > 7 ? 1 : 0)) * 3_600_000)
     }
@@ -32,10 +37,11 @@ struct CalendarTests {
         let nodes = try await ThreeNodes.start { _ in try clock.environment() }
         let journey = try await Journey(nodes, clock)
         let first = try await ResolvedCases.make(Self.casesOfABatch, journey.agent)
-        // Seven days after the first night is the night of the change, just after it has begun.
+        // The next batch becomes due on the night of the clock change, just after the nightly job
+        // has started.
         try await journey.night(Self.nights[0])
         let late = try await ResolvedCases.make(Self.casesOfABatch, journey.agent)
-        // At 16:00; seven days later it is 17:00.
+        // Resolve this batch at 16:00 local time. After the clock change, it is due at 17:00.
         try await journey.travel(to: Self.begin + TimeSpan(milliseconds: 30 * 3_600_000))
         let second = try await ResolvedCases.make(Self.casesOfABatch, journey.agent)
         for batch in [first, late, second] {

@@ -1,7 +1,7 @@
 import CaseClient
 import ProcessSupport
 
-/// Somebody of every role, each with a client of its own.
+/// Test users of every role, each with their own client.
 struct Cast: Sendable {
     let admin: CaseClient
     /// Agents of the default team, both available.
@@ -11,7 +11,7 @@ struct Cast: Sendable {
     let reviewer: CaseClient
     /// An AI agent of the default queue.
     let robot: CaseClient
-    /// Requesters.
+    /// Kim and Lou are requesters.
     let kim: CaseClient
     let lou: CaseClient
     let intake: CaseClient
@@ -45,7 +45,7 @@ struct Cast: Sendable {
             lou: try await client("lou", .requester) { $0.addresses = ["lou@example.com"] },
             intake: try await client("mailgate", .intake)
         )
-        // A skill that nobody has: no case is offered by itself.
+        // Require a skill that no agent has, so that no case is offered automatically.
         try await admin.put(
             QueueEntry.with {
                 $0.name = queue
@@ -60,7 +60,7 @@ struct Cast: Sendable {
 }
 
 extension CaseDraft {
-    /// What a requester with a token of their own has to say.
+    /// Returns a draft with the fields that an authenticated requester must provide.
     static func saying(_ message: String, title: String = "a case") -> CaseDraft {
         .with {
             $0.title = title
@@ -69,7 +69,7 @@ extension CaseDraft {
     }
 }
 
-/// Runs `call`, which has to be refused, and gives the refusal.
+/// Runs a call that is expected to fail. Returns its error, or nil if it succeeds.
 func refusal<Value>(
     of call: () async throws(CaseClientError) -> Value
 ) async -> CaseClientError? {

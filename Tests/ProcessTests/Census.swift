@@ -1,6 +1,6 @@
 import CaseClient
 
-/// What there is on a node: every case, and every raw message with the case that it is on.
+/// An inventory of a node: every case, and every raw message with its case ID.
 struct Census: Equatable, Sendable {
     struct Raw: Hashable, Sendable {
         let caseID: String
@@ -9,7 +9,7 @@ struct Census: Equatable, Sendable {
 
     private(set) var cases: Set<String> = []
     private(set) var entries = 0
-    /// How often each is there.
+    /// The number of occurrences of each raw message.
     private(set) var raws: [Raw: Int] = [:]
 
     /// Reads everything that `client` may see.

@@ -3,11 +3,13 @@ import Glibc
 import ProcessSupport
 import Testing
 
-/// Goal: a run of chaos that somebody breaks off leaves nothing behind.
-/// Method: SIGINT once nodes run under load; then the program has ended, and its directory is empty.
+/// Goal: an interrupted chaos run leaves nothing behind.
+/// Method: send SIGINT while the nodes are under load, then check that the program exits and its
+/// directory is empty.
 @Suite(.timeLimit(.minutes(2)))
 struct ChaosInterruptTests {
-    /// In the second of two runs: the first one must not have used up what hears the signal.
+    /// Interrupts the second of two runs, to check that signal handling still works after the
+    /// first.
     @Test func aRunThatIsBrokenOffLeavesNothing() async throws {
         let directory = try TemporaryDirectory()
         let output = Pipe()
@@ -23,7 +25,7 @@ struct ChaosInterruptTests {
         let process = try ChildProcess.start(options)
         output.fileHandleForWriting.closeFile()
         let said = await everything(from: output.fileHandleForReading) { said in
-            // Progress says that calls are answered.
+            // Wait for a progress line that shows that the second run is serving calls.
             let runs = said.components(separatedBy: "nodes on ")
             guard runs.count == 3, runs[2].contains("calls,"), !said.contains("breaking off") else {
                 return
@@ -36,7 +38,7 @@ struct ChaosInterruptTests {
         #expect(left.isEmpty, "\(left)")
     }
 
-    /// What comes until the other side is closed; `heard` is told all of it so far with each piece.
+    /// Reads until EOF. After each chunk, calls `heard` with all text read so far.
     private func everything(
         from handle: FileHandle,
         _ heard: @escaping @Sendable (String) -> Void

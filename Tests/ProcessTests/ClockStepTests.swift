@@ -4,8 +4,9 @@ import Foundation
 import ProcessSupport
 import Testing
 
-/// Goal: a node that is alone does not believe a clock that has stepped ahead by more than a day before a person has said
-/// that it is right. Until then tokens hold, nothing is closed, and people can work; a restart is no answer.
+/// Goal: a single node does not accept a forward clock jump of more than a day until an operator
+/// confirms it. Until then tokens stay valid, no case is closed, and users can work. A restart does
+/// not count as confirmation.
 @Suite(.serialized, .timeLimit(.minutes(2)))
 struct ClockStepTests {
     private static let step = TimeSpan.days(400)
@@ -41,7 +42,7 @@ struct ClockStepTests {
         return outcome.output
     }
 
-    /// Nothing tells when a clock has been looked at often enough, so the status is asked for again and again.
+    /// Polls the status, because no event signals that the node has evaluated its clock.
     private func status(
         _ admin: CaseClient,
         until isReached: (ClusterStatus) -> Bool
@@ -59,7 +60,8 @@ struct ClockStepTests {
         }
     }
 
-    /// Goal: the question stands on the desk, also when all certificates have ended by the clock that is wrong.
+    /// Goal: the desk asks an admin to confirm the jump, even if all certificates have expired
+    /// according to the wrong clock.
     @Test func theDeskAsksAnAdmin() async throws {
         var options = options
         let desk = freePort()
@@ -101,7 +103,7 @@ struct ClockStepTests {
         #expect(asked.clockStep.time < solved.firstDue.rawValue)
         #expect(abs(asked.clockStep.aheadMs - Self.step.milliseconds) < 60_000)
         #expect(try await casectl("cluster", "status").contains("casectl clock accept"))
-        // Two days have not passed for her token, nor seven for the case.
+        // Neither the agent's two-day token nor the case's seven-day window has expired.
         #expect(try await solved.now(agent).map(\.status) == [.resolved])
         let new = try await ResolvedCases.make(1, agent)
         #expect(new.firstDue < solved.firstDue + TimeSpan.days(1))
@@ -117,7 +119,8 @@ struct ClockStepTests {
         #expect(try await casectl("clock", "refuse").contains("set the machine's clock right"))
         #expect(try await admin.clusterStatus().clockStep.refused)
 
-        // The clock is set right; later it steps by less than the start's limit, and the node starts anew meanwhile.
+        // Correct the clock. Then make a jump too small for the startup check to detect, and
+        // restart the node before the jump is confirmed.
         try clock.jump(to: clock.now + TimeSpan(milliseconds: -Self.step.milliseconds))
         _ = try await status(admin) { !$0.hasClockStep }
         try clock.jump(to: clock.now + TimeSpan.days(10))

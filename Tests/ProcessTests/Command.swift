@@ -3,7 +3,7 @@ import Glibc
 import ProcessSupport
 import Synchronization
 
-/// A program that is run to its end.
+/// Runs a program to completion.
 enum Command {
     struct Outcome: Sendable {
         let status: Int32
@@ -11,11 +11,12 @@ enum Command {
         let errors: String
     }
 
-    /// Longer than any of these programs needs; then it is killed, and the test fails.
+    /// A generous timeout. When it expires, the program is killed and the test fails.
     static let timeLimit: DispatchTimeInterval = .seconds(60)
 
-    /// Runs a program of this build, or one at an absolute path, in `directory` or where the test runs.
-    /// `environment` stands beside the test's own without any `CASENODE_…` of that.
+    /// Runs an executable from this build or at an absolute path. `directory` defaults to the
+    /// test's working directory. `environment` is added to the test's environment, from which
+    /// `CASENODE_…` variables are removed.
     static func run(
         _ program: String,
         _ arguments: [String],
@@ -36,7 +37,7 @@ enum Command {
         options.output = output.fileHandleForWriting.fileDescriptor
         options.errors = errors.fileHandleForWriting.fileDescriptor
         let process = try ChildProcess.start(options)
-        // The child has them now; what it writes ends with it.
+        // Close the parent's write ends, so that the pipes reach EOF when the child exits.
         output.fileHandleForWriting.closeFile()
         errors.fileHandleForWriting.closeFile()
         DispatchQueue.global().asyncAfter(deadline: .now() + timeLimit) {
@@ -48,7 +49,7 @@ enum Command {
         return Outcome(status: status, output: await said, errors: await complained)
     }
 
-    /// The test's environment without what would configure a node.
+    /// The test's environment without the variables that configure a node.
     static let environment = ProcessInfo.processInfo.environment
         .filter { !$0.key.hasPrefix("CASENODE_") }
         .merging(["SWIFT_BACKTRACE": "enable=no"]) { $1 }
@@ -63,7 +64,7 @@ enum Command {
     }
 }
 
-/// All files below a directory, byte by byte: says whether anything changed.
+/// A snapshot of the contents of all files under a directory, used to detect changes.
 struct FileTree: Equatable {
     private(set) var files: [String: Data] = [:]
 
@@ -80,7 +81,7 @@ struct FileTree: Equatable {
         }
     }
 
-    /// Paths that differ between the two.
+    /// Returns the paths that differ between the two snapshots.
     func changes(to other: FileTree) -> [String] {
         Set(files.keys).union(other.files.keys).filter { files[$0] != other.files[$0] }.sorted()
     }

@@ -1,8 +1,8 @@
 import CaseClient
 
-/// Reads back what was acknowledged.
+/// Verifies that all acknowledged comments are stored.
 extension CommentLoad {
-    /// What a reading of all cases found.
+    /// The problems found by reading all cases.
     struct Verdict: Sendable {
         var lost: [String] = []
         var doubled: [String] = []
@@ -26,7 +26,8 @@ extension CommentLoad {
                     verdict.broken.append("case \(worker.caseID)")
                 }
             } catch {
-                // Acknowledged too: the case, and the token that reads it.
+                // The case and the token were acknowledged writes too, so a missing one counts as
+                // data loss.
                 guard [.notFound, .unauthenticated].contains(error.code) else { throw error }
                 verdict.lost.append("case \(worker.caseID) (\(error.code))")
             }

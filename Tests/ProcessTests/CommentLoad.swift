@@ -3,15 +3,16 @@ import ClusterPrimitives
 import ProcessSupport
 import Synchronization
 
-/// Workers that each append numbered comments to a case of their own, one in flight each, and repeat
-/// a comment under its key until it is acknowledged, whatever happens to the node meanwhile.
+/// A workload in which each worker appends numbered comments to its own case, one at a time. Each
+/// comment is retried with the same idempotency key until it is acknowledged.
 final class CommentLoad: Sendable {
-    /// How much is sent.
+    /// The size of the workload.
     struct Size: Sendable {
         var workers = 64
-        /// The cluster's shards: then the workers' cases are spread evenly over them.
+        /// If set to the cluster's shard count, the workers' cases are spread evenly over the
+        /// shards.
         var evenlyOver: Int?
-        /// Bytes of one comment, beside the few that say whose and which it is.
+        /// The size of a comment, excluding its worker and sequence numbers.
         var textBytes = 200
     }
 
@@ -24,11 +25,11 @@ final class CommentLoad: Sendable {
     struct Counts: Sendable {
         var acknowledged = 0
         var retried = 0
-        /// Sent and not answered.
+        /// The number of requests awaiting a response.
         var inFlight = 0
     }
 
-    /// Errors that are kept to be shown.
+    /// The maximum number of errors kept for failure messages.
     static let errorsKept = 16
 
     let gate = Gate()
@@ -50,7 +51,7 @@ final class CommentLoad: Sendable {
         silence = ShardSilence(shardOfWorker: workers.map(\.shard))
     }
 
-    /// Makes an agent with its token, and a case for each worker.
+    /// Creates an agent with a token, and a case for each worker.
     static func prepare(_ node: NodeProcess, workers count: Int) async throws -> CommentLoad {
         try await prepare(
             admin: try node.client(token: try node.adminToken),
@@ -58,7 +59,7 @@ final class CommentLoad: Sendable {
         ) { token in try node.client(token: token) }
     }
 
-    /// The same on any cluster; `admin` is shut down.
+    /// Prepares the workload on any cluster, and shuts down `admin`.
     static func prepare(
         admin: CaseClient,
         _ size: Size,
@@ -84,7 +85,8 @@ final class CommentLoad: Sendable {
             new.asOwner = true
             let caseID = try await client.create(new).caseID
             let shard = Int(try CaseID(parsing: caseID).shard.rawValue)
-            // The cluster chooses the shard; a case too many there stays as it is.
+            // The cluster chooses the shard. Leave the case unused if that shard already has enough
+            // workers.
             guard perShard[shard, default: 0] < perShardMax else { continue }
             perShard[shard, default: 0] += 1
             workers.append(Worker(number: number, caseID: caseID, shard: shard))
@@ -94,7 +96,7 @@ final class CommentLoad: Sendable {
 
     var total: Counts { counts.withLock { $0 } }
 
-    /// What the client has thrown so far, the first few of it.
+    /// The first few errors that the client threw.
     var firstErrors: [CaseClientError] { errors.withLock { $0 } }
 
     /// How many comments of a worker were acknowledged.
@@ -107,10 +109,10 @@ final class CommentLoad: Sendable {
         }
     }
 
-    /// Lets the workers end after the comment that each is at.
+    /// Makes the workers stop after their current comment.
     func stop() { isStopping.withLock { $0 = true } }
 
-    /// Waits until so many more comments were acknowledged.
+    /// Waits until `count` more comments have been acknowledged.
     func advance(by count: Int) async {
         let target = total.acknowledged + count
         await withCheckedContinuation { continuation in
@@ -123,7 +125,7 @@ final class CommentLoad: Sendable {
         }
     }
 
-    /// Waits until every worker was acknowledged since the silence was marked.
+    /// Waits until every worker has received an acknowledgement since `silence.mark()`.
     func advanceEveryWorker() async { await silence.everybodyWasHeard() }
 
     private func work(_ worker: Worker) async {
@@ -143,7 +145,7 @@ final class CommentLoad: Sendable {
                 count()
             } catch {
                 errors.withLock { if $0.count < Self.errorsKept { $0.append(error) } }
-                // The node is gone, or will be: the same comment again, under the same key.
+                // The node is down or stopping. Retry the comment with the same idempotency key.
                 counts.withLock { counts in
                     counts.retried += 1
                     counts.inFlight -= 1

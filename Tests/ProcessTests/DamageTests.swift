@@ -4,21 +4,21 @@ import Foundation
 import ProcessSupport
 import Testing
 
-/// Goal: a start after a cut write loses nothing that was acknowledged; a start on files that have lost
-/// what was durable does not happen, and says which file and where.
-/// Method: a node is killed under load; its directory is copied, and each copy is damaged at one
-/// place and started. Every place of a log is tried where the log is tested; here it is the process.
+/// Goal: a node recovers from a torn write without losing acknowledged data. If durable data is
+/// damaged, it refuses to start and reports the file and offset.
+/// Method: kill a node under load, copy its directory, damage each copy in one place and start it.
+/// The log's own tests cover every offset, while these tests cover the whole process.
 @Suite(.serialized, .timeLimit(.minutes(3)))
 struct DamageTests {
-    /// Cuts of what was being written.
+    /// The number of truncation points tried in the last writes.
     static let tailCuts = 24
-    /// Places damaged below what was durable.
+    /// The number of positions damaged in the durable part of the log.
     static let damagedPlaces = 12
     static let damagedCode: Int32 = 65
     static let unusableCode: Int32 = 78
     static let arguments = ["--shards", "2", "--log-segment-bytes", "262144"]
 
-    /// A node's directory and what was acknowledged from it.
+    /// A node's directory and the writes that the node acknowledged.
     private struct Scene {
         let directory: TemporaryDirectory
         let options: NodeProcess.Options
@@ -26,7 +26,8 @@ struct DamageTests {
         let agent: CaseClient
         let caseID: String
 
-        /// A copy to damage and start, on the same port, so that the clients find it.
+        /// Copies a data directory for the test to damage. The returned options keep the port, so
+        /// that existing clients can connect.
         func copy(of path: String) throws -> NodeProcess.Options {
             var options = options
             options.dataDirectory = directory.path + "/copy"
@@ -35,7 +36,8 @@ struct DamageTests {
         }
     }
 
-    /// A node with acknowledged comments, and a case for one more; still running.
+    /// Starts a node, writes comments, and creates a case for one more comment. The node is left
+    /// running.
     private func prepare(
         _ arguments: [String] = arguments,
         comments: Int
@@ -72,7 +74,7 @@ struct DamageTests {
         return (scene, node)
     }
 
-    /// Starts a directory that must not start.
+    /// Runs a node that is expected to refuse to start.
     private func refuse(_ options: NodeProcess.Options) async throws -> Command.Outcome {
         try await Command.run(
             "casenode",
@@ -85,10 +87,12 @@ struct DamageTests {
 
     // MARK: What was being written
 
-    /// What a crash leaves of the last writes is any part of them. The log of a node that was killed,
-    /// started again, given one more comment and killed again has all of them behind the place where
-    /// it ended first; cut there, it is the first log with a write under way whose acknowledgement
-    /// nobody saw. `log.meta` stays that of the first kill: its mark promises no more than was durable.
+    /// A crash can leave any part of the last writes on disk.
+    ///
+    /// To simulate this, kill a node, restart it, add one comment and kill it again. Then append
+    /// only part of the new log bytes to the log from the first kill. The result looks like an
+    /// interrupted, unacknowledged write. `log.meta` also comes from the first kill, so its mark
+    /// covers only durable data.
     @Test(arguments: [UInt64(1)])
     func aCutWriteLosesNothing(seed: UInt64) async throws {
         let (scene, first) = try await prepare(comments: 60)
@@ -120,8 +124,8 @@ struct DamageTests {
             var segment = short
             segment.replaceSubrange(start..<start + cut, with: tail[..<cut])
             if number % 4 == 3, let end = batches.first(where: { $0 > cut }) {
-                // Pages come to the disk in any order: the rest of the same batch may be there after a
-                // gap. A later batch can't: it is written when this one is durable.
+                // Pages reach the disk in any order, so the rest of this batch may follow after a
+                // gap. A later batch cannot, because it is written only after this one is durable.
                 let rest = cut + Int.random(in: 8...64, using: &random)
                 if rest < end {
                     segment.replaceSubrange(start + rest..<start + end, with: tail[rest..<end])
@@ -136,7 +140,7 @@ struct DamageTests {
             kept += isThere ? 1 : 0
             if cut == 0 { #expect(!isThere, "\(place): a comment out of nothing") }
             if cut == tail.count { #expect(isThere, "\(place): nothing was cut") }
-            // Whoever saw no answer asks again, and has it once.
+            // A client that got no response retries, and the comment is stored exactly once.
             try await scene.agent.execute(.comment("one more"), on: scene.caseID, options: key)
             #expect(try await comments(scene) == 1, "\(place)")
             #expect(await node.stop() == 0, "\(place)")
@@ -160,7 +164,7 @@ struct DamageTests {
         let mark = try whole.mark()
         let name = LogOnDisk.segmentName(mark.generation)
         let bytes = try whole.bytes(name)
-        // A clean stop marks its end, so that everything is below the mark.
+        // A clean shutdown sets the mark to the end of the log, so all data counts as durable.
         try #require(mark.offset > 8_192 && mark.offset == LogOnDisk.end(of: bytes))
         var random = SeededGenerator(seed: seed)
         for number in 0..<Self.damagedPlaces {
@@ -196,7 +200,7 @@ struct DamageTests {
             let after = try FileTree(options.dataDirectory)
             #expect(before.changes(to: after) == [], "\(place)")
         }
-        // The control: the same copy undamaged starts, with everything.
+        // Control: an undamaged copy starts and has all data.
         let again = try await NodeProcess.start(try scene.copy(of: scene.options.dataDirectory))
         let verdict = try await scene.load.verify()
         #expect(verdict.isClean, "\(verdict)")
@@ -207,7 +211,7 @@ struct DamageTests {
     // MARK: Files that are gone, or of another time
 
     @Test func whatIsGoneIsMissed() async throws {
-        // Checkpoints all the time: the log no longer holds what the stores do.
+        // Checkpoint frequently, so that the stores hold data that is no longer in the log.
         let (scene, node) = try await prepare(
             Self.arguments + ["--checkpoint-entries", "16"],
             comments: 150
@@ -229,7 +233,8 @@ struct DamageTests {
         ) async throws {
             let options = try scene.copy(of: scene.options.dataDirectory)
             try damage(options.dataDirectory)
-            // The second start must not take what the first one left for a new beginning.
+            // Start twice: the second start must not mistake files left by the first for a new
+            // node.
             for attempt in 1...2 {
                 let outcome = try await refuse(options)
                 #expect(outcome.status == status, "\(name), start \(attempt): \(outcome.errors)")
@@ -239,7 +244,7 @@ struct DamageTests {
             }
         }
         let files = FileManager.default
-        // Of the shard that surely has entries which its log no longer holds.
+        // Use the store of the shard whose log has certainly been compacted.
         let shard = try CaseID(parsing: scene.caseID).shard
         let store = "shard-000\(shard.rawValue).sqlite"
         try await expect("a shard's store", Self.damagedCode, ["the store has lost"]) { path in
@@ -283,7 +288,7 @@ struct DamageTests {
         try await expect("half a store", Self.damagedCode, ["corrupt"]) {
             try rewriteStore($0) { $0.prefix($0.count / 2 / 4_096 * 4_096) }
         }
-        // The control: undamaged it starts, with everything.
+        // Control: an undamaged copy starts and has all data.
         let again = try await NodeProcess.start(try scene.copy(of: scene.options.dataDirectory))
         let verdict = try await scene.load.verify()
         #expect(verdict.isClean, "\(verdict)")
@@ -291,7 +296,7 @@ struct DamageTests {
         #expect(await again.stop() == 0)
     }
 
-    /// While the log still holds everything, a store that is gone is made again from it.
+    /// A missing store is rebuilt if the log still holds all entries.
     @Test func aStoreIsMadeAgainFromAWholeLog() async throws {
         let (scene, node) = try await prepare(comments: 40)
         await node.kill()

@@ -1,7 +1,7 @@
 import Foundation
 import Glibc
 
-/// Says at once what happens to the names in a directory (Linux's inotify).
+/// Reports file events in a directory immediately, using Linux's inotify.
 final class DirectoryWatch: Sendable {
     struct Event: Sendable {
         enum Kind: Sendable {
@@ -21,13 +21,13 @@ final class DirectoryWatch: Sendable {
         (UInt32(IN_CREATE), .created), (UInt32(IN_MODIFY), .written),
         (UInt32(IN_MOVED_TO), .movedHere), (UInt32(IN_DELETE), .removed),
     ]
-    /// Room for some hundred events at a time.
+    /// The buffer holds a few hundred events.
     private static let bufferBytes = 1 << 16
 
     private let descriptor: Int32
     private let watch: Int32
 
-    /// `handler` runs on the watch's own thread, for one event after the other, until `stop`.
+    /// `handler` is called serially on a dedicated thread until `stop` is called.
     init(_ path: String, handler: @escaping @Sendable (Event) -> Void) throws {
         descriptor = inotify_init1(Int32(IN_CLOEXEC))
         guard descriptor >= 0 else { throw Failure(errno: errno) }
@@ -40,7 +40,7 @@ final class DirectoryWatch: Sendable {
         Thread.detachNewThread { Self.read(descriptor, handler) }
     }
 
-    /// The thread ends; the descriptor goes with it.
+    /// Ends the thread, which closes the descriptor.
     func stop() { inotify_rm_watch(descriptor, watch) }
 
     private static func read(_ descriptor: Int32, _ handler: (Event) -> Void) {

@@ -3,16 +3,17 @@ import Foundation
 import ProcessSupport
 import Testing
 
-/// Goal: cases go to whoever is there by themselves, and nobody gets more than the maximum, however nodes die.
-/// Method: agents look at what they have, one after the other in hand, while nodes are killed; only they end their cases, so
-/// that what one of them finds in a list is never more than they had at its end.
+/// Goal: cases are assigned automatically to available agents, and no agent exceeds their maximum,
+/// even when nodes crash.
+/// Method: agents list and close their cases while nodes are killed. Only the owner closes a case,
+/// so a list never shows more cases than the agent held at one time.
 @Suite(.serialized, .timeLimit(.minutes(5)))
 struct DistributionTests {
     static let cases = TestSize.number("CASECLUSTER_DISPATCHED", else: 150)
     static let claims = TestSize.number("CASECLUSTER_CLAIMS", else: 60)
     static let agents = 20
     static let maximum = 5
-    /// Between two looks of an agent.
+    /// The interval at which an agent polls for cases.
     static let pace = Duration.milliseconds(50)
 
     private func agent(
@@ -71,13 +72,13 @@ struct DistributionTests {
                     try await nodes.start(victim)
                 }
             }
-            // Whoever fails ends the others.
+            // A task that fails cancels the others.
             for try await _ in group {}
         }
         #expect(done.withLock { $0 } == Self.cases)
         let live = CaseFilter.with { $0.statuses = [.new, .escalated, .assigned, .open] }
         #expect(try await boss.count([live]) == [0])
-        // The coordinator hears of the last ones a moment later.
+        // The coordinator learns of the last closed cases with a short delay.
         var board = try await boss.board()
         while !board.lines.isEmpty || board.agents.contains(where: { $0.inHand > 0 }) {
             try await Task.sleep(for: Self.pace)
@@ -100,7 +101,7 @@ struct DistributionTests {
         #expect(try await nodes.stopAll() == [0, 0, 0])
     }
 
-    /// Takes what is offered, ends it, and goes on until all cases are done.
+    /// Accepts and closes offered cases until all cases are done.
     private static func work(_ client: CaseClient, _ done: Locked<Int>) async throws {
         try await client.setPresence(.available)
         while done.withLock({ $0 }) < cases {
@@ -116,7 +117,8 @@ struct DistributionTests {
         await client.shutdown()
     }
 
-    /// How long, at most, somebody had room while cases waited, in milliseconds: as the cases' histories say.
+    /// Returns the longest time, in milliseconds, that an agent had free capacity while cases
+    /// waited. It is computed from the case histories.
     private static func waits(
         _ entries: [CaseEntry],
         kills: [Date]
@@ -148,7 +150,8 @@ struct DistributionTests {
         return longest
     }
 
-    /// Two at once want one case: one has it, the other hears why not, and neither loses a place.
+    /// When two agents claim a case concurrently, one gets it and the other gets the reason for the
+    /// refusal. Neither loses capacity.
     @Test func oneCaseHasOneTaker() async throws {
         let nodes = try await ThreeNodes.start(arguments: ["--shards", "4"])
         let admin = try nodes.client(token: nodes.adminToken)
@@ -168,7 +171,7 @@ struct DistributionTests {
             let holder = owner == "agent-1" ? one : other
             try await holder.execute(.close(notes: "Helped."), on: made.caseID)
         }
-        // Both have room for as many as ever, and no more.
+        // Both agents can still take exactly their maximum.
         for client in [one, other] {
             for number in 0..<Self.maximum {
                 try await client.execute(

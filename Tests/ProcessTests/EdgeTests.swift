@@ -3,15 +3,17 @@ import Foundation
 import ProcessSupport
 import Testing
 
-/// Strangers at a node's listeners, and a renewed certificate at the desk.
+/// Tests unauthenticated connections to a node's listeners, and certificate renewal for the desk.
 @Suite(.serialized, .timeLimit(.minutes(2)))
 struct EdgeTests {
-    /// Goal: connections that come to nothing keep nobody out, and cost the node neither its log nor its life.
-    /// Method: a node that may have few descriptors; several times as many idle connections and unfinished forms, from
-    /// the agent's own address; her pages, calls and the probes between them.
+    /// Goal: idle and slow connections do not lock users out, break the node's log or crash the
+    /// node.
+    /// Method: limit the node's file descriptors. Open several times that many idle connections and
+    /// unfinished form posts from an agent's own address. Meanwhile check her pages, her calls and
+    /// the health probes.
     @Test func idleAndSlowConnectionsKeepNobodyOut() async throws {
         let directory = try TemporaryDirectory()
-        // The node's own descriptors, with a few places for each listener.
+        // Allow the descriptors that the node needs itself, plus a few connections per listener.
         let descriptors = 330 + 6 * ProcessInfo.processInfo.processorCount
         let desk = freePort()
         var options = NodeProcess.Options(
@@ -59,8 +61,8 @@ struct EdgeTests {
         #expect(await node.stop() == 0)
     }
 
-    /// Browsers see the certificate that stands on the disk, without a restart; and a desk goes on reaching its own node,
-    /// which shows a new one too.
+    /// Browsers get the renewed certificate without a restart. The desk can still reach its own
+    /// node, which also presents a new certificate.
     @Test func theDeskTakesARenewedCertificate() async throws {
         let directory = try TemporaryDirectory()
         let (open, local) = (freePort(), freePort())
@@ -92,13 +94,13 @@ struct EdgeTests {
                 try await Task.sleep(for: .milliseconds(200))
             }
         }
-        // Its first call, so on a connection that is made now.
+        // This is the desk's first call to its node, so it opens a new connection.
         let admin = try Browser(port: local, token: try nodes[1].adminToken)
         #expect(try admin.status("/people") == "200")
         for node in nodes { #expect(await node.stop() == 0) }
     }
 
-    /// The certificate that a listener shows, as PEM.
+    /// Returns the certificate that a listener presents, as PEM.
     private func certificate(port: Int) async throws -> String {
         let program =
             "import ssl, sys; print(ssl.get_server_certificate(('127.0.0.1', int(sys.argv[1]))))"

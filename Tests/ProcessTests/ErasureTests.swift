@@ -3,12 +3,13 @@ import ClusterPrimitives
 import Foundation
 import Testing
 
-/// Goal: a minute after an erasure nothing of it stands in any file of a node that is up; a node that was away follows when
-/// it is back. What others said stays.
-/// Method: three real nodes, one of them down meanwhile; every file of their data directories is searched.
+/// Goal: within a minute, erased data is gone from all files of every running node. A node that was
+/// down removes it after restarting. Other data is kept.
+/// Method: run three real nodes, with one down during the erasure, and search every file in their
+/// data directories.
 @Suite(.serialized, .timeLimit(.minutes(5)))
 struct ErasureTests {
-    /// In the mail's header, its subject and its text, and in what staff wrote.
+    /// Text that appears in the mail's header, subject and body, and in staff messages.
     private static let words = ["Zweifel", "q.zweifel@clinic", "glioblastoma", "born in 1961"]
     private static let kept = "a lamp that flickers"
     private static let timeMax = Duration.seconds(60)
@@ -64,7 +65,7 @@ struct ErasureTests {
         }
     }
 
-    /// Files tell nobody that they change: they are looked at until it is so.
+    /// Polls until the condition holds, because there is no notification for these file changes.
     private func until(_ what: String, _ holds: () throws -> Bool) async throws {
         let begun = ContinuousClock.now
         while try !holds() {
@@ -76,7 +77,7 @@ struct ErasureTests {
 }
 
 extension ThreeNodes {
-    /// The files of a node in which one of these words stands.
+    /// Returns the node's files that contain any of the words.
     fileprivate func files(at index: Int, with words: [String]) throws -> [String] {
         let root = options[index].dataDirectory
         return try FileManager.default.subpathsOfDirectory(atPath: root).filter { name in
@@ -84,7 +85,7 @@ extension ThreeNodes {
             do {
                 bytes = try Data(contentsOf: URL(filePath: "\(root)/\(name)"))
             } catch CocoaError.fileReadNoSuchFile {
-                return false  // Gone since it was listed.
+                return false  // The file was deleted after it was listed.
             } catch  where Self.isDirectory("\(root)/\(name)") {
                 return false
             }

@@ -4,10 +4,10 @@ import Foundation
 import ProcessSupport
 import Testing
 
-/// Goal: the figures are what the cases themselves say, whoever died meanwhile and whatever is archived.
-/// Method: agents and a customer do this and that while nodes are killed and every second is a
-/// night; a script that knows nothing but what `casectl export` wrote counts again. Needs a Python,
-/// named by CASECLUSTER_PYTHON.
+/// Goal: the statistics match the case histories, despite crashes and archiving.
+/// Method: agents and a customer act at random while nodes are killed and the nightly job runs
+/// every second. A script recomputes the statistics from the output of `casectl export`. Requires
+/// the Python interpreter named by CASECLUSTER_PYTHON.
 @Suite(
     .serialized,
     .enabled(
@@ -20,9 +20,9 @@ struct FiguresTests {
     static let agents = 4
     static let rounds = 3
     static let casesOfARound = 20
-    /// What each does in a round.
+    /// The number of actions per user and round.
     static let deeds = 25
-    /// Both queues promise the same; the script knows it too.
+    /// The service levels of both queues. The Python script assumes the same values.
     static let levels = ["first-answer 1s", "next-answer 1s", "solution 3s"]
 
     @Test func figuresAreWhatTheCasesSay() async throws {
@@ -67,7 +67,7 @@ struct FiguresTests {
                 for try await _ in group {}
             }
         }
-        // What is solved ends by itself now, and is archived.
+        // Wait until all resolved cases have been closed and archived automatically.
         let ending = CaseFilter.with { $0.statuses = [.resolved, .closed] }
         while try await !boss.list(ending).cases.isEmpty {
             try await Task.sleep(for: .milliseconds(100))
@@ -77,7 +77,7 @@ struct FiguresTests {
         #expect(try await nodes.stopAll() == [0, 0, 0])
     }
 
-    /// Counts again from an export during which nothing happened.
+    /// Recomputes the statistics from an export during which no case changed.
     private func compare(_ nodes: ThreeNodes, _ token: String) async throws {
         let folder = nodes.directory.path
         let environment = [
@@ -115,7 +115,8 @@ struct FiguresTests {
 
     // MARK: Who does what
 
-    /// Anything that an agent may do with what they have. A colleague or a clock may have been faster.
+    /// Performs random actions on an agent's cases. An action may be refused because a colleague or
+    /// a timer acted first.
     private static func work(_ client: CaseClient, seed: UInt64) async throws {
         var random = SeededGenerator(seed: seed)
         try await client.setPresence(.available)
@@ -152,7 +153,8 @@ struct FiguresTests {
         }
     }
 
-    /// A customer who makes cases, asks again, likes a solution or not, and says how it was.
+    /// Simulates a customer who creates cases, follows up, accepts or rejects solutions, and
+    /// submits surveys.
     private static func ask(_ client: CaseClient, seed: UInt64) async throws {
         var random = SeededGenerator(seed: seed)
         for number in 0..<casesOfARound {

@@ -1,6 +1,6 @@
 import Synchronization
 
-/// Lets everybody in while it is open, and keeps them waiting while it is closed.
+/// Lets tasks pass while it is open and suspends them while it is closed.
 final class Gate: Sendable {
     private struct State {
         var isOpen = false

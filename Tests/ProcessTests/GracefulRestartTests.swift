@@ -3,18 +3,19 @@ import ClusterPrimitives
 import Foundation
 import Testing
 
-/// Goal: a node that is stopped in peace and started again is not noticed by anybody.
-/// Method: more than 64 workers with a comment in flight each, evenly over the shards, whose client has two seconds
-/// and three tries for each; each node in turn is stopped by SIGTERM and started again.
+/// Goal: clients do not notice a graceful restart of a node.
+/// Method: more than 64 workers, spread evenly over the shards, each keep one comment in flight.
+/// Each comment gets two seconds and three attempts. Each node in turn is stopped with SIGTERM and
+/// restarted.
 @Suite(.serialized, .timeLimit(.minutes(5)))
 struct GracefulRestartTests {
     static let shards = 16
     static let workers = 80
     static let inFlightMin = 64
-    /// Rounds over all three nodes.
+    /// The number of times each node is restarted.
     static let rounds = TestSize.number("CASECLUSTER_RESTARTS", else: 1)
-    /// The bar between two acknowledgements of one shard, for a machine that does nothing else and a release
-    /// build; else only printed.
+    /// The maximum time between two acknowledgements from one shard. Set it only for a release
+    /// build on an idle machine. If unset, the time is only printed.
     static let gapMax = TestSize.number("CASECLUSTER_RESTART_GAP_MS").map {
         Duration.milliseconds($0)
     }
@@ -31,7 +32,8 @@ struct GracefulRestartTests {
             try nodes.client(
                 token: token,
                 deadline: Self.gapMax == nil ? .seconds(20) : .seconds(2),
-                // Three attempts outlast the bar; without it the machine may be busy for longer.
+                // Three attempts last longer than `gapMax`. Without that limit the machine may be
+                // busy, so use the default policy.
                 retry: Self.gapMax == nil ? CaseRetryPolicy() : CaseRetryPolicy(attemptsMax: 3)
             )
         }

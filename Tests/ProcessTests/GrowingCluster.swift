@@ -3,7 +3,8 @@ import ClusterPrimitives
 import Foundation
 import ProcessSupport
 
-/// Real nodes that come and go, on loopback in plain text. The first one founds the cluster alone.
+/// A cluster of real nodes that can join and leave, on loopback without TLS. The first node
+/// bootstraps the cluster alone.
 final class GrowingCluster: Sendable {
     let directory: TemporaryDirectory
     let arguments: [String]
@@ -15,7 +16,7 @@ final class GrowingCluster: Sendable {
         self.arguments = try directory.peerSecret() + arguments
     }
 
-    /// One node, a whole cluster.
+    /// Starts a single-node cluster.
     static func start(arguments: [String] = ["--shards", "4"]) async throws -> GrowingCluster {
         let cluster = try GrowingCluster(arguments: arguments)
         cluster.plan(1, [])
@@ -23,7 +24,7 @@ final class GrowingCluster: Sendable {
         return cluster
     }
 
-    /// Five nodes that found a cluster together.
+    /// Starts five nodes that bootstrap a cluster together.
     static func five(arguments: [String]) async throws -> GrowingCluster {
         let cluster = try GrowingCluster(arguments: arguments)
         let members = (1...5).map { "\($0)=127.0.0.1:\(freePort())" }.joined(separator: ",")
@@ -47,7 +48,7 @@ final class GrowingCluster: Sendable {
         }
     }
 
-    /// Has the cluster take a node in, which then can be started.
+    /// Adds a node to the cluster's membership, so that it can be started.
     func admit(_ id: UInt64, replacing lost: UInt64 = 0, _ admin: CaseClient) async throws {
         let added = try await admin.addNode(
             id,
@@ -59,7 +60,7 @@ final class GrowingCluster: Sendable {
         plan(id, ["--node-id", "\(id)", "--cluster-id", added.clusterID, "--join", join])
     }
 
-    /// Stops all nodes, and starts them where other machines are now: with new addresses for peers and for clients.
+    /// Stops all nodes and restarts them with new peer and client addresses.
     func move(_ ids: [UInt64], _ admin: CaseClient) async throws {
         let cluster = try await admin.clusterStatus().clusterID
         _ = try await stopAll()
@@ -77,7 +78,8 @@ final class GrowingCluster: Sendable {
         running.withLock { $0[id] = node }
     }
 
-    /// Starts a node again, after a new supervisor has made a case through others in each shard.
+    /// Creates a case in every shard through the other nodes, as a new supervisor, and then
+    /// restarts the node.
     func start(_ id: UInt64, afterUsing others: [UInt64], _ token: String) async throws {
         let admin = try client(others, token: token)
         var supervisor = Principal()
@@ -101,7 +103,7 @@ final class GrowingCluster: Sendable {
         try await start(id)
     }
 
-    /// Starts a node that is expected to end again without ever listening.
+    /// Starts a node that is expected to exit before it listens.
     func startRefused(_ id: UInt64) async throws -> NodeProcess.DidNotStart? {
         do {
             try await start(id)
@@ -123,14 +125,14 @@ final class GrowingCluster: Sendable {
         running.withLock { $0[id] = nil }
     }
 
-    /// Waits for a node to end by itself.
+    /// Waits for a node to exit by itself.
     func exit(_ id: UInt64) async throws -> Int32 {
         let status = try await node(id).exit()
         running.withLock { $0[id] = nil }
         return status
     }
 
-    /// Ends what runs.
+    /// Stops all running nodes and returns their exit codes.
     func stopAll() async throws -> [Int32] {
         var statuses: [Int32] = []
         for id in running.withLock({ $0.keys.sorted() }) {
@@ -142,7 +144,7 @@ final class GrowingCluster: Sendable {
 
     func dataDirectory(_ id: UInt64) -> String { "\(directory.path)/node-\(id)" }
 
-    /// Whether a node's disk has anything of a shard, below ten.
+    /// Returns whether the node has any files of the shard. `shard` must be less than 10.
     func hasStore(_ id: UInt64, shard: UInt32) -> Bool {
         let store = dataDirectory(id) + "/store"
         let names = FileManager.default.enumerator(atPath: store)?.compactMap { $0 as? String }
@@ -162,7 +164,7 @@ final class GrowingCluster: Sendable {
         }
     }
 
-    /// A client of these nodes, or of all that there are.
+    /// Returns a client for the given nodes, or for all nodes if `ids` is empty.
     func client(
         _ ids: [UInt64] = [],
         token: String,
@@ -185,7 +187,7 @@ final class GrowingCluster: Sendable {
         try client(ids, token: try adminToken)
     }
 
-    /// Waits until a node is what it should be; its steps are awaited by asking, there is no event to hear.
+    /// Polls until the node has finished joining. There is no event to wait for.
     func waitUntilDone(_ id: UInt64, _ admin: CaseClient) async throws -> NodeProgress {
         while true {
             let progress = try await admin.nodeProgress(id)
@@ -193,7 +195,8 @@ final class GrowingCluster: Sendable {
         }
     }
 
-    /// The rows' checksums of all replicas, by shard, once those that hold a shard have applied the same.
+    /// Waits until each shard's replicas have the same applied index, and returns their checksums
+    /// by shard and node.
     func checksums(_ ids: [UInt64]) async throws -> [UInt32: [UInt64: Data]] {
         while true {
             var found: [UInt32: [UInt64: ShardChecksum]] = [:]
@@ -207,7 +210,7 @@ final class GrowingCluster: Sendable {
         }
     }
 
-    /// Whether all replicas of each shard hold the same rows, and there are so many of each.
+    /// Returns whether each shard has `replicas` replicas and they all hold the same rows.
     func areEqual(_ ids: [UInt64], replicas: Int) async throws -> Bool {
         try await checksums(ids).values.allSatisfy {
             Set($0.values).count == 1 && $0.count == replicas

@@ -6,19 +6,19 @@ import ProcessSupport
 import SwiftProtobuf
 import Testing
 
-/// Goal: whatever comes over the wire, the answer says what is wrong, and the node answers the next one.
-/// Method: one node; tables of wrong calls with the code, the field and the words that must come
-/// back; random bytes from a seed; a proper call at the end of each.
+/// Goal: every invalid request gets a descriptive error, and the node keeps serving.
+/// Method: send tables of invalid calls to one node and check each error's code, field and message.
+/// Also send seeded random bytes. End each test with a valid call.
 @Suite(.serialized, .timeLimit(.minutes(2)))
 struct HostileWireTests {
-    /// A call and what has to be said about it.
+    /// An invalid call and its expected error.
     struct Wrong: Sendable, CustomStringConvertible {
         let name: String
         let call: WireCall
         let code: Int
         var kind = ""
         var field = ""
-        /// In the message.
+        /// Text that the error message must contain.
         var words = ""
         var description: String { name }
     }
@@ -47,7 +47,7 @@ struct HostileWireTests {
         let cast = try await Cast.make(at: node)
         let caseID = try await cast.kim.create(.saying("the first word")).caseID
         try await body(Scene(directory: directory, node: node, cast: cast, caseID: caseID))
-        // Whatever was said: the node answers, and stops in peace.
+        // After any input, the node must still respond and shut down gracefully.
         #expect(try await cast.kim.get(caseID).title == "a case")
         #expect(await node.stop() == 0)
     }
@@ -231,10 +231,10 @@ struct HostileWireTests {
             let cast = scene.cast
             let sven = scene.token(cast.supervisor)
             let known = try CaseID(parsing: scene.caseID)
-            // Four shards are there, an id can name 1,024.
+            // The cluster has four shards, but an ID can refer to any of 1,024.
             let strange = CaseID(tick: known.tick, shard: ShardID(1_000), sequence: 0)
             let never = CaseID(tick: 1, shard: known.shard, sequence: 7)
-            // Another check character of the alphabet.
+            // Replace the check character with a different valid character.
             let spoiled = scene.caseID.dropLast() + (scene.caseID.last == "0" ? "1" : "0")
             func get(
                 _ name: String,
@@ -375,7 +375,7 @@ struct HostileWireTests {
         }
     }
 
-    /// A token that was good, and is no more.
+    /// Returns a token that worked and has since expired.
     private func expiredToken(_ scene: Scene) async throws -> String {
         var issued = try await scene.cast.admin.issueToken(for: "anna", lifetime: "1s")
         var client = try scene.node.client(token: issued.secret)
@@ -385,7 +385,7 @@ struct HostileWireTests {
             }
             return error?.code
         }
-        // It may have expired before it was used.
+        // Retry if the token expired before its first use.
         while await refused() == .unauthenticated {
             issued = try await scene.cast.admin.issueToken(for: "anna", lifetime: "1s")
             client = try scene.node.client(token: issued.secret)
@@ -454,7 +454,7 @@ struct HostileWireTests {
                 ],
                 scene
             )
-            // Those who don't speak gRPC get HTTP's own word.
+            // Requests that are not gRPC get a plain HTTP status.
             for (field, value, status) in [
                 ("content-type", "text/plain", "415"), (":method", "GET", "405"),
             ] {
@@ -465,7 +465,7 @@ struct HostileWireTests {
         }
     }
 
-    /// More than a message may have: refused while it comes, not after it was kept.
+    /// An oversized message is rejected as it arrives, without being buffered.
     @Test func overlongBodies() async throws {
         try await withNode { scene in
             let megabyte = 1 << 20
@@ -482,7 +482,7 @@ struct HostileWireTests {
         }
     }
 
-    /// Bytes that are no HTTP/2: the connection ends, nobody else notices.
+    /// Data that is not HTTP/2 closes its connection without affecting other clients.
     @Test func garbage() async throws {
         try await withNode { scene in
             let port = scene.node.options.port
@@ -492,7 +492,7 @@ struct HostileWireTests {
                 Array("POST /casecluster.v1.Cases/Get HTTP/1.0\r\n\r\n".utf8),
                 [UInt8](repeating: 0, count: 10_000),
                 [UInt8](repeating: 0xFF, count: 10_000),
-                // A TLS greeting on a port in plain text.
+                // A TLS ClientHello sent to a plaintext port.
                 [0x16, 0x03, 0x01, 0x00, 0x05, 0x01, 0x00, 0x00, 0x01, 0x03],
                 preface + [UInt8](repeating: 0xFF, count: 1_000),
             ]
@@ -507,9 +507,9 @@ struct HostileWireTests {
                 let count = Int.random(in: 0...2_000, using: &random)
                 let noise = (0..<count).map { _ in UInt8.random(in: 0...255, using: &random) }
                 socket.send((seed % 2 == 0 ? preface : []) + noise)
-                // Closed from here at once, whatever the node was about to say.
+                // The socket closes here, without waiting for the node's response.
             }
-            // Many that say nothing: they hold a socket, and nothing else.
+            // Silent connections must use no resources other than their sockets.
             let silent = try (0..<64).map { _ in try RawSocket(port: port) }
             #expect(try await scene.cast.kim.get(scene.caseID).title == "a case")
             #expect(silent.count == 64)

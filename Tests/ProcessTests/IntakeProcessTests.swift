@@ -5,11 +5,11 @@ import ProcessSupport
 import Synchronization
 import Testing
 
-/// Goal: every contact becomes exactly one case or one message on one, however often, in whichever
-/// order and how damaged it comes; what can't be taken is refused by name.
-/// Method: real mails to a real node, whole and cut at random places, eight at a time; at the end
-/// everything on the node is read and compared with what was answered.
-/// Needs CASECLUSTER_SHARED, the folder that holds `intake/mail`; where it is named it must be there.
+/// Goal: every incoming mail becomes exactly one case or one message on a case, despite duplicates,
+/// reordering and damage. An unusable mail is refused with a specific error.
+/// Method: send real mails, complete and randomly truncated, to a real node, eight at a time. Then
+/// compare the node's contents with the responses. Requires CASECLUSTER_SHARED, the folder that
+/// holds `intake/mail`. If the variable is set, the folder must exist.
 @Suite(
     .serialized,
     .enabled(if: SampleMails.shared != nil, "CASECLUSTER_SHARED names no folder with mails"),
@@ -42,7 +42,7 @@ struct IntakeProcessTests {
 
     typealias Outcome = Result<IntakeReceipt, CaseClientError>
 
-    /// Hands mails in, several at a time; the outcomes are in the mails' order.
+    /// Submits mails concurrently and returns the outcomes in input order.
     private func submit(_ mails: [[UInt8]], _ client: CaseClient) async -> [Outcome] {
         let next = Locked(0)
         let outcomes = Locked<[Int: Outcome]>([:])
@@ -80,7 +80,7 @@ struct IntakeProcessTests {
                 #expect(!receipt.duplicate, "\(mail.name)")
                 #expect(receipt.outcome != .unspecified, "\(mail.name)")
                 first[mail.name] = receipt
-                // A delivery report about no mail of ours belongs to no case.
+                // A delivery report for a mail that this cluster did not send belongs to no case.
                 guard receipt.outcome != .refused else { continue }
                 expected[Census.Raw(caseID: receipt.caseID, bytes: mail.bytes), default: 0] += 1
             }
@@ -104,7 +104,7 @@ struct IntakeProcessTests {
         }
     }
 
-    /// Copies of one mail race each other: one of them is taken.
+    /// When copies of a mail arrive concurrently, exactly one is accepted.
     @Test(arguments: [UInt64(1), 2])
     func copiesThatRaceAreOneContact(seed: UInt64) async throws {
         let mails = try SampleMails.all()
@@ -127,7 +127,8 @@ struct IntakeProcessTests {
         }
     }
 
-    /// A mail that ends anywhere: a contact while its sender can be read, a named refusal before.
+    /// A truncated mail is accepted if its sender can be parsed. Otherwise it is refused with a
+    /// specific error.
     @Test(arguments: [UInt64(1)])
     func cutMails(seed: UInt64) async throws {
         struct Cut {
@@ -139,7 +140,7 @@ struct IntakeProcessTests {
         let cuts = try SampleMails.all()
             .flatMap { mail in
                 (0..<Self.cutsPerMail).map { number in
-                    // Every other one in the header, where most can go wrong.
+                    // Truncate every second copy inside the header, where errors are most likely.
                     let end = number % 2 == 0 ? mail.headerEnd : mail.bytes.count - 1
                     return Cut(mail: mail, count: Int.random(in: 0...end, using: &random))
                 }
@@ -167,7 +168,7 @@ struct IntakeProcessTests {
                 }
             }
             let census = try await Census.take(scene.supervisor)
-            // Nothing dropped, nothing changed by a byte, nothing out of nowhere.
+            // The node must hold exactly the accepted mails, byte for byte.
             #expect(census.raws == expected, "SEED=\(seed)")
             for (cut, outcome) in zip(cuts, outcomes) {
                 guard case .success(let receipt) = outcome, receipt.duplicate,
@@ -184,7 +185,7 @@ struct IntakeProcessTests {
         }
     }
 
-    /// The longest mail that is kept whole, and longer ones.
+    /// Tests the largest mail that is stored in full, and larger mails.
     @Test func overlongMails() async throws {
         try await withNode { scene in
             func mail(_ count: Int) -> [UInt8] {
@@ -211,7 +212,7 @@ struct IntakeProcessTests {
                 tooLarge?.message.contains("\(most)") == true,
                 "\(String(describing: tooLarge))"
             )
-            // Far too long for any message: not even read.
+            // A mail far above the message size limit is rejected without being read.
             let error = await refusal { () async throws(CaseClientError) in
                 try await scene.intake.submit(.mail(mail(most * 2)))
             }

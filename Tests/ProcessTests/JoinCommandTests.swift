@@ -3,7 +3,7 @@ import Foundation
 import ProcessSupport
 import Testing
 
-/// Goal: who types what the help says, on a node that was started with no options, gets three nodes.
+/// Goal: following the help text grows a node with default options into a three-node cluster.
 @Suite(.serialized, .timeLimit(.minutes(2)))
 struct JoinCommandTests {
     private struct Entry: Decodable {
@@ -74,7 +74,7 @@ struct JoinCommandTests {
                     )
                 )
             )
-            // The same command again goes on watching, and ends when all is there.
+            // Repeating the command resumes watching the join, and exits when the join is complete.
             let done = try await Command.run("casectl", join, environment: environment)
             #expect(done.status == 0, "\(done.errors)")
             #expect(done.output.contains("node \(id) holds all 17 groups"), "\(done.output)")
@@ -84,7 +84,7 @@ struct JoinCommandTests {
         #expect(status.groups.map(\.voters) == Array(repeating: [1, 2, 3], count: 17))
         #expect(try await reader.get(receipt.caseID).version == 1)
         await reader.shutdown()
-        // Started again as it was the first time, it finds the others by itself.
+        // The first node finds the others when it is restarted with its original options.
         #expect(await nodes[0].stop() == 0)
         nodes[0] = try await NodeProcess.start(first)
         let again = try nodes[0].client(token: sam)
@@ -106,8 +106,9 @@ struct JoinCommandTests {
         return outcome.errors
     }
 
-    /// Goal: an address that others can't use is refused with what to write; one that was mistyped is corrected, and stays
-    /// so; a join that never came is taken back, and costs nobody a vote.
+    /// Goal: an address that peers cannot use is refused with a suggestion. A mistyped address can
+    /// be corrected permanently. A join that never completes can be cancelled without any node
+    /// losing its vote.
     @Test func aWrongJoinIsCorrectedOrTakenBack() async throws {
         let node = try await NodeProcess.start(first)
         let join = ["node", "join", "--no-wait", "--id"]
@@ -126,7 +127,8 @@ struct JoinCommandTests {
             directory: directory.path
         )
         #expect(asked.status == 0 && asked.output.contains("casenode --config"), "\(asked.errors)")
-        // Started by its folder, on another port than the one that was typed.
+        // Start the node from its generated folder, but on a different port than the join command
+        // specified.
         let options = NodeProcess.Options(
             dataDirectory: directory.path + "/node-2",
             port: freePort(),
@@ -153,7 +155,7 @@ struct JoinCommandTests {
         )
         let done = try await casectl("node", "join", "--id", "2", "--peer-address", address)
         #expect(done.output.contains("node 2 holds all 17 groups"), "\(done.errors)")
-        // Its own options still have the old address.
+        // The node's own configuration still has the old address.
         #expect(try await starting.stop() == 0)
         let second = try await NodeProcess.start(options)
 
@@ -166,7 +168,7 @@ struct JoinCommandTests {
         let alone = try await casectl("node", "join", "--id", "2", "--peer-address", address)
         #expect(alone.output.contains("its vote comes with a third node"), "\(alone.output)")
         #expect(try await members()[2] == address)
-        // One that only follows may go, and the first one needs nobody.
+        // A learner can be removed, and the first node keeps working alone.
         #expect(try await casectl("node", "remove", "--id", "2").status == 0)
         #expect(await second.exit() == 77)
         let used = try await refusal("node", "join", "--id", "2", "--peer-address", address)
@@ -177,7 +179,7 @@ struct JoinCommandTests {
         #expect(await node.stop() == 0)
     }
 
-    /// Where the nodes are on record to be.
+    /// Returns the peer address that the cluster has recorded for each node.
     private func members() async throws -> [UInt64: String] {
         let shown = try await casectl("cluster", "status", "--output", "json")
         let status = try JSONDecoder().decode(Members.self, from: Data(shown.output.utf8))

@@ -3,13 +3,13 @@ import ClusterPrimitives
 import ProcessSupport
 import Testing
 
-/// Three nodes that travel through their days by a clock that jumps.
+/// Moves three nodes through several days by making their clock jump.
 final class Journey {
     let token: String
     let agent: CaseClient
     let reader: CaseClient
     private let admin: CaseClient
-    /// One of each node alone.
+    /// One client per node, pinned to that node.
     private let each: [CaseClient]
     private let clock: FakeClock
     private var jumps = 0
@@ -17,7 +17,8 @@ final class Journey {
     private var latestClose = TimeSpan(milliseconds: 0)
     private var latestArchive = TimeSpan(milliseconds: 0)
 
-    /// Default settings, but for the zone: the default one has no summer time.
+    /// Uses the default settings except for the time zone, because the default zone has no daylight
+    /// saving time.
     init(_ nodes: ThreeNodes, _ clock: FakeClock) async throws {
         self.clock = clock
         let token = try nodes.adminToken
@@ -29,7 +30,7 @@ final class Journey {
         reader = try await nodes.staff("sven", .supervisor, admin)
     }
 
-    /// Ends it, and says what there was to see.
+    /// Shuts down the clients and returns a summary.
     func end() async -> String {
         for client in [admin, agent, reader] + each { await client.shutdown() }
         return """
@@ -38,7 +39,7 @@ final class Journey {
             """
     }
 
-    /// Lives through the nights before an instant, as far as jumps are short enough to see each.
+    /// Runs every nightly job before `end`. Does nothing if clock jumps are a day or longer.
     func nights(before end: Timestamp) async throws {
         guard CalendarTests.stepHours < 24 else { return }
         for night in CalendarTests.nights where night > clock.now && night < end {
@@ -46,10 +47,10 @@ final class Journey {
         }
     }
 
-    /// A night that begins at an instant and archives these cases, and no others.
+    /// Checks that the nightly job starts at `begin` and archives exactly these cases.
     func night(_ begin: Timestamp, archives batches: [ResolvedCases] = []) async throws {
         try await travel(to: begin)
-        // Whatever there is to see before it begins; on a busy machine that may be nothing.
+        // Check that nothing happens early. On a busy machine this loop may not run at all.
         var last = try await admin.nights(count: 1).first
         while clock.now < begin {
             #expect(last?.boundary ?? 0 < begin.rawValue, "a night began early")
@@ -73,10 +74,11 @@ final class Journey {
         }
     }
 
-    /// The seven days of these cases end.
+    /// Advances to the end of the seven-day reopen window and checks that the cases close on time.
     func due(_ batch: ResolvedCases) async throws {
         try await travel(to: batch.firstDue)
-        // Read one after the other: those that are not due yet must not be closed, whichever those are.
+        // Cases may become due while they are being read, so only check that none closed before its
+        // due time.
         for found in try await batch.now(reader) where found.status != .resolved {
             let before = try #require(batch.records[found.id])
             #expect(found.closedAt >= before.dueAt, "\(found.id) was closed early")
@@ -94,7 +96,8 @@ final class Journey {
         }
     }
 
-    /// Jumps to shortly before an instant, unless it is past. Each jump ends when all three nodes believe it.
+    /// Advances the clock to shortly before `instant`, unless that time has passed. After each
+    /// jump, waits until all three nodes accept the new time.
     func travel(to instant: Timestamp) async throws {
         let end = Timestamp(rawValue: instant.rawValue - CalendarTests.lead.milliseconds)
         let step = TimeSpan(milliseconds: CalendarTests.stepHours * 3_600_000)

@@ -4,22 +4,23 @@ import Foundation
 import ProcessSupport
 import Testing
 
-/// Goal: whatever was acknowledged survives `kill -9`, exactly once, in order.
-/// Method: 64 workers with a comment in flight each; the node is killed again and again, aimed by the
-/// counters that it keeps of its phases; at the end every case is read and compared.
+/// Goal: every acknowledged write survives `kill -9`, exactly once and in order.
+/// Method: 64 workers each keep one comment in flight. The node is killed repeatedly, and its phase
+/// counters are used to hit specific phases. Finally, every case is read and compared.
 @Suite(.serialized)
 struct KillTests {
-    /// Small enough that rolls, retirements and checkpoints happen all the time.
+    /// Uses limits so small that segment rolls, segment retirements and checkpoints happen
+    /// constantly.
     static let smallArguments = [
         "--log-segment-bytes", "262144", "--checkpoint-entries", "64", "--shards", "16",
     ]
     static let workers = 64
-    /// Kills of the one node; half as many with unsynced data thrown away.
+    /// The number of kills. The test that discards unsynced data uses half as many.
     static let kills = TestSize.number("CASECLUSTER_KILLS_ALONE", else: 20)
     /// The phases that kills are aimed at: those that change files.
     static let targets = ["sync", "roll", "retire", "checkpoint", "store checkpoint"]
         .compactMap { PhaseFile.names.firstIndex(of: $0) }
-    /// Kills beyond the planned ones, while a phase was never hit.
+    /// The maximum number of extra kills used to hit phases that the planned kills missed.
     static let extraKillsMax = 40
 
     struct Outcome {
@@ -66,7 +67,8 @@ struct KillTests {
         #expect(outcome.verdict.isClean, "KILL_SEED=\(seed) \(outcome.verdict)")
     }
 
-    /// The control: if a node that does not sync lost nothing, the test above would prove nothing.
+    /// Negative control: a node that does not sync must lose data. Otherwise the test above proves
+    /// nothing.
     @Test func aNodeThatDoesNotSyncLosesData() async throws {
         let library = try Interposer.build("unsynced")
         let outcome = try await Self.run(
@@ -137,7 +139,8 @@ struct KillTests {
             }
             load.gate.open()
         }
-        // Where cases themselves are gone, no comment gets on.
+        // Do not wait for progress if loss is expected, because comments on lost cases never
+        // succeed.
         if !expectsLoss { await load.advance(by: workers) }
         load.stop()
         await running.value
@@ -147,7 +150,8 @@ struct KillTests {
         return outcome
     }
 
-    /// Waits until the node is inside the phase, or was: the load decides how often a phase comes.
+    /// Spins until the node enters the phase. The wait is bounded, because the load determines how
+    /// often a phase occurs.
     private static func aim(at phase: Int, _ file: PhaseFile) {
         let begun = file.begun(phase)
         let deadline = ContinuousClock.now + .seconds(2)

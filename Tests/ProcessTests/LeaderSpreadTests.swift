@@ -3,8 +3,8 @@ import ClusterPrimitives
 import ShardRuntime
 import Testing
 
-/// Goal: all nodes lead as many shards as the others, also after one was away.
-/// Method: under load a node is killed and started again; the nodes are asked who leads until it is even once more.
+/// Goal: all nodes lead the same number of shards, also after a node was down.
+/// Method: kill and restart a node under load, then poll until leadership is balanced again.
 @Suite(.serialized, .timeLimit(.minutes(5)))
 struct LeaderSpreadTests {
     static let shards = 6
@@ -18,7 +18,7 @@ struct LeaderSpreadTests {
         )
         load.gate.open()
         let running = Task { await load.run() }
-        // Whoever was elected first.
+        // Leadership must become balanced regardless of the first election results.
         try await awaitEvenSpread(nodes, askedAt: 0, token)
         try await nodes.kill(0)
         while try await led(nodes, askedAt: 1, token)[0] > 0 {}

@@ -4,14 +4,14 @@ import ProcessSupport
 import SwiftProtobuf
 import Testing
 
-/// Goal: the whole life of cases over the wire, with every role and the coordinator's timers, holds what
-/// the rules of the domain promise; a killed node changes nothing of it.
-/// Method: one node with a reopen window of a second where a case is to be closed, and a night every second; every command is sent
-/// twice, and all of them again after `kill -9`; whatever staff write for each other carries a mark
-/// that is searched for in everything that a requester gets.
+/// Goal: the whole case lifecycle follows the domain rules over the network, with all roles and the
+/// coordinator's timers, even if the node is killed.
+/// Method: run one node with a nightly job every second, and a one-second reopen window for cases
+/// that must close. Send every command twice, and again after `kill -9`. Mark all staff-only text
+/// and search for the marker in everything that a requester receives.
 @Suite(.serialized, .timeLimit(.minutes(2)))
 struct LifecycleProcessTests {
-    /// Stands in every text that a requester must never see.
+    /// A marker included in all text that requesters must never see.
     static let mark = "HEMLIGT"
 
     private struct Scene {
@@ -51,20 +51,20 @@ struct LifecycleProcessTests {
         try await script.repeatAll()
         try await kill(&scene)
         try await script.repeatAll()
-        // Nothing of all the repeating shows.
+        // The repeated commands left no trace in the case.
         #expect(try await scene.cast.supervisor.verify(long).valid)
         print("lifecycle: \(script.count) commands of \(kinds.count) kinds, each sent four times")
         #expect(await scene.node.stop() == 0)
     }
 
-    /// One case through all ten statuses.
+    /// Takes one case through all ten statuses.
     private func wholeLife(_ scene: Scene, _ script: Script) async throws -> String {
         let (kim, anna, sven) = (scene.cast.kim, scene.cast.anna, scene.cast.supervisor)
         let mark = Self.mark
         let id = try await script.create(.saying("the door is stuck"), by: kim)
         try await script.act(sven, .assign(to: "anna", reason: mark), on: id, to: .assigned)
         let accepted = try await script.act(anna, .accept, on: id, to: .open)
-        // After the calls in between, on a slow machine too.
+        // Leave enough time for the next calls, even on a slow machine.
         let soon = accepted.at + 3_000
         try await script.act(anna, .park(reason: mark, until: soon), on: id, to: .parked)
         let resumed = try await events(of: id, until: .open, version: 4, by: sven).last
@@ -82,14 +82,16 @@ struct LifecycleProcessTests {
         let solution = CaseOperation.proposeSolution(note: mark, message: "oiled")
         try await script.act(anna, solution, on: id, to: .resolved)
         try await script.act(kim, .rejectSolution(reason: "still stuck"), on: id, to: .open)
-        // Not before: what is done to a case that was resolved would come after its end.
+        // Shorten the window only now. Otherwise the case could have closed before the rejection
+        // above.
         try await scene.cast.admin.setSetting("reopen-window", to: "1s")
         let resolved = try await script.act(anna, solution, on: id, to: .resolved)
         try await scene.cast.admin.setSetting("reopen-window", to: "7d")
         let closed = try await events(of: id, until: .closed, by: sven).last
         #expect(closed?.action == "close-by-timer" && closed?.version == resolved.version + 1)
         let late = (closed?.at ?? 0) - resolved.at - 1_000
-        // The work begins within a second of being due; the rest is for a machine that does much else.
+        // The sweep starts within a second of the due time. The rest is tolerance for a busy
+        // machine.
         #expect((0...3_000).contains(late), "closed \(late) ms after it was due")
         let archived = try await events(of: id, until: .archived, by: sven).last
         #expect(archived?.action == "archive")
@@ -108,7 +110,7 @@ struct LifecycleProcessTests {
         return id
     }
 
-    /// The actions that the long life has no place for.
+    /// Performs the actions that `wholeLife` does not cover.
     private func sideRoads(_ scene: Scene, _ script: Script, related: String) async throws {
         let (kim, anna, bert) = (scene.cast.kim, scene.cast.anna, scene.cast.bert)
         let (sven, robot) = (scene.cast.supervisor, scene.cast.robot)
@@ -164,21 +166,22 @@ struct LifecycleProcessTests {
         try await sideRoads(scene, script, related: long)
         try await kill(&scene)
         let staff = try await everything(scene.cast.supervisor)
-        // The control: what is searched for is there.
+        // Control: staff do see the marker.
         #expect(staff.count { $0.contains(Self.mark) } > 20)
         let seen = try await everything(scene.cast.kim)
         #expect(seen.count > 30)
         for text in seen { #expect(!text.contains(Self.mark), "\(text)") }
-        // Nor that the one case was put beside the other by staff.
+        // The requester also cannot see the link that staff added between the cases.
         #expect(!seen.contains { $0.contains("RELATED_TO") })
         #expect(staff.contains { $0.contains("RELATED_TO") })
-        // And nothing at all of another's.
+        // A different requester sees nothing of these cases.
         #expect(try await everything(scene.cast.lou).allSatisfy { $0.contains("heartbeat") })
         print("requester: \(seen.count) messages without what staff wrote, of \(staff.count)")
         #expect(await scene.node.stop() == 0)
     }
 
-    /// All that a client can get of cases, as text: list, get, history, raw feed.
+    /// Returns, as text, everything that a client can read about cases through list, get, history
+    /// and the feed.
     private func everything(_ client: CaseClient) async throws -> [String] {
         var query = CaseFilter()
         query.statuses = CaseState.allCases.filter { $0 != .unspecified }
@@ -193,8 +196,8 @@ struct LifecycleProcessTests {
         }
         var request = WatchRequest()
         request.fromStart = true
-        // A case of this client's own says when the feed has told everything before it. Staff may make one
-        // too; who may do neither has nothing to wait for.
+        // Create a sentinel case. When it appears in the feed, all earlier events have been
+        // delivered. Both requesters and staff can create one.
         var last = CaseDraft.saying("the end of the feed")
         last.requester.name = "nobody"
         let end = try await client.create(last).caseID
@@ -233,7 +236,8 @@ struct LifecycleProcessTests {
             }
             let open = try await anna.get(id)
             #expect(open.status == .open && open.dueAt == 0 && open.resolvedAt == 0)
-            // Words may be thanks: they count from the next answer on.
+            // A customer's comment may be just a thank-you, so it counts as a reopening only after
+            // the next reply.
             let counted = round % 3 == 1 ? round : round + 1
             #expect(open.owner == "anna" && open.reopenCount == UInt32(counted))
         }
@@ -252,7 +256,7 @@ struct LifecycleProcessTests {
             ids.append(id)
         }
         try await scene.cast.admin.removePrincipal("bert")
-        // In the midst of it.
+        // Kill the node while the cases are being released.
         try await kill(&scene)
         for id in ids {
             let released = try await events(of: id, until: .new, version: 2, by: sven)
@@ -270,8 +274,9 @@ struct LifecycleProcessTests {
 
     // MARK: The feed
 
-    /// Every change once and in order, over three kills; by one watch that finds its way back, and by
-    /// watches that each go on from the last one's token, as a restarted consumer would.
+    /// The feed delivers every change once and in order across three kills. Tests both a watch that
+    /// reconnects automatically and a series of watches that resume from a token, as a restarted
+    /// consumer would.
     @Test func theFeedHasNoGapAndNoRepeatOverKills() async throws {
         var scene = try await begin(night: "02:00")
         let (kim, sven) = (scene.cast.kim, scene.cast.supervisor)
@@ -299,7 +304,8 @@ struct LifecycleProcessTests {
             var request = WatchRequest()
             request.resumeToken = token
             request.fromStart = token.isEmpty
-            // Not to the end of the round: the rest comes with the next watch, after the kill.
+            // Stop before the end of the round, so that the next watch receives the rest after the
+            // kill.
             let wanted = (round + 1) * perRound * ids.count - 7
             for try await event in try sven.watch(request) where pieces.count < wanted {
                 pieces.append(event)

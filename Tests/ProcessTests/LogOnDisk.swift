@@ -1,13 +1,13 @@
 import ClusterPrimitives
 import Foundation
 
-/// A replication log's files, read by hand as `Protocol/log.md` describes them.
+/// An independent parser for the replication log's files, based on `Protocol/log.md`.
 struct LogOnDisk {
     let folder: String
 
     init(dataDirectory: String) { folder = dataDirectory + "/log" }
 
-    /// Everything before it is durable, and was perhaps acknowledged.
+    /// A log position before which all data is durable and may have been acknowledged.
     struct Mark: Equatable {
         let generation: UInt64
         let offset: Int
@@ -38,13 +38,13 @@ struct LogOnDisk {
         return Mark(generation: number(slot + 32), offset: Int(number(slot + 40)))
     }
 
-    /// The segment that is written to.
+    /// Returns the name of the active segment.
     func lastSegment() throws -> String {
         let names = try FileManager.default.contentsOfDirectory(atPath: folder)
         return names.filter { $0.hasSuffix(".log") }.max() ?? ""
     }
 
-    /// Where each batch of a piece of a segment ends, counted from the piece's start.
+    /// Returns the end offset of each batch, relative to the start of `bytes`.
     static func batchEnds(_ bytes: [UInt8]) -> [Int] {
         var ends: [Int] = []
         var offset = 0
@@ -57,14 +57,15 @@ struct LogOnDisk {
         return ends
     }
 
-    /// Where the batches of a segment end. Not where its zeros begin: a batch may end with zeros.
+    /// Returns the end offset of a segment's last batch. Searching for trailing zeros would be
+    /// wrong, because a batch may end with zeros.
     static func end(of segment: [UInt8]) -> Int {
         let first = 4_096
         return first + (batchEnds(Array(segment[first...])).last ?? 0)
     }
 }
 
-/// Copies a data directory, so that each start has one of its own.
+/// Copies a data directory, so that each node start gets its own copy.
 func copyDirectory(_ from: String, _ to: String) throws {
     if FileManager.default.fileExists(atPath: to) { try FileManager.default.removeItem(atPath: to) }
     try FileManager.default.copyItem(atPath: from, toPath: to)

@@ -3,10 +3,11 @@ import ClusterPrimitives
 import Foundation
 import Testing
 
-/// Real nodes that join, and that take the place of others, while clients go on.
+/// Tests joining and replacing real nodes under client load.
 @Suite(.serialized, .timeLimit(.minutes(5)))
 struct MembershipTests {
-    /// Attempts of a call in these tests: who tries three times sees nothing of a join.
+    /// The number of attempts per call. A client with three attempts must see no errors during a
+    /// join.
     private static let attempts = 3
     private static let workers = 32
 
@@ -32,7 +33,7 @@ struct MembershipTests {
         try await cluster.admit(2, admin)
         try await cluster.start(2)
         let second = try await cluster.waitUntilDone(2, admin)
-        // Of two nodes one votes: the loss of the other stops nothing.
+        // With two nodes, only one is a voter, so losing the other causes no outage.
         #expect(second.waitsForThird)
         #expect(second.groups.allSatisfy { $0.role == .learner })
         try await cluster.admit(3, admin)
@@ -57,15 +58,15 @@ struct MembershipTests {
         }
         #expect(try await cluster.areEqual([1, 2, 3], replicas: 3))
         await admin.shutdown()
-        // Now the loss of the first one is survived as well.
+        // The cluster now also survives the loss of the first node.
         let token = try cluster.adminToken
         try await cluster.kill(1)
         try await cluster.start(1, afterUsing: [2, 3], token)
         #expect(try await cluster.stopAll() == [0, 0, 0])
     }
 
-    /// Goal: machines that all got new addresses are the same cluster, with every case, and stay it without being told
-    /// again.
+    /// Goal: a cluster keeps its identity and its cases when all nodes get new addresses, and it
+    /// remembers those addresses.
     @Test func nodesComeBackAtNewAddresses() async throws {
         let cluster = try await GrowingCluster.five(arguments: ["--shards", "4"])
         let ids = Array(UInt64(1)...5)
@@ -88,7 +89,8 @@ struct MembershipTests {
         #expect(try await after.get(made.caseID).version == 1)
         _ = try await after.execute(.comment("read after it"), on: made.caseID)
         await after.shutdown()
-        // Its own record has caught up: a restart as it was the first time finds the others.
+        // Wait until the cluster has recorded the new addresses, which a node needs to find its
+        // peers after a restart with its original options.
         let admin = try cluster.client(token: token)
         var addresses: Set<String> = []
         while addresses.count < 5 {
@@ -98,7 +100,7 @@ struct MembershipTests {
         #expect(try await cluster.stopAll() == [0, 0, 0, 0, 0])
     }
 
-    /// Killed in the middle, the joining node and the coordinator go on where they were.
+    /// A join resumes after the joining node or the coordinator is killed.
     @Test(arguments: [UInt64(1)])
     func aJoinSurvivesKills(seed: UInt64) async throws {
         var random = SeededGenerator(seed: seed)
@@ -128,8 +130,8 @@ struct MembershipTests {
         #expect(try await cluster.stopAll() == [0, 0, 0])
     }
 
-    /// Goal: a node whose disk is lost is replaced while clients go on, and neither its old disk nor an empty
-    /// one comes back under its id.
+    /// Goal: a node that lost its disk is replaced under load. It cannot return with its old ID,
+    /// either with the old disk or with an empty one.
     @Test func aLostNodeIsReplacedUnderLoad() async throws {
         let cluster = try await GrowingCluster.start(arguments: KillTests.smallArguments)
         let admin = try cluster.admin()
@@ -147,11 +149,12 @@ struct MembershipTests {
         try FileManager.default.moveItem(atPath: disk, toPath: disk + ".kept")
         await load.advance(by: 300)
         try await cluster.admit(4, replacing: 2, admin)
-        // Its votes are gone with its disk: as long as it is a member it may not come back without them.
+        // The node lost its votes with its disk, so it must not restart as the same member.
         let wiped = try #require(try await cluster.startRefused(2))
         #expect(wiped.errors.contains("node 2 has taken part in this cluster"), "\(wiped)")
         try await cluster.start(4)
-        // With the lost one there is no quorum without the coordinator: it goes on when it is back.
+        // With one node lost, killing the coordinator breaks the quorum. The replacement resumes
+        // when the coordinator restarts.
         let coordinator = try await admin.clusterStatus().coordinator
         try await cluster.kill(coordinator)
         try await cluster.start(coordinator)
@@ -167,7 +170,7 @@ struct MembershipTests {
         #expect(status.nodes.map(\.nodeID) == [1, 3, 4])
         #expect(status.groups.allSatisfy { $0.voters == [1, 3, 4] && $0.learners.isEmpty })
         #expect(try await cluster.areEqual([1, 3, 4], replicas: 3))
-        // Its old disk: told that it was removed, it says so and ends.
+        // With its old disk, the node learns that it was removed, reports this and exits.
         try FileManager.default.removeItem(atPath: disk)
         try FileManager.default.moveItem(atPath: disk + ".kept", toPath: disk)
         if let refused = try await cluster.startRefused(2) {
@@ -206,7 +209,7 @@ struct MembershipTests {
             #expect(
                 held == [0, 1, 2].filter { $0 == 0 || status.groups[Int($0)].voters.contains(id) }
             )
-            // What it gave away again is gone from its disk; only asking tells when.
+            // Poll until the node has deleted the files of shards that it no longer holds.
             for group in status.groups.dropFirst() where !group.voters.contains(id) {
                 while cluster.hasStore(id, shard: group.group - 1) {
                     _ = try await admin.clusterStatus()
@@ -215,7 +218,7 @@ struct MembershipTests {
             await admin.shutdown()
             try await everythingIsAnswered(by: id, cluster)
         }
-        // No shard loses more than one of its three.
+        // Kill two nodes such that no shard loses more than one of its three replicas.
         let victims = try #require(Self.apart(map.dropFirst()))
         for id in victims { try await cluster.kill(id) }
         await load.advance(by: 300)
@@ -232,7 +235,7 @@ struct MembershipTests {
         #expect(try await cluster.stopAll() == [0, 0, 0, 0, 0])
     }
 
-    /// Two nodes of which no shard has both.
+    /// Returns two nodes that have no shard in common.
     private static func apart(_ shards: ArraySlice<[UInt64]>) -> [UInt64]? {
         for first in UInt64(1)...4 {
             for second in (first + 1)...5
@@ -243,7 +246,7 @@ struct MembershipTests {
         return nil
     }
 
-    /// Every kind of call on cases of both shards, through one node.
+    /// Makes every kind of call through one node, on cases of both shards.
     private func everythingIsAnswered(by id: UInt64, _ cluster: GrowingCluster) async throws {
         let admin = try cluster.admin([id])
         var supervisor = Principal()
@@ -260,7 +263,7 @@ struct MembershipTests {
         await admin.shutdown()
         let client = try cluster.client([id], token: token)
         var events = try client.watch(includesHeartbeats: true).makeAsyncIterator()
-        // The first word says where the stream begins: what comes after it is seen.
+        // The first heartbeat marks the start of the stream. All later changes are delivered.
         #expect(try await events.next()?.heartbeat == true)
         var ids: Set<String> = []
         for number in 0..<8 {

@@ -6,19 +6,21 @@ import Glibc
 import SwiftProtobuf
 import Testing
 
-/// Goal: a leader that stands still for ten seconds and wakes is a nuisance for two seconds and a danger never.
-/// Method: SIGSTOP for whoever leads most shards, under load; others serve; reads of what was acknowledged meanwhile
-/// wait at its door when SIGCONT wakes it, one for each case, before it has heard of any new term; at the end
-/// everything is read back.
+/// Goal: pausing a leader for ten seconds disrupts service for at most two seconds and never breaks
+/// consistency.
+/// Method: under load, send SIGSTOP to the node that leads the most shards, and let the others take
+/// over. Queue one read per case at the paused node, so that after SIGCONT it sees them before
+/// learning of the new term. Finally, read everything back.
 @Suite(.serialized, .timeLimit(.minutes(5)))
 struct PausedLeaderTests {
     static let shards = 16
     static let workers = 80
     static let pause = Duration.seconds(10)
-    /// How long before it wakes the paused node is asked: the questions are what it finds first.
+    /// How long before the node resumes the reads are sent, so that it processes them first.
     static let askedBefore = Duration.seconds(1)
     static let rounds = TestSize.number("CASECLUSTER_PAUSES", else: 1)
-    /// The bar for each shard, for a machine that does nothing else and a release build; else only printed.
+    /// The maximum time a shard may be unavailable. Set it only for a release build on an idle
+    /// machine. If unset, the time is only printed.
     static let silenceMax = TestSize.number("CASECLUSTER_SILENCE_MS").map {
         Duration.milliseconds($0)
     }
@@ -47,7 +49,7 @@ struct PausedLeaderTests {
             try nodes.node(victim).signal(SIGSTOP)
             await load.advanceEveryWorker()
             worst = max(worst, load.silence.longest.max() ?? .zero)
-            // The length of the pause is what is tested, not something to wait for.
+            // This sleep is intentional: the length of the pause is part of the test.
             try await clock.sleep(until: began + Self.pause - Self.askedBefore)
             let acknowledged = load.workers.map { load.acknowledged(of: $0.number) }
             let port = nodes.options[victim].port
@@ -82,12 +84,13 @@ struct PausedLeaderTests {
     }
 }
 
-/// Reads of every worker's case at one node, judged by what was acknowledged before they were sent.
+/// The results of reading every worker's case from one node, compared with the writes acknowledged
+/// before the reads.
 private struct StaleReads: Sendable {
     var right = 0
     var refused = 0
     var stale = 0
-    /// What those were told last that never got an answer.
+    /// The last error of each read that never succeeded.
     var unanswered: [String] = []
 
     mutating func add(_ other: StaleReads) {
@@ -97,10 +100,11 @@ private struct StaleReads: Sendable {
         unanswered += other.unanswered
     }
 
-    /// How long each goes on asking until it gets an answer: far more than that takes.
+    /// How long each read is retried. This is far longer than normally needed.
     private static let answerTime = Duration.seconds(60)
 
-    /// Asks that node and no other, and does not follow where it points: on the wire, each on a connection of its own.
+    /// Reads only from the given node, without following redirects. Each read is a raw call on its
+    /// own connection.
     static func look(
         _ workers: [CommentLoad.Worker],
         _ acknowledged: [Int],
@@ -114,8 +118,8 @@ private struct StaleReads: Sendable {
                     let call = try WireCall("/casecluster.v1.Cases/Get", request, token: token)
                     var answer = try await call.run(port: port)
                     var all = try Self(answer, least)
-                    // A node that has just woken vouches for nobody's rights until it hears from the directory's
-                    // leader: whoever comes before that comes again.
+                    // Retry, because a node that has just resumed authorizes no caller until it
+                    // hears from the system group's leader.
                     let deadline = ContinuousClock.now + answerTime
                     while all.right + all.stale == 0, ContinuousClock.now < deadline {
                         answer = try await call.run(port: port)

@@ -2,14 +2,15 @@ import Foundation
 import Glibc
 import ReplicationLog
 
-/// The counters that a node keeps of its phases, mapped from the file that outlives it.
+/// A node's phase counters, memory-mapped from a file that outlives the process.
 final class PhaseFile: @unchecked Sendable {
-    // @unchecked: read-only words that another process writes; a torn read is a wrong guess at worst.
+    // @unchecked: this class only reads counters that another process writes. At worst, a torn read
+    // mistimes a kill.
     static let names = LogPhase.allCases.map(\.rawValue) + ["store checkpoint"]
     private let words: UnsafePointer<UInt64>
     private let bytes: Int
 
-    /// Nil while the node has not made the file.
+    /// Returns nil if the node has not created the file yet.
     init?(path: String) {
         bytes = Self.names.count * 2 * MemoryLayout<UInt64>.size
         let descriptor = open(path, O_RDONLY | O_CLOEXEC)
@@ -23,12 +24,12 @@ final class PhaseFile: @unchecked Sendable {
 
     deinit { munmap(UnsafeMutableRawPointer(mutating: words), bytes) }
 
-    /// The phase has begun and not ended.
+    /// Returns whether the phase is in progress.
     func isInside(_ phase: Int) -> Bool { words[phase * 2] > words[phase * 2 + 1] }
 
-    /// How often it began.
+    /// Returns how many times the phase has started.
     func begun(_ phase: Int) -> UInt64 { words[phase * 2] }
 
-    /// All phases that had begun and not ended.
+    /// All phases that are in progress.
     var inside: [Int] { Self.names.indices.filter(isInside) }
 }

@@ -3,9 +3,11 @@ import Foundation
 import ProcessSupport
 import Testing
 
-/// Goal: who has only the committed .proto files and gRPC's own library can use a node.
-/// Method: a Python script compiles them, and does what a first integration does; what it saw is
-/// checked here. Needs a Python with `grpcio` and `grpcio-tools`, named by CASECLUSTER_PYTHON.
+/// Goal: a client can use a node with only the committed .proto files and the standard gRPC
+/// library.
+/// Method: a Python script compiles the files and makes the calls of a basic integration. This test
+/// checks its report. Requires a Python with `grpcio` and `grpcio-tools`, named by
+/// CASECLUSTER_PYTHON.
 @Suite(
     .serialized,
     .enabled(
@@ -39,7 +41,7 @@ struct PythonClientTests {
         let errors: [String: Failure]
     }
 
-    /// A text or a number.
+    /// A JSON string or number, decoded as text.
     private struct Word: Decodable {
         let text: String
 
@@ -77,7 +79,7 @@ struct PythonClientTests {
         let token = try await admin.issueToken(for: "python").secret
         let report = try await run(node, token: token)
         try check(report)
-        // What was done over there is here.
+        // The Swift client sees the Python client's changes.
         let found = try await node.client(token: token).get(report.caseID)
         #expect(found.requester.name == "Ödla" && found.version == report.version)
         #expect(await node.stop() == 0)

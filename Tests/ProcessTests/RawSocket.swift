@@ -1,11 +1,11 @@
 import Foundation
 import Glibc
 
-/// A blocking TCP connection to a node, for bytes that are no protocol.
+/// A blocking TCP connection for sending arbitrary bytes to a node.
 final class RawSocket {
     struct Failed: Error { let errno: Int32 }
 
-    /// Above the time that a server gives a handshake.
+    /// The receive timeout. It is longer than the server's handshake timeout.
     static let patienceSeconds = 15
     private let descriptor: Int32
 
@@ -34,7 +34,8 @@ final class RawSocket {
 
     deinit { close(descriptor) }
 
-    /// Gives the number of bytes that the system took before the other side went.
+    /// Returns the number of bytes sent, which may be fewer than given if the peer closes the
+    /// connection.
     @discardableResult
     func send(_ bytes: [UInt8]) -> Int {
         var sent = 0
@@ -48,7 +49,7 @@ final class RawSocket {
         return sent
     }
 
-    /// All that comes until the other side closes, or is silent for too long.
+    /// Reads until the peer closes the connection or the timeout expires.
     func receive() -> [UInt8] {
         var (all, buffer) = ([UInt8](), [UInt8](repeating: 0, count: 16_384))
         while true {
@@ -59,7 +60,7 @@ final class RawSocket {
         }
     }
 
-    /// Reads until the other side closes; false if it does not within the patience.
+    /// Reads until the peer closes the connection. Returns false on timeout.
     func isClosedByPeer() -> Bool {
         var buffer = [UInt8](repeating: 0, count: 4_096)
         while true {

@@ -1,19 +1,19 @@
 import CaseClient
 import ClusterPrimitives
 
-/// Cases that were resolved, as they were then, by id.
+/// Snapshots of cases taken right after they were resolved, keyed by ID.
 struct ResolvedCases: Sendable {
-    /// The window that holds where nobody sets another.
+    /// The default reopen window.
     static let window = TimeSpan.days(7)
     private static let workers = 64
 
     private(set) var records: [String: CaseDetails] = [:]
 
-    /// When the last of them is due.
+    /// The latest due time of these cases.
     var lastDue: Timestamp { Timestamp(rawValue: records.values.map(\.dueAt).max() ?? 0) }
     var firstDue: Timestamp { Timestamp(rawValue: records.values.map(\.dueAt).min() ?? 0) }
 
-    /// Makes cases and resolves them.
+    /// Creates cases and resolves them.
     static func make(_ count: Int, _ agent: CaseClient) async throws -> ResolvedCases {
         try await withThrowingTaskGroup(of: [CaseDetails].self) { group in
             for worker in 0..<min(workers, count) {
@@ -43,7 +43,7 @@ struct ResolvedCases: Sendable {
         return try await agent.get(id)
     }
 
-    /// How they are now.
+    /// Fetches the current state of the cases.
     func now(_ client: CaseClient) async throws -> [CaseDetails] {
         var found: [CaseDetails] = []
         for id in records.keys.sorted() { found.append(try await client.get(id)) }

@@ -1,13 +1,13 @@
 import Foundation
 
-/// Mails that mail programs really sent. They are no part of the repository: the environment names the
-/// folder that holds them, and once it does they must be there.
+/// Sample mails from real mail programs. They are not in the repository. An environment variable
+/// names their folder, which must exist if the variable is set.
 enum SampleMails {
     struct Mail: Sendable {
         let name: String
         let bytes: [UInt8]
 
-        /// Where the header ends: the sender is known from there on, if ever.
+        /// The offset at which the header ends. Any sender field lies before it.
         var headerEnd: Int {
             for position in bytes.indices.dropLast() where bytes[position] == 10 {
                 let next = bytes[position + 1]
@@ -16,7 +16,7 @@ enum SampleMails {
             return bytes.count
         }
 
-        /// Before it no field that could name a sender has begun.
+        /// The offset at which the value of the first sender field starts.
         var senderStart: Int {
             var start = 0
             for line in bytes.split(separator: 10, omittingEmptySubsequences: false) {

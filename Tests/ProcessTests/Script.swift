@@ -4,7 +4,7 @@ import Foundation
 import SwiftProtobuf
 import Testing
 
-/// Commands that are each sent again under their key, and remembered for more of that later.
+/// Sends each command twice with the same idempotency key, and records it for later replay.
 final class Script {
     private struct Line {
         let client: CaseClient
@@ -30,7 +30,8 @@ final class Script {
 
     var count: Int { lines.count + creations.count }
 
-    /// Makes a case, twice, and asks for another one under the same key.
+    /// Sends a create request twice, then checks that a different request with the same key is
+    /// refused.
     func create(_ new: CaseDraft, by client: CaseClient) async throws -> String {
         var new = new
         new.idempotencyKey = client.makeKey()
@@ -46,7 +47,7 @@ final class Script {
         return receipt.caseID
     }
 
-    /// Does an action, twice, and asks for another one under the same key.
+    /// Sends an action twice, then checks that a different action with the same key is refused.
     @discardableResult
     func act(
         _ client: CaseClient,
@@ -75,7 +76,8 @@ final class Script {
         return receipt
     }
 
-    /// Sends everything once more: each answer is what it was, whatever the cases are now.
+    /// Resends all commands. Each must get its original response, regardless of the case's current
+    /// state.
     func repeatAll() async throws {
         for line in lines {
             let again = try await line.client.execute(
@@ -91,7 +93,8 @@ final class Script {
     }
 }
 
-/// Follows one case until it stands where it should. The suite's time limit ends what never comes.
+/// Collects a case's feed events until it reaches `status`. Only the suite's time limit bounds the
+/// wait.
 func events(
     of caseID: String,
     until status: CaseState,

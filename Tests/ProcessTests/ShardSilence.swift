@@ -1,13 +1,14 @@
 import Synchronization
 
-/// How long each shard was silent: its longest time between two acknowledgements, from a mark on.
+/// Measures each shard's longest gap between two acknowledgements since `mark` was called.
 ///
-/// Why the longest and not the first: what a killed node answered just before its end arrives after it.
+/// The first gap would be misleading, because a node's last responses can arrive after it was
+/// killed.
 final class ShardSilence: Sendable {
     private struct State {
         var lastAt: [ContinuousClock.Instant]
         var longest: [Duration]
-        /// Workers that were not acknowledged since the mark.
+        /// The workers that have received no acknowledgement since `mark`.
         var missing: Set<Int> = []
         var waiter: CheckedContinuation<Void, Never>?
     }
@@ -26,7 +27,7 @@ final class ShardSilence: Sendable {
         )
     }
 
-    /// Begins to look: what is silent now has been so since its last acknowledgement.
+    /// Starts a new measurement. A gap in progress counts from the shard's last acknowledgement.
     func mark() {
         state.withLock { state in
             state.longest = Array(repeating: .zero, count: state.longest.count)
@@ -34,10 +35,10 @@ final class ShardSilence: Sendable {
         }
     }
 
-    /// By shard, since the mark.
+    /// The longest gap of each shard since `mark`.
     var longest: [Duration] { state.withLock { $0.longest } }
 
-    /// Waits until every worker was acknowledged since the mark.
+    /// Waits until every worker has received an acknowledgement since `mark`.
     func everybodyWasHeard() async {
         await withCheckedContinuation { continuation in
             let isDone = state.withLock { state in
@@ -65,7 +66,7 @@ final class ShardSilence: Sendable {
 }
 
 extension Duration {
-    /// Whole milliseconds, for people.
+    /// The duration formatted as whole milliseconds.
     var inMilliseconds: String {
         "\(self / .milliseconds(1) as Double)".prefix { $0 != "." } + " ms"
     }

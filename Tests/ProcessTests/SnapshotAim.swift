@@ -1,7 +1,8 @@
 import Glibc
 import ProcessSupport
 
-/// Kills a node at a step of a snapshot's way into its store, by what appears in the store's directory.
+/// Kills a node at a chosen step of a snapshot installation, detected by watching the store's
+/// directory.
 final class SnapshotAim: Sendable {
     enum Step: String, CaseIterable {
         case transfer = "while it came in"
@@ -9,8 +10,8 @@ final class SnapshotAim: Sendable {
         case swap = "when the old store's log had been removed"
         case installed = "when it was in the store's place"
 
-        /// What a file is called that shows that the kill was not too late; nil where the next step may follow at
-        /// once.
+        /// Part of the name of a leftover file that proves the kill was in time. Nil if the next
+        /// step may follow immediately.
         var leaves: String? {
             switch self {
             case .transfer: ".incoming."
@@ -29,7 +30,7 @@ final class SnapshotAim: Sendable {
             }
         }
 
-        /// A shard's own file, not a copy of it.
+        /// Returns whether the file belongs to a shard's live store rather than a copy.
         private static func isStore(_ name: String, suffix: String) -> Bool {
             guard name.hasPrefix("shard-"), name.hasSuffix(suffix) else { return false }
             return !name.dropLast(suffix.count).contains(".")
@@ -44,10 +45,11 @@ final class SnapshotAim: Sendable {
 
     private let state = Locked(State())
 
-    /// Snapshots that took a store's place so far.
+    /// The number of snapshots installed so far.
     var installed: Int { state.withLock { $0.installed } }
 
-    /// Kills the node as soon as the step begins; of the transfer, after so many pieces of a file.
+    /// Kills the node as soon as `step` begins. For the transfer step, first waits for `pieces`
+    /// chunks.
     func shoot(_ node: NodeProcess, at step: Step, pieces: Int = 0) {
         state.withLock { state in
             state.target = (node, step, pieces)
@@ -55,7 +57,7 @@ final class SnapshotAim: Sendable {
         }
     }
 
-    /// Something happened in the directory.
+    /// Handles an event in the store's directory.
     func saw(_ event: DirectoryWatch.Event) {
         state.withLock { state in
             if Step.installed.begins(with: event) { state.installed += 1 }

@@ -5,27 +5,30 @@ import Glibc
 import ProcessSupport
 import Testing
 
-/// Goal: a follower that was held back until only a snapshot helps comes back, under load, though it is killed while
-/// the snapshot comes in and while it is installed; then its rows are the others'.
-/// Method: SIGSTOP until the others have cut their logs; the kills are aimed by what appears in the follower's
-/// directory. At all kills after the first, what it had not synced is thrown away.
+/// Goal: a follower that needs a snapshot catches up under load, even if it is killed during
+/// transfer and installation. Its rows then match the other replicas.
+/// Method: pause the follower with SIGSTOP until the others have compacted their logs. Time the
+/// kills by watching its directory. Every kill after the first also discards unsynced data.
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct SnapshotCrashTests {
     static let shards = 2
-    /// A log so short that a follower needs a snapshot soon: some five comments are kept for each group.
+    /// Retains only about five comments per group in the log, so that a follower soon needs a
+    /// snapshot.
     static let arguments = [
         "--shards", "\(shards)", "--checkpoint-entries", "32", "--retained-log-bytes", "65536",
         "--log-segment-bytes", "1048576",
     ]
-    /// Comments so large that a snapshot comes in several pieces.
+    /// Uses large comments, so that a snapshot is sent in several chunks.
     static let size = CommentLoad.Size(workers: 64, evenlyOver: shards, textBytes: 4_000)
-    /// Comments before the first hold: some megabytes in each store.
+    /// The number of comments written before the first pause. They put a few megabytes in each
+    /// store.
     static let commentsBefore = 600
-    /// Entries that the others' checkpoints must be ahead: several times what is kept for a follower.
+    /// How many entries the other nodes' checkpoints must be ahead. This is several times the log
+    /// retained for a follower.
     static let entriesAhead: UInt64 = 64
-    /// Pieces of a snapshot that come in before the kill, at most; it has more.
+    /// The maximum number of snapshot chunks received before the kill. A full snapshot has more.
     static let piecesMax = 6
-    /// Times that each step of a snapshot's way is cut.
+    /// The number of kills at each step of the installation.
     static let rounds = TestSize.number("CASECLUSTER_SNAPSHOT_KILLS", else: 1)
 
     @Test(arguments: [TestSize.seed])
@@ -56,7 +59,7 @@ struct SnapshotCrashTests {
     }
 }
 
-/// A cluster under load, and its follower.
+/// A cluster under load and the follower being tested.
 private final class Scene {
     let nodes: ThreeNodes
     let token: String
@@ -98,11 +101,12 @@ private final class Scene {
 
     deinit { watch.stop() }
 
-    /// Holds the follower back until it needs a snapshot, lets it go, and kills it while that comes in.
+    /// Pauses the follower until it needs a snapshot, resumes it, and kills it during the transfer.
     func killInTransfer() async throws {
         let node = try nodes.node(follower)
         node.signal(SIGSTOP)
-        // What was on its way to it may still reach it: from here on nothing more goes there.
+        // Messages in flight may still reach the follower. Wait until the others consider it down
+        // and stop sending.
         for other in others {
             while try await nodes.status(askedAt: other, token).nodes[follower].alive {
                 await load.advance(by: 10)
@@ -138,7 +142,8 @@ private final class Scene {
         kills.append("\(step.rawValue): \(left.isEmpty ? "-" : left.joined(separator: ", "))")
     }
 
-    /// Starts the dead follower, and waits, under load, until it has what the others had then.
+    /// Restarts the follower and waits, under load, until it reaches the index that the others had
+    /// at its restart.
     func comeBack() async throws {
         try await leaveItBehind()
         losesUnsynced.withLock { $0 = false }
@@ -147,11 +152,12 @@ private final class Scene {
         let there = try await shards(others[0]).map(\.appliedIndex)
         while !zip(try await shards(follower).map(\.appliedIndex), there).allSatisfy({ $0 >= $1 }) {
         }
-        // The watch counts on a thread of its own; without a snapshot this ends with the suite's limit.
+        // The directory watch counts on its own thread. If no snapshot is installed, the suite's
+        // time limit ends this loop.
         while aim.installed <= before { await Task.yield() }
     }
 
-    /// Waits until the others have cut their logs far ahead of what the follower has.
+    /// Waits until the other nodes have compacted their logs far beyond the follower's last entry.
     private func leaveItBehind() async throws {
         let there = try await shards(others[0]).map(\.commitIndex)
         for other in others {

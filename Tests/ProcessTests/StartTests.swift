@@ -5,9 +5,10 @@ import Glibc
 import ProcessSupport
 import Testing
 
-/// Goal: a node starts with nothing said, stops cleanly when asked, and refuses by name what it can't
-/// use, without touching it.
-/// Method: the program itself, with its exit code, its words and the directory before and after.
+/// Goal: a node starts without options and stops cleanly. It rejects unusable data with a specific
+/// error and leaves that data unchanged.
+/// Method: run the real program, check its exit code and output, and compare the directory before
+/// and after.
 @Suite(.serialized, .timeLimit(.minutes(2)))
 struct StartTests {
     static let configurationCode: Int32 = 78
@@ -16,7 +17,7 @@ struct StartTests {
 
     @Test func noFlagsMakeAWholeClusterOnLoopback() async throws {
         let directory = try TemporaryDirectory()
-        // Other tests and programs may have the default port; then this one thing is said.
+        // Override the port only if another test or program is using the default.
         let isDefaultFree = isFree(port: 7_400)
         let port = isDefaultFree ? 7_400 : freePort()
         let output = Pipe()
@@ -37,7 +38,7 @@ struct StartTests {
         #expect(words.first == "casenode listens on 127.0.0.1:\(port), TLS", "\(words)")
         let data = directory.path + "/casenode-data"
         let tokenPath = data + "/admin.token"
-        // The second line says where the token stands, as seen from where it was started.
+        // The second line gives the token's path, relative to the working directory.
         #expect(words.last == "admin token: ./casenode-data/admin.token", "\(words)")
         let mode = try FileManager.default.attributesOfItem(atPath: tokenPath)[.posixPermissions]
         #expect(mode as? Int == 0o600)
@@ -55,7 +56,7 @@ struct StartTests {
         let status = try await client.clusterStatus()
         #expect(status.shardCount == 16 && status.nodes.count == 1)
         #expect(try await client.put(TeamEntry.with { $0.name = "first" }) > 0)
-        // Who speaks plain text to it, or does not know its authority, gets nothing.
+        // A client that uses plaintext or does not trust the node's CA cannot connect.
         let plain = try CaseClient(
             CaseClientConfiguration(endpoints: [endpoint], token: token, retry: .none)
         )
@@ -143,7 +144,7 @@ struct StartTests {
         )
     }
 
-    /// Starts what must be refused, and must be left as it was.
+    /// Checks that the node refuses to start on this directory and leaves it unchanged.
     private func refuse(_ data: String, _ words: String) async throws {
         let before = try FileTree(data)
         let outcome = try await start(data)
@@ -181,7 +182,7 @@ struct StartTests {
         try await refuse(options.dataDirectory, "has no format")
         try rewrite("casecluster data directory", "somebody's directory")
         try await refuse(options.dataDirectory, "holds unrelated files")
-        // Another cluster's identity: the log says that it is not its own.
+        // With another cluster's ID in the identity file, the node rejects the log.
         let line = try #require(text.split(separator: "\n").first { $0.hasPrefix("cluster ") })
         try rewrite(String(line), "cluster 00112233445566778899aabbccddeeff")
         let before = try FileTree(options.dataDirectory)
@@ -189,7 +190,7 @@ struct StartTests {
         #expect(outcome.status == Self.configurationCode, "\(outcome)")
         #expect(outcome.errors.contains("is not this node's log"), "\(outcome)")
         #expect(before.changes(to: try FileTree(options.dataDirectory)) == [])
-        // The control: its own identity again.
+        // Control: the node starts once its identity is restored.
         try Data(text.utf8).write(to: URL(filePath: identity))
         #expect(await (try NodeProcess.start(options)).stop() == 0)
     }
@@ -207,7 +208,7 @@ struct StartTests {
         #expect(second.errors.contains("in use by another casenode"), "\(second)")
         let client = try node.client(token: try node.adminToken)
         #expect(try await client.clusterStatus().shardCount == 1)
-        // A port in use is not the configuration's fault; the message says which.
+        // A port in use is not a configuration error. The message names the port.
         let third = try await start(directory.path + "/other", port: options.port)
         #expect(third.status == 1, "\(third)")
         #expect(third.errors.contains("127.0.0.1:\(options.port)"), "\(third)")
@@ -216,8 +217,8 @@ struct StartTests {
 
     // MARK: Configuration
 
-    /// A host that is no loopback address is refused with its name: that shows which source won,
-    /// without a node.
+    /// A non-loopback host is rejected with an error that names it. This shows which source took
+    /// precedence without running a node.
     @Test func flagsWinOverTheEnvironmentOverTheFile() async throws {
         let directory = try TemporaryDirectory()
         let yaml = directory.path + "/node.yaml"
@@ -306,7 +307,7 @@ struct StartTests {
     @Test func helpNamesEveryOptionWithItsDefault() async throws {
         let outcome = try await Command.run("casenode", ["--help"])
         #expect(outcome.status == 0)
-        // The page is wrapped to its width.
+        // Normalize whitespace, because the help text is line-wrapped.
         let words = outcome.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         #expect(NodeOption.all.count > 10)
         for option in NodeOption.all {

@@ -4,14 +4,15 @@ import Glibc
 import ProcessSupport
 import Testing
 
-/// What the other suites here stand on.
+/// Tests the helpers that the other process tests rely on.
 @Suite(.timeLimit(.minutes(1)))
 struct SupportTests {
     @Test func aChildEndsWithItsCodeOrItsSignal() async throws {
         let shell = { (words: String) in ChildProcess.Options("sh", ["-c", words]) }
         #expect(try ChildProcess.run(shell("exit 7")) == 7)
         #expect(try ChildProcess.run(shell("kill -TERM $$")) == -SIGTERM)
-        // Itself, not by a shell, whose child would live on and keep this process' output open.
+        // Start `sleep` directly. A shell's child would survive the kill and keep this process's
+        // output open.
         let sleeper = try ChildProcess.start(.init("sleep", ["1000"]))
         #expect(sleeper.isRunning)
         sleeper.signal(SIGKILL)
@@ -23,7 +24,8 @@ struct SupportTests {
         }
     }
 
-    /// A pipe that another child inherited would not end with the child that writes to it.
+    /// Children must not inherit other descriptors. An inherited pipe would stay open after its
+    /// writer exits.
     @Test func aChildHasItsThreeDescriptorsAndItsFolder() async throws {
         let directory = try TemporaryDirectory()
         let pipe = Pipe()
@@ -37,15 +39,14 @@ struct SupportTests {
         #expect(await child.end() == 0)
         let lines = String(decoding: said, as: UTF8.self).split(separator: "\n")
         #expect(lines.first?.hasSuffix(directory.path) == true)
-        // The fourth is that of the folder which `ls` reads.
+        // Descriptor 3 is the directory that `ls` is reading.
         #expect(lines.dropFirst() == ["0", "1", "2", "3"])
         other.signal(SIGKILL)
         #expect(await other.end() == -SIGKILL)
     }
 
-    /// A process that was killed leaves what libfaketime keeps for it, by its number; a later process of that
-    /// number must start all the same.
-    /// The shell leaves it, and becomes the program.
+    /// A killed process leaves a libfaketime semaphore named after its PID. A later process with
+    /// the same PID must still start. The shell creates such a leftover and then execs the program.
     @Test func aClockStandsWhereAProcessOfTheSameNumberDied() async throws {
         let clock = try FakeClock(startingAt: Self.start)
         let left = "/dev/shm/sem.faketime_sem_"
@@ -57,8 +58,8 @@ struct SupportTests {
         #expect(shown.map { abs(($0 - Self.start).milliseconds) < 60_000 } == true)
     }
 
-    /// A program whose allocator looks at the clock, as release builds' does, before libfaketime knows what to
-    /// answer, starts all the same.
+    /// A program must start even if its allocator reads the clock before libfaketime is
+    /// initialized, as jemalloc does in release builds.
     @Test func aClockStandsUnderAnAllocatorThatLooksAtIt() async throws {
         let allocators = try FileManager.default.contentsOfDirectory(atPath: "/usr/lib")
             .map { "/usr/lib/\($0)/libjemalloc.so.2" }
@@ -76,7 +77,8 @@ struct SupportTests {
 
     private static let start = Timestamp(millisecondsSince1970: 1_773_000_000_000)
 
-    /// What a shell's program says of the time, in seconds; `$LIBRARIES` is what it is to load first.
+    /// Runs a shell command that prints the time in seconds. `$LIBRARIES` holds the libraries to
+    /// preload.
     private func time(
         under clock: FakeClock,
         shell words: String

@@ -3,7 +3,7 @@ import Foundation
 import ProcessSupport
 import Testing
 
-/// What somebody at the terminal meets: the program itself, with its exit code and its words.
+/// Tests the exit codes and output of the real command-line program.
 @Suite(.serialized, .timeLimit(.minutes(2))) struct TerminalTests {
     private let directory: TemporaryDirectory
     private let options: NodeProcess.Options
@@ -36,13 +36,14 @@ import Testing
         )
     }
 
-    /// The first command of a new cluster may come before its node does; every other says at once that nobody is there.
+    /// The first command for a new cluster can wait for the node to start. Other commands fail
+    /// immediately if no node is running.
     @Test func theFirstCommandWaitsAndOthersSayAtOnce() async throws {
         let clock = ContinuousClock()
         let begin = clock.now
         let early = try await casectl("case", "list", "--plaintext", without: "CASECTL_TOKEN_FILE")
         #expect(early.status == 69 && early.errors.contains("is a node running"), "\(early)")
-        // Under a second, and as long again for a busy machine.
+        // Allow one second, plus another for a busy machine.
         #expect(clock.now - begin < .seconds(2))
         async let waiting = casectl("cluster", "status", "--wait", "30s")
         let node = try await NodeProcess.start(options)
@@ -53,7 +54,7 @@ import Testing
         #expect(await node.stop() == 0)
     }
 
-    /// Goal: no entry is replaced by accident, and a change changes what was asked for alone.
+    /// Goal: `add` never replaces an existing entry, and `set` changes only the given fields.
     @Test func addAddsAndSetSets() async throws {
         let node = try await NodeProcess.start(options)
         for (add, again, set, change) in [

@@ -1,9 +1,9 @@
 import Foundation
 
-/// How much a test does: what every run can afford, or what a variable of the environment asks for.
-/// `Deploy/test` lists the variables.
+/// Test sizes, with small defaults that environment variables can override. `Deploy/test` lists the
+/// variables.
 enum TestSize {
-    /// The variable's number, which must be one and positive; `usual` where it is not set.
+    /// Returns the variable's value, which must be a positive integer, or `usual` if it is unset.
     static func number(_ variable: String, else usual: Int) -> Int {
         guard let text = ProcessInfo.processInfo.environment[variable] else { return usual }
         guard let number = Int(text), number > 0 else {
@@ -12,11 +12,11 @@ enum TestSize {
         return number
     }
 
-    /// The same where nothing is asked for unless the variable is set.
+    /// Returns the variable's value, or nil if it is unset.
     static func number(_ variable: String) -> Int? {
         ProcessInfo.processInfo.environment[variable].map { _ in number(variable, else: 0) }
     }
 
-    /// Seeds of what is drawn: `CASECLUSTER_SEED` repeats a run.
+    /// The random seed. Set `CASECLUSTER_SEED` to reproduce a run.
     static let seed = UInt64(number("CASECLUSTER_SEED", else: 1))
 }

@@ -4,28 +4,29 @@ import Foundation
 import ProcessSupport
 import Testing
 
-/// Goal: whatever was acknowledged is there once and in order, on all three nodes, however nodes die; and each
-/// shard answers again within the bar.
-/// Method: more than 64 workers with a comment in flight each, evenly over the shards; `kill -9`; at the end every
-/// case is read, and the rows of all replicas are compared.
+/// Goal: despite crashes, every acknowledged write is stored once and in order on all three nodes,
+/// and each shard recovers within the time limit.
+/// Method: more than 64 workers, spread evenly over the shards, each keep one comment in flight
+/// while nodes get `kill -9`. Finally, read every case and compare the rows of all replicas.
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct ThreeNodeKillTests {
     static let shards = 16
-    /// More than 64, so that 64 are in flight though some have just been answered.
+    /// More than 64 workers keep 64 requests in flight, even when some have just completed.
     static let workers = 80
     static let inFlightMin = 64
     static let arguments = [
         "--log-segment-bytes", "1048576", "--checkpoint-entries", "256", "--shards", "\(shards)",
     ]
-    /// Kills of single nodes, and of all three at once.
+    /// The number of kills of a single node and, below, of all three nodes together.
     static let kills = TestSize.number("CASECLUSTER_KILLS", else: 5)
     static let killsOfAll = TestSize.number("CASECLUSTER_KILLS_OF_ALL", else: 2)
-    /// The bar for each shard, for a machine that does nothing else and a release build; else only printed.
+    /// The maximum time a shard may be unavailable. Set it only for a release build on an idle
+    /// machine. If unset, the time is only printed.
     static let silenceMax = TestSize.number("CASECLUSTER_SILENCE_MS").map {
         Duration.milliseconds($0)
     }
 
-    /// Whom a kill is aimed at.
+    /// The role of the node to kill.
     enum Role: String, CaseIterable {
         case leaderOfMost = "leader of most shards"
         case follower = "follower"
@@ -135,12 +136,12 @@ struct ThreeNodeKillTests {
     }
 }
 
-/// What the kills of one test did to each shard.
+/// Records how long each shard was unavailable after the kills of one test.
 struct SilenceReport {
     private var byShard: [Duration]
     private var byRole: [(role: ThreeNodeKillTests.Role, silences: [Duration])] = []
     private(set) var inFlightLeast = Int.max
-    /// Of the nodes that were killed in mid start.
+    /// The number of nodes killed during startup that had not begun to listen.
     var diedBeforeListening = 0
 
     init(shards: Int) { byShard = Array(repeating: .zero, count: shards) }

@@ -3,7 +3,7 @@ import ClusterPrimitives
 import Foundation
 import Testing
 
-/// Three real nodes: what one of them was told, all of them know, whoever dies.
+/// Tests that a write to any of three real nodes is visible on all of them, even if a node crashes.
 @Suite(.serialized, .timeLimit(.minutes(5)))
 struct ThreeNodeTests {
     @Test func everyNodeTakesEveryCall() async throws {
@@ -13,7 +13,7 @@ struct ThreeNodeTests {
         let secret = try await nodes.supervisor(clients[0])
         let readers = try (0..<3).map { try nodes.client(token: secret, first: $0, alone: true) }
         for (index, client) in clients.enumerated() {
-            // A name that another node has just been told of, at once.
+            // A user added through one node can be used immediately through another.
             let name = "agent-\(index)"
             var agent = Principal()
             agent.name = name
@@ -32,7 +32,7 @@ struct ThreeNodeTests {
             }
             _ = try await other.execute(.assignToMe, on: receipt.caseID)
             #expect(try await readers[index].get(receipt.caseID).owner == name)
-            // One key, three nodes: one case.
+            // The same idempotency key sent to three nodes creates only one case.
             let key = CaseCallOptions(idempotencyKey: "same-\(index)")
             var again: Set<String> = []
             for reader in readers {

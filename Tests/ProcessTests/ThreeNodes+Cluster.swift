@@ -1,9 +1,9 @@
 import CaseClient
 import ShardRuntime
 
-/// What tests ask a cluster, and tell it.
+/// Cluster queries and setup helpers for tests.
 extension ThreeNodes {
-    /// Adds somebody of the default team, and gives a client with their token.
+    /// Adds a user to the default team and returns a client with their token.
     func staff(
         _ name: String,
         _ role: PrincipalRole,
@@ -17,7 +17,7 @@ extension ThreeNodes {
         return try client(token: try await admin.issueToken(for: name).secret)
     }
 
-    /// Adds a supervisor, who may create and read, and gives its token.
+    /// Adds a supervisor, who may create and read cases, and returns their token.
     func supervisor(_ admin: CaseClient) async throws -> String {
         var sam = Principal()
         sam.name = "sam"
@@ -27,7 +27,7 @@ extension ThreeNodes {
         return try await admin.issueToken(for: "sam").secret
     }
 
-    /// What the node at an index says of the cluster.
+    /// Returns the cluster status reported by the node at `index`.
     func status(askedAt index: Int, _ token: String) async throws -> ClusterStatus {
         let client = try client(token: token, first: index, alone: true)
         let status = try await client.clusterStatus()
@@ -35,14 +35,14 @@ extension ThreeNodes {
         return status
     }
 
-    /// Who plays which part, by index.
+    /// The index of the node that has each role.
     struct Parts {
         let leaderOfMost: Int
         let leaderOfFewest: Int
         let coordinator: Int
     }
 
-    /// The parts, as the node at an index knows.
+    /// Returns the nodes' roles as reported by the node at `index`.
     func parts(askedAt index: Int, _ token: String) async throws -> Parts {
         let status = try await status(askedAt: index, token)
         var led = [0, 0, 0]
@@ -50,7 +50,7 @@ extension ThreeNodes {
             led[Int(group.leader) - 1] += 1
         }
         let coordinator = max(0, Int(status.coordinator) - 1)
-        // Where all lead as many, whoever does not coordinate is the follower.
+        // On a tie, choose a node other than the coordinator as the follower.
         let byLed = Self.indices.sorted {
             (led[$0], $0 == coordinator ? 1 : 0) < (led[$1], $1 == coordinator ? 1 : 0)
         }
@@ -61,7 +61,7 @@ extension ThreeNodes {
         )
     }
 
-    /// Waits until all replicas have applied the same, and gives their checksums by node.
+    /// Waits until all replicas have the same applied index, and returns their checksums by node.
     func checksums(_ token: String) async throws -> [[ShardChecksum]] {
         while true {
             var found: [[ShardChecksum]] = []
@@ -75,7 +75,8 @@ extension ThreeNodes {
         }
     }
 
-    /// Waits until all replicas have applied the same, and says whether their rows are the same.
+    /// Waits until all replicas have the same applied index, and returns whether their rows are
+    /// equal.
     func areReplicasEqual(_ token: String) async throws -> Bool {
         let checksums = try await checksums(token).map { $0.map(\.checksum) }
         return checksums.allSatisfy { $0 == checksums[0] }
@@ -83,7 +84,8 @@ extension ThreeNodes {
 }
 
 extension ThreeNodes {
-    /// A load of comments by clients that ask all three nodes; it waits at its gate.
+    /// Prepares a comment workload that uses all three nodes. It sends nothing until its gate is
+    /// opened.
     func load(_ size: CommentLoad.Size) async throws -> CommentLoad {
         try await CommentLoad.prepare(admin: try client(token: adminToken), size) { token in
             try client(token: token)

@@ -6,7 +6,7 @@ import ProcessSupport
 
 /// Three real nodes of one cluster on loopback.
 final class ThreeNodes: Sendable {
-    /// What a start adds to a node's environment, by its data directory.
+    /// Returns extra environment variables for starting the node with this data directory.
     typealias Environment = @Sendable (_ dataDirectory: String) throws -> [String: String]
 
     static let indices = 0..<3
@@ -15,7 +15,7 @@ final class ThreeNodes: Sendable {
     private let environment: Environment
     private let running: Locked<[NodeProcess?]>
 
-    /// Starts all three: none of them listens before a quorum of them is there.
+    /// Starts all three nodes together, because none listens until a quorum is running.
     static func start(
         arguments: [String] = [],
         environment: @escaping Environment = { _ in [:] }
@@ -42,7 +42,7 @@ final class ThreeNodes: Sendable {
 
     // MARK: Starts and ends
 
-    /// Starts the node at an index (its id is one more) and does not wait for it.
+    /// Starts the node at `index` without waiting for it. Its node ID is `index + 1`.
     func begin(_ index: Int) throws {
         var options = options[index]
         try FileManager.default.createDirectory(
@@ -73,7 +73,6 @@ final class ThreeNodes: Sendable {
         }
     }
 
-    /// Whether the node at an index runs.
     func isRunning(_ index: Int) -> Bool { running.withLock { $0[index] != nil } }
 
     func node(_ index: Int) throws -> NodeProcess {
@@ -83,13 +82,13 @@ final class ThreeNodes: Sendable {
 
     struct NotRunning: Error { let index: Int }
 
-    /// `kill -9`.
+    /// Kills the node with SIGKILL.
     func kill(_ index: Int) async throws {
         try await node(index).kill()
         running.withLock { $0[index] = nil }
     }
 
-    /// `kill -9` of all that run, at once.
+    /// Kills all running nodes simultaneously with SIGKILL.
     func killAll() async {
         let all = running.withLock { running in
             defer { running = [nil, nil, nil] }
@@ -99,21 +98,21 @@ final class ThreeNodes: Sendable {
         for node in all { _ = await node.exit() }
     }
 
-    /// Waits for the end of a node that somebody else kills.
+    /// Waits for the exit of a node that other code kills.
     func awaitEnd(_ index: Int) async throws -> Int32 {
         let status = try await node(index).exit()
         running.withLock { $0[index] = nil }
         return status
     }
 
-    /// Stops a node in peace.
+    /// Stops a node gracefully.
     func stop(_ index: Int) async throws -> Int32 {
         let status = try await node(index).stop()
         running.withLock { $0[index] = nil }
         return status
     }
 
-    /// Ends what runs.
+    /// Stops all running nodes and returns their exit codes.
     func stopAll() async throws -> [Int32] {
         var statuses: [Int32] = []
         for index in Self.indices where isRunning(index) { statuses.append(try await stop(index)) }
@@ -122,7 +121,7 @@ final class ThreeNodes: Sendable {
 
     // MARK: Clients
 
-    /// The first admin's token, which the founding node has.
+    /// The first admin's token, stored by the node that bootstrapped the cluster.
     var adminToken: String {
         get throws {
             let paths = options.map { $0.dataDirectory + "/admin.token" }
@@ -135,7 +134,8 @@ final class ThreeNodes: Sendable {
 
     struct TokenFiles: Error { let paths: [String] }
 
-    /// A client of all three that begins with one of them, or of that one alone.
+    /// Returns a client that contacts the node at index `first` first, or only that node if `alone`
+    /// is true.
     func client(
         token: String,
         first: Int = 0,

@@ -4,26 +4,28 @@ import Foundation
 import ProcessSupport
 import Testing
 
-/// The coordinator's timers on three real nodes, one of which dies at the wrong moment.
+/// Tests the coordinator's timers on three real nodes, one of which is killed during a sweep.
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct TimerTests {
-    /// Cases that fall due at once.
+    /// The number of cases that become due together.
     private static let dueCases = TestSize.number("CASECLUSTER_DUE_CASES", else: 2_000)
-    /// Sweeping takes a moment, and a busy machine may look too late: then all is done once more, with new nodes.
+    /// A sweep is short, so the kill may come too late on a busy machine. The test then retries
+    /// with new nodes, up to this many attempts.
     private static let attemptsMax = 5
     /// 2026-03-08 20:00 UTC.
     private static let begin = Timestamp(millisecondsSince1970: 1_773_000_000_000)
 
-    /// Goal: of many cases that fall due together, each is closed exactly once and none early, although the
-    /// coordinator's node is killed when between a tenth and nine tenths of them are closed. The window is the
-    /// default, seven days.
-    /// Method: all three nodes are down until the last of them is due.
+    /// Goal: many cases that become due together are each closed exactly once and not early,
+    /// although the coordinator is killed when 10% to 90% are closed. The reopen window is the
+    /// default of seven days.
+    /// Method: keep all three nodes down until the last case is due.
     @Test func aKilledCoordinatorClosesEachOnce() async throws {
         for _ in 0..<Self.attemptsMax where try await killsInTime() { return }
         Issue.record("each kill came too late to prove anything")
     }
 
-    /// - Returns: whether the coordinator was killed between the two marks; all else is demanded either way.
+    /// - Returns: whether the coordinator was killed while 10% to 90% of the cases were closed. All
+    ///   other checks apply either way.
     private func killsInTime() async throws -> Bool {
         let clock = try FakeClock(startingAt: Self.begin)
         let nodes = try await ThreeNodes.start { _ in try clock.environment() }
@@ -59,12 +61,13 @@ struct TimerTests {
         }
         #expect(try await nodes.areReplicasEqual(token))
         #expect(try await nodes.stopAll() == [0, 0, 0])
-        // What shards had been told already they go on with, so that the count after the kill may be higher.
+        // Use the count before the kill. Shards finish the sweeps they already received, so the
+        // later count may be higher.
         return atKill.lowerBound <= Self.dueCases * 9 / 10
     }
 
-    /// Writes comments one after the other until something else is done.
-    /// - Returns: how many, and how long that took.
+    /// Writes comments sequentially until `isDone` returns.
+    /// - Returns: the number of comments and the elapsed time.
     private func writeAlong(
         _ client: CaseClient,
         until isDone: (CaseClient) async throws -> Void
@@ -126,8 +129,8 @@ struct TimerTests {
         }
     }
 
-    /// Kills the node of the coordinator while between a tenth and nine tenths are closed.
-    /// - Returns: how many were closed just before, and when the node had ended.
+    /// Kills the coordinator's node while 10% to 90% of the cases are closed.
+    /// - Returns: the number of closed cases just before and just after the kill.
     private func killCoordinatorAmid(
         _ nodes: ThreeNodes,
         _ token: String

@@ -4,7 +4,8 @@ import ProcessSupport
 import ShardRuntime
 import Testing
 
-/// Goal: `casectl cluster top` shows three real nodes as they are, live in a terminal and as samples elsewhere.
+/// Goal: `casectl cluster top` shows the state of three real nodes, as a live view in a terminal
+/// and as printed samples otherwise.
 @Suite(.serialized, .timeLimit(.minutes(3)))
 struct TopTests {
     private struct Sample: Decodable {
@@ -26,14 +27,14 @@ struct TopTests {
         let nodes: [Node]
         let groups: [Group]
 
-        /// Each group's leader was one while it was asked.
+        /// Whether every group had a node that reported itself as leader in this sample.
         var hasEveryLeader: Bool {
             nodes.reduce(0) { $0 + $1.leads } == groups.count
                 && groups.allSatisfy { $0.leader != nil && $0.lag_entries != nil }
         }
     }
 
-    /// What `Python/terminal.py` prints.
+    /// The output of `Python/terminal.py`.
     private struct Seen: Decodable {
         let status: Int32
         let wasShown: Bool
@@ -68,7 +69,7 @@ struct TopTests {
         let running = Task { await load.run() }
         await load.advance(by: 50)
         var samples: [Sample] = []
-        // Who leads may change while the nodes are asked one after the other.
+        // Retry, because leadership may change while the nodes are queried in turn.
         repeat {
             let shown = try await top(
                 nodes,
@@ -97,7 +98,7 @@ struct TopTests {
         }
         load.stop()
         await running.value
-        // A node that is gone is shown as one.
+        // A killed node is shown as not responding.
         try await nodes.kill(2)
         let rest = try await top(nodes, "--once", "--interval", "100ms")
         #expect(rest.status == 0, "\(rest.errors)")

@@ -6,41 +6,41 @@ import NIOPosix
 import SwiftProtobuf
 import Synchronization
 
-/// One call whose head and body are given as they go onto the wire: says what no client library would.
+/// A call with raw headers and a raw body, for requests that no client library would send.
 struct WireCall: Sendable {
     var path: String
     var token: String?
-    /// Replaces fields of the head; nil removes one.
+    /// Header overrides. A nil value removes the header.
     var head: [String: String?] = [:]
-    /// The body, frames and all.
+    /// The body, including the gRPC framing.
     var body: [UInt8]
-    /// The body's end is said.
+    /// Whether END_STREAM is sent after the body.
     var hasEnd = true
 
-    /// A proper call of one message.
+    /// Creates a valid call with one message.
     init(_ path: String, _ message: some Message, token: String? = nil) throws {
         self.init(path, bytes: try message.serializedBytes(), token: token)
     }
 
-    /// A proper call of one message that may be anything.
+    /// Creates a correctly framed call whose message is arbitrary bytes.
     init(_ path: String, bytes: [UInt8], token: String? = nil) {
         self.path = path
         self.token = token
         body = Self.frame(bytes)
     }
 
-    /// A message as gRPC frames it.
+    /// Adds the gRPC length prefix to a message.
     static func frame(_ message: [UInt8], flag: UInt8 = 0, length: Int? = nil) -> [UInt8] {
         let length = UInt32(length ?? message.count)
         return [flag] + stride(from: 24, through: 0, by: -8).map { UInt8(length >> $0 & 0xFF) }
             + message
     }
 
-    /// What came back.
+    /// The server's response.
     struct Answer: Sendable, CustomStringConvertible {
         var fields: [String: String] = [:]
         var body: [UInt8] = []
-        /// How the stream ended where no trailers came.
+        /// Describes how the stream ended if no trailers arrived.
         var end = ""
 
         var code: Int? { fields["grpc-status"].flatMap { Int($0) } }
@@ -58,7 +58,7 @@ struct WireCall: Sendable {
         var description: String { "\(fields) \(body.count) bytes \(end)" }
     }
 
-    /// Makes the call on a connection of its own.
+    /// Makes the call on a new connection.
     func run(port: Int) async throws -> Answer {
         let loop = MultiThreadedEventLoopGroup.singleton.next()
         let promise = loop.makePromise(of: Answer.self)
@@ -85,7 +85,7 @@ struct WireCall: Sendable {
         if let token { fields["authorization"] = "Bearer \(token)" }
         fields.merge(head) { $1 }
         var headers = HTTP2Headers()
-        // Pseudo fields first, which the alphabet happens to do.
+        // Pseudo-headers must come first. Sorting achieves this, because ":" sorts before letters.
         for (name, value) in fields.sorted(by: { $0.key < $1.key }) {
             if let value { headers.append(name, value) }
         }
@@ -93,7 +93,7 @@ struct WireCall: Sendable {
     }
 }
 
-/// The exchange on its event loop.
+/// Sends one call and collects its response. Confined to its event loop.
 private final class WireExchange: HTTP2ConnectionDelegate, HTTP2StreamDelegate {
     private let call: WireCall
     private let promise: EventLoopPromise<WireCall.Answer>

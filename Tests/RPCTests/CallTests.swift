@@ -4,7 +4,7 @@ import NIOCore
 import RPC
 import Testing
 
-/// Calls of each kind, over each kind of connection.
+/// Tests each kind of call over each kind of connection.
 @Suite(.timeLimit(.minutes(2)))
 struct CallTests {
     @Test(arguments: Security.allCases)
@@ -60,7 +60,8 @@ struct CallTests {
         }
     }
 
-    /// Clients take 8 KiB of headers, mostly: a longer text would cost the caller the whole status.
+    /// Most clients accept only 8 KiB of headers, so a longer error message would make them lose
+    /// the whole status.
     @Test func aLongTextArrivesShortened() async throws {
         try await Harness.run { harness in
             let failed = await status { () throws(RPCStatus) in
@@ -97,7 +98,7 @@ struct CallTests {
     @Test(arguments: Security.allCases)
     func manyAtOnce(security: Security) async throws {
         try await Harness.run(security) { harness in
-            // More than the server lets open at once: the rest waits in the client.
+            // Exceed the server's limit on concurrent streams. The extra calls wait in the client.
             try await withThrowingTaskGroup(of: Void.self) { group in
                 for number in 0..<2_000 {
                     group.addTask {
@@ -150,7 +151,8 @@ struct CallTests {
         }
     }
 
-    /// Whatever the windows and marks are, many chats at once come through whole and in order.
+    /// Concurrent bidirectional streams deliver all messages in order, with any window sizes and
+    /// watermarks.
     @Test(arguments: UInt64(1)...12)
     func anyWindow(seed: UInt64) async throws {
         var random = SeededGenerator(seed: seed)
@@ -168,7 +170,7 @@ struct CallTests {
         }
         let server = limits()
         let client = limits()
-        // Small windows need a round trip for each few bytes.
+        // Use small messages with small windows, which need a round trip every few bytes.
         let bytesMax =
             switch min(server.0.streamWindowBytes, client.0.streamWindowBytes) {
             case 1: 50
@@ -217,12 +219,13 @@ struct CallTests {
         try await sending.value
     }
 
-    /// Cancelling, dropping and leaving a stream all reach the server.
+    /// The server is notified when the client cancels, drops or abandons a stream.
     @Test func serverHearsOfTheEnd() async throws {
         try await Harness.run { harness in
             let first = harness.client.stream(Echo.stuck)
             first.writer.write([1])
-            // The echo that comes later on the same connection shows that the call has begun.
+            // A later response on the same connection proves that the server has started the
+            // streaming call.
             _ = try await harness.client.unary(Echo.unary, [])
             first.cancel()
             await harness.echo.waitCancelled(1)
@@ -254,7 +257,7 @@ struct CallTests {
         }
     }
 
-    /// A reader whose Task is cancelled wakes up; the call itself goes on.
+    /// Cancelling a reader's task wakes the reader but does not end the call.
     @Test func cancelledReader() async throws {
         try await Harness.run { harness in
             let call = harness.client.stream(Echo.chat)
@@ -272,7 +275,7 @@ struct CallTests {
         }
     }
 
-    /// A server that is drained while calls hang cuts them when the time is over.
+    /// A draining server aborts unfinished calls when the drain timeout expires.
     @Test func drainCutsWhatHangs() async throws {
         try await Harness.run { harness in
             let hanging = Task {
@@ -292,7 +295,7 @@ struct CallTests {
             let call = harness.client.serverStream(Echo.flood, [])
             var messages = call.messages.makeAsyncIterator()
             for _ in 0..<500 { #expect(try await messages.next()?.count == 10_000) }
-            // The other streams of the connection go on meanwhile.
+            // Other streams on the connection keep working in the meantime.
             let reply = try await harness.client.unary(Echo.unary, [1])
             #expect(reply.message == [1])
             call.cancel()

@@ -4,7 +4,7 @@ import NIOPosix
 import RPC
 import Testing
 
-/// The client against servers that err, refuse, go away or say nothing.
+/// Tests the client against servers that misbehave, refuse calls, disconnect or stay silent.
 @Suite(.timeLimit(.minutes(1)))
 struct ClientTests {
     private func run(
@@ -50,7 +50,8 @@ struct ClientTests {
         }
     }
 
-    /// REFUSED_STREAM: not processed, so it is sent again by itself, a bounded number of times.
+    /// REFUSED_STREAM means that the call was not processed, so the client retries it a limited
+    /// number of times.
     @Test func refusedIsRetried() async throws {
         try await run { server, client in
             async let reply = reply(client)
@@ -72,7 +73,8 @@ struct ClientTests {
         }
     }
 
-    /// A connection that breaks after the request was sent: the outcome is unknown, no retry.
+    /// If the connection breaks after the request was sent, the outcome is unknown and the client
+    /// does not retry.
     @Test func lostIsNotRetried() async throws {
         try await run { server, client in
             async let reply = reply(client)
@@ -86,7 +88,8 @@ struct ClientTests {
         }
     }
 
-    /// What is above a GOAWAY's last id goes to a new connection; what is below is finished.
+    /// Calls above a GOAWAY's last stream ID are retried on a new connection. The other calls
+    /// complete on the old one.
     @Test func goAway() async throws {
         try await run { server, client in
             async let first = reply(client)
@@ -106,7 +109,7 @@ struct ClientTests {
         }
     }
 
-    /// More calls than streams: the rest waits, and none is lost.
+    /// Calls beyond the stream limit wait, and none is lost.
     @Test func streamLimit() async throws {
         try await run { server, client in
             let replies = Task {
@@ -165,7 +168,7 @@ struct ClientTests {
         }
     }
 
-    /// Responses that no server should give.
+    /// Tests the handling of invalid responses.
     @Test(
         arguments: [
             (
@@ -250,7 +253,7 @@ struct ClientTests {
         }
     }
 
-    /// A server that is gone without a word is found out by its silence.
+    /// Keepalive pings detect a server that disappears without closing the connection.
     @Test func keepalive() async throws {
         try await run({
             $0.http2.keepaliveInterval = .milliseconds(50)
@@ -270,7 +273,8 @@ struct ClientTests {
         }
     }
 
-    /// Nobody listens: calls fail at once, with the reason, and pauses grow.
+    /// If no server listens, calls fail immediately with the reason, and the reconnect backoff
+    /// grows.
     @Test func nobodyListens() async throws {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         let server = try await RawServer.listen(group: group)
@@ -296,7 +300,7 @@ struct ClientTests {
         try await group.shutdownGracefully()
     }
 
-    /// The server that is asked to trust must be the one that is meant.
+    /// The client rejects a certificate that does not match the server name.
     @Test(arguments: ["other.test", "127.0.0.2"])
     func wrongServerName(name: String) async throws {
         try await Harness.run(
@@ -314,7 +318,7 @@ struct ClientTests {
         }
     }
 
-    /// A server of another authority, and a client without a certificate.
+    /// Calls fail if the server's CA is untrusted or a required client certificate is missing.
     @Test func untrusted() async throws {
         let other = try Certificates()
         try await Harness.run(

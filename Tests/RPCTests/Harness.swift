@@ -78,14 +78,14 @@ struct Certificates {
     }
 }
 
-/// A server of the echo service and a client for it, on loops of their own.
+/// An echo server and its client, with their own event loops.
 struct Harness {
     let group: MultiThreadedEventLoopGroup
     let server: RPCServer
     let client: RPCClient
     let echo: Echo
 
-    /// Runs a test between start and a full stop; nothing outlives it.
+    /// Starts the server and client, runs `body`, and shuts everything down.
     static func run(
         _ security: Security = .plain,
         server adjustServer: (inout RPCServer.Configuration) -> Void = { _ in },
@@ -148,10 +148,11 @@ final class Echo: Sendable {
     static let push = "/test.Echo/Push"
     static let sum = "/test.Echo/Sum"
     static let stuck = "/test.Echo/Stuck"
-    /// For those who say `who: anna`; `who: later` is asked about elsewhere. Takes `gatedBytesMax`.
+    /// Requires authorization. The metadata `who: anna` is accepted immediately, and `who: later`
+    /// asynchronously. Messages are limited to `gatedBytesMax`.
     static let gated = "/test.Echo/Gated"
     static let gatedBytesMax = 100
-    /// Fails with more text than any client takes.
+    /// Fails with an error message longer than clients accept.
     static let talk = "/test.Echo/Talk"
 
     func router() -> RPCRouter {
@@ -192,7 +193,7 @@ final class Echo: Sendable {
             for index in 0..<(call.message.first ?? 0) { call.writer.write([index]) }
             call.writer.finish(metadata: ["counted": "yes"])
         }
-        // Writes for ever, as fast as it is let.
+        // Writes forever, as fast as backpressure allows.
         router.serverStream(Self.flood) { call in
             let piece = [UInt8](repeating: 7, count: 10_000)
             let task = Task {
@@ -200,7 +201,7 @@ final class Echo: Sendable {
             }
             call.context.onCancel { task.cancel() }
         }
-        // Writes on without a look at whether there is room: a little, or without end.
+        // Ignores backpressure and writes either 30 messages or an unlimited number.
         router.stream(Self.overrun) { call in
             let piece = [UInt8](repeating: 7, count: 10_000)
             call.messages.receive { inbound in
@@ -243,7 +244,7 @@ final class Echo: Sendable {
                 }
             }
         }
-        // Takes the call and reads nothing until it is cancelled.
+        // Accepts the call and reads nothing until it is cancelled.
         router.stream(Self.stuck) { call in
             call.context.onCancel {
                 self.cancelledCalls.increment()
@@ -263,16 +264,16 @@ final class Echo: Sendable {
         return router
     }
 
-    /// Waits until so many calls of `hold` have come.
+    /// Waits until `count` calls to `hold` have arrived.
     func waitHeld(_ count: Int) async { await heldCalls.reached(count) }
 
-    /// Waits until so many calls heard of their cancellation.
+    /// Waits until `count` handlers have been notified of cancellation.
     func waitCancelled(_ count: Int) async { await cancelledCalls.reached(count) }
 
-    /// Calls that are held now.
+    /// The number of calls currently held.
     var heldCount: Int { held.withLock { $0.count } }
 
-    /// Answers all held calls with their own messages.
+    /// Completes each held call by echoing its message.
     func releaseHeld() {
         let calls = held.withLock { held in
             defer { held = [] }
@@ -282,7 +283,7 @@ final class Echo: Sendable {
     }
 }
 
-/// The status that an operation fails with; nil if it does not.
+/// Returns the status that an operation throws, or nil if it succeeds.
 func status<Result>(
     _ operation: () async throws(RPCStatus) -> Result
 ) async -> RPCStatus? {
@@ -294,7 +295,7 @@ func status<Result>(
     }
 }
 
-/// A count that several tasks raise.
+/// A counter that several tasks can increment.
 final class Counter: Sendable {
     private struct State {
         var count = 0
@@ -316,7 +317,7 @@ final class Counter: Sendable {
         for waiter in woken { waiter.continuation.resume() }
     }
 
-    /// Waits until it has come so far.
+    /// Waits until the counter reaches `count`.
     func reached(_ count: Int) async {
         await withCheckedContinuation { continuation in
             let isThere = state.withLock { state in

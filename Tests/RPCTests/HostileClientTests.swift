@@ -4,7 +4,8 @@ import NIOCore
 import RPC
 import Testing
 
-/// Peers that err, or attack. Each test ends with a good call: the server goes on.
+/// Tests the server against faulty and malicious clients. Each test ends with a valid call to check
+/// that the server still works.
 @Suite(.timeLimit(.minutes(1)))
 struct HostileClientTests {
     private func run(
@@ -20,7 +21,7 @@ struct HostileClientTests {
         }
     }
 
-    /// What the protocol asks of a request's head, and how the lack of it is answered.
+    /// Tests the responses to missing and invalid request headers.
     @Test(
         arguments: [
             (["content-type": "text/plain"], [], ":status", "415"),
@@ -55,10 +56,12 @@ struct HostileClientTests {
         }
     }
 
-    /// A few bytes that unpack to sixty million: counted, not kept.
+    /// A small header block that decompresses to tens of megabytes is counted against the limit but
+    /// not stored.
     @Test func headerBomb() async throws {
         try await run { peer, _ in
-            // One long field goes into the table (0x40), and is then named by a byte each (0xbe).
+            // Add one long field to the HPACK table (0x40), then refer to it many times with one
+            // byte each (0xbe).
             let long = RawPeer.block([("bomb", String(repeating: "x", count: 3_900))]).dropFirst()
             let request = RawPeer.request(1, Echo.unary)
             let block =
@@ -71,7 +74,7 @@ struct HostileClientTests {
         }
     }
 
-    /// Bodies that are not one gRPC message.
+    /// Tests request bodies that are not exactly one valid gRPC message.
     @Test(
         arguments: [
             (RawPeer.message(1, [1], flag: 1), "13"),
@@ -93,7 +96,7 @@ struct HostileClientTests {
         }
     }
 
-    /// Not HTTP/2 at all.
+    /// The server closes connections that do not speak HTTP/2.
     @Test(arguments: [
         Array("GET / HTTP/1.1\r\nHost: test\r\n\r\n".utf8),
         [UInt8](repeating: 0, count: 100),
@@ -106,7 +109,8 @@ struct HostileClientTests {
         }
     }
 
-    /// Random bytes after a good start, whole or cut: no crash, and others are still served.
+    /// Randomly corrupted or truncated frames after a valid preface do not crash the server or
+    /// affect other clients.
     @Test(arguments: UInt64(1)...48)
     func noise(seed: UInt64) async throws {
         try await run { peer, _ in
@@ -122,7 +126,8 @@ struct HostileClientTests {
             }
             bytes.removeLast(Int.random(in: 0...100, using: &random))
             peer.send(bytes)
-            // A PING that is answered, or the end: either shows that everything was read.
+            // Either a PING acknowledgement or a closed connection shows that the server has
+            // processed the input.
             peer.send(RawPeer.frame(RawFrame.ping, Array("12345678".utf8)))
             let closing = peer.channel.eventLoop.scheduleTask(in: .milliseconds(300)) {
                 peer.channel.close(promise: nil)
@@ -135,7 +140,8 @@ struct HostileClientTests {
         }
     }
 
-    /// Streams opened and reset at once: handlers that still run bound what is started.
+    /// Rapid reset attack: the limit on abandoned handlers bounds the work started by streams that
+    /// are opened and immediately reset.
     @Test func rapidReset() async throws {
         try await run(server: { $0.http2.abandonedHandlersMax = 50 }) { peer, harness in
             var bytes = RawPeer.hello()
@@ -153,7 +159,8 @@ struct HostileClientTests {
         }
     }
 
-    /// Faults that make the *server* reset streams whose handlers go on: rapid reset in disguise.
+    /// A variant of rapid reset: the client provokes the *server* into resetting streams whose
+    /// handlers keep running.
     @Test func provokedResets() async throws {
         try await run(server: {
             $0.http2.sentResetsBurst = 40
@@ -163,7 +170,8 @@ struct HostileClientTests {
             for index in 0..<UInt32(400) {
                 let stream = index * 2 + 1
                 bytes += RawPeer.request(stream, Echo.hold) + RawPeer.message(stream, [1])
-                // A window above the protocol's limit: a stream error that the server must answer.
+                // A window above the protocol's limit is a stream error, so the server must reset
+                // the stream.
                 bytes += RawPeer.frame(
                     RawFrame.windowUpdate,
                     stream: stream,
@@ -178,8 +186,8 @@ struct HostileClientTests {
         }
     }
 
-    /// A caller whose calls all time out repeats them: their places are free at once, and what is refused above the
-    /// limit is not held against it.
+    /// A client whose calls all time out can retry them. Their stream slots are freed immediately,
+    /// and streams refused above the limit do not count as abuse.
     @Test func timeoutsCutNoConnection() async throws {
         try await run(server: { $0.http2.concurrentStreamsMax = 100 }) { peer, harness in
             peer.send(RawPeer.hello())
@@ -189,7 +197,7 @@ struct HostileClientTests {
                 stream += 1_000
                 for stream in streams {
                     peer.send(RawPeer.request(stream, Echo.hold) + RawPeer.message(stream, [1]))
-                    // As gRPC's own clients do, before there is an answer.
+                    // Standard gRPC clients also send a WINDOW_UPDATE before the response arrives.
                     peer.send(
                         RawPeer.frame(RawFrame.windowUpdate, stream: stream, RawPeer.bytes(1))
                     )
@@ -204,7 +212,7 @@ struct HostileClientTests {
         }
     }
 
-    /// Handlers of streams that were reset run on, within a limit of their own; when they end there is room again.
+    /// Handlers of reset streams keep running and count against a separate limit until they finish.
     @Test func resetStreamsStillCount() async throws {
         try await run(server: { $0.http2.abandonedHandlersMax = 3 }) { peer, harness in
             var bytes = RawPeer.hello()
@@ -225,7 +233,7 @@ struct HostileClientTests {
         }
     }
 
-    /// A streaming handler ends when its caller has gone, and then makes room too.
+    /// A streaming handler ends when its caller resets the stream, which frees its slot.
     @Test func streamsMakeRoomAgain() async throws {
         try await run(server: { $0.http2.abandonedHandlersMax = 3 }) { peer, _ in
             peer.send(RawPeer.hello())
@@ -237,7 +245,8 @@ struct HostileClientTests {
         }
     }
 
-    /// Calls until it is answered: the connection may read a request before it hears that handlers have ended.
+    /// Retries a call until it is accepted, because the connection may read a request before it
+    /// learns that handlers have finished.
     private func call(_ path: String, _ peer: RawPeer, _ stream: inout UInt32) async -> RawFrame? {
         while true {
             stream += 2
@@ -252,7 +261,7 @@ struct HostileClientTests {
         }
     }
 
-    /// Frames that cost work and carry nothing.
+    /// The server closes a connection that floods it with frames that carry no data.
     @Test(arguments: [
         RawPeer.frame(RawFrame.ping, [UInt8](repeating: 0, count: 8)),
         RawPeer.frame(RawFrame.settings),
@@ -271,7 +280,7 @@ struct HostileClientTests {
         }
     }
 
-    /// Whoever goes on about a stream that is over is told so.
+    /// A frame on a closed stream gets a STREAM_CLOSED error.
     @Test func framesOnAClosedStream() async throws {
         try await run { peer, _ in
             peer.send(RawPeer.hello() + RawPeer.request(1, Echo.unary) + RawPeer.message(1, [1]))
@@ -283,7 +292,8 @@ struct HostileClientTests {
         }
     }
 
-    /// Nothing of the body is read before it is known who calls: none is sent here.
+    /// The server authenticates the caller before reading the body, so it can refuse a call that
+    /// sends only headers.
     @Test func theHeadIsEnoughToRefuse() async throws {
         try await run { peer, _ in
             peer.send(RawPeer.hello() + RawPeer.request(1, Echo.gated))
@@ -296,7 +306,7 @@ struct HostileClientTests {
         }
     }
 
-    /// Whoever only connects gives way to the next one; a connection on which a caller is known stays.
+    /// New connections evict silent ones, while an authenticated connection stays open.
     @Test func silentConnectionsKeepNobodyOut() async throws {
         let table = ConnectionTable(descriptorsMax: 8)
         try await run(server: { $0.connections = table }) { known, harness in
@@ -316,7 +326,7 @@ struct HostileClientTests {
                 _ = await peer.next(RawFrame.settings)
                 silent.append(peer)
             }
-            // The oldest of them, so many that the others and the known one have all places.
+            // The oldest silent connections are closed until the remaining ones fit in the table.
             for peer in silent.prefix(13 - table.placesMax) { await peer.closed() }
             known.send(
                 RawPeer.request(3, Echo.gated, adding: [("who", "anna")])
@@ -337,7 +347,8 @@ struct HostileClientTests {
         }
     }
 
-    /// Messages that never end take the node's memory only up to its budget; small calls go on.
+    /// Incomplete messages cannot use more than the node's memory budget, and small calls still
+    /// succeed.
     @Test func unfinishedMessagesShareOneBudget() async throws {
         try await run(server: { $0.http2.memory = MemoryBudget(bytesMax: 1 << 20) }) { _, harness in
             let piece = [UInt8](repeating: 1, count: 16_000)
@@ -351,12 +362,14 @@ struct HostileClientTests {
                 peers.append(peer)
                 peer.send(RawPeer.hello())
                 _ = await peer.next(RawFrame.settings)
-                // From here on a stream may send as much as the server's settings say.
+                // After this SETTINGS acknowledgement, a stream may use the window that the server
+                // announced.
                 peer.send(RawPeer.frame(RawFrame.settings, flags: 1))
                 peer.send(RawPeer.request(1, Echo.unary))
                 peer.send(RawPeer.frame(RawFrame.data, stream: 1, [0, 0, 0x3F, 0, 0]))
                 for _ in 0..<15 { peer.send(RawPeer.frame(RawFrame.data, stream: 1, piece)) }
-                // Its answer overtakes others, but not those to what came before the ping before it.
+                // Ping twice. A PING acknowledgement can overtake other responses, but not
+                // responses to frames sent before the previous PING.
                 for _ in 0..<2 {
                     peer.send(RawPeer.frame(RawFrame.ping, [UInt8](repeating: 1, count: 8)))
                     _ = await peer.next { $0.kind == RawFrame.ping && $0.flags == 1 }
@@ -371,8 +384,8 @@ struct HostileClientTests {
         }
     }
 
-    /// More bytes than the connection's window, on streams that nobody reads: their credit comes
-    /// back, so that the connection does not starve.
+    /// The server returns flow-control credit for unread streams, so that they cannot exhaust the
+    /// connection's window.
     @Test(arguments: ["/test.Echo/Nothing", Echo.stuck, Echo.unary])
     func creditOfUnreadStreams(path: String) async throws {
         try await run(server: { $0.http2.connectionWindowBytes = 100_000 }) { peer, _ in
@@ -397,7 +410,8 @@ struct HostileClientTests {
         }
     }
 
-    /// Messages that a handler does not take give no credit: the sender stops at the window.
+    /// Messages that a handler has not read return no stream credit, so the sender stops when the
+    /// window is full.
     @Test func untakenMessagesGiveNoCredit() async throws {
         try await run(server: { $0.http2.streamWindowBytes = 65_535 }) { peer, _ in
             peer.send(RawPeer.hello() + RawPeer.request(1, Echo.stuck))
@@ -414,7 +428,7 @@ struct HostileClientTests {
         }
     }
 
-    /// A head without its message is not waited for longer than the limit.
+    /// A request times out if its headers arrive but its message does not.
     @Test func slowRequest() async throws {
         try await run(server: { $0.rpc.requestTime = .milliseconds(50) }) { peer, _ in
             peer.send(RawPeer.hello() + RawPeer.request(1, Echo.unary))
@@ -423,7 +437,7 @@ struct HostileClientTests {
         }
     }
 
-    /// A connection that says nothing is closed.
+    /// The server closes a connection that sends nothing.
     @Test func silence() async throws {
         try await run(
             server: {
@@ -435,7 +449,8 @@ struct HostileClientTests {
         }
     }
 
-    /// A reader that gives no credit: the writer is told to wait, and the stream is given up.
+    /// If the reader grants no flow-control credit, the writer waits and the stream is eventually
+    /// reset.
     @Test func stalledReader() async throws {
         try await run(
             server: {
@@ -449,8 +464,8 @@ struct HostileClientTests {
         }
     }
 
-    /// A writer that does not wait for its slow consumer: the call ends with a typed status, also
-    /// when no credit is left to send a body with.
+    /// If a writer ignores backpressure, the call ends with a gRPC status, even when no
+    /// flow-control credit is left.
     @Test func overrunReader() async throws {
         try await run { peer, _ in
             peer.send(
@@ -463,7 +478,8 @@ struct HostileClientTests {
         }
     }
 
-    /// The same with half a message on the wire: a reset is all that is left.
+    /// If a writer ignores backpressure while a message is partly sent, the server can only reset
+    /// the stream.
     @Test func overrunReaderWithinAMessage() async throws {
         try await run { peer, _ in
             peer.send(
@@ -480,12 +496,13 @@ struct HostileClientTests {
         }
     }
 
-    /// The server's own clock ends a call, also when the caller says nothing more.
+    /// The server enforces the deadline itself, even if the client sends nothing more.
     @Test func deadlineOnTheServer() async throws {
         try await run { peer, harness in
             peer.send(
                 RawPeer.hello()
-                    // A handler that starts with the head: the deadline may be over when the message comes.
+                    // Use a handler that starts on the headers, because the deadline may pass
+                    // before the message arrives.
                     + RawPeer.request(1, Echo.stuck, adding: [("grpc-timeout", "50m")])
                     + RawPeer.message(1, [1])
             )
@@ -495,9 +512,9 @@ struct HostileClientTests {
         }
     }
 
-    /// GOAWAY twice: what was under way between the two is served.
+    /// Draining sends two GOAWAY frames. Calls that arrive between them are still served.
     @Test func drain() async throws {
-        // Far away, so that the PING's answer alone brings the second one.
+        // Use a long timeout, so that only the PING acknowledgement triggers the second GOAWAY.
         try await Harness.run(server: { $0.http2.drainNoticeTime = .seconds(60) }) { harness in
             let peer = try await RawPeer.connect(port: harness.server.port, group: harness.group)
             peer.send(RawPeer.hello() + RawPeer.request(1, Echo.hold) + RawPeer.message(1, [1]))

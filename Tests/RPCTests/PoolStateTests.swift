@@ -5,7 +5,7 @@ import Testing
 
 @testable import RPC
 
-/// The pool's choices under random events, against what must hold whatever happens.
+/// Checks the connection pool's invariants under random events.
 @Suite struct PoolStateTests {
     private final class Call: PoolCall {
         let number: Int
@@ -20,7 +20,7 @@ import Testing
 
     private final class Link: PoolLink {
         let slot: Int
-        /// Calls given to it that have not ended.
+        /// The unfinished calls assigned to this link.
         var calls: [Int] = []
         var capacity: Int
 
@@ -34,7 +34,7 @@ import Testing
 
     private typealias State = PoolState<Call, Link>
 
-    /// The pool and the world around it.
+    /// The pool and its simulated environment.
     private struct World {
         var state: State
         var now = NIODeadline.uptimeNanoseconds(1_000_000_000)
@@ -150,11 +150,11 @@ import Testing
         world.perform(
             world.state.retired(link.slot, link.id, error: nil, now: world.now, jitter: 1)
         )
-        // Its streams end later, and concern nobody.
+        // Streams of a retired link end later and must have no effect.
         world.perform(world.state.streamEnded(link.slot, link.id))
     }
 
-    /// A server that closes each connection before it says a word is left alone for a while.
+    /// The pool backs off from a server that closes each connection before sending anything.
     @Test func unprovedConnectionsBackOff() {
         var state = State(
             slotCount: 1,

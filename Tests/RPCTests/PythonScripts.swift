@@ -1,4 +1,4 @@
-/// An independent implementation's view of the echo service: a client, and a server.
+/// Python implementations of the echo client and server, for interoperability tests.
 enum PythonScripts {
     /// Arguments: address, then CA file, key file and certificate file, or nothing for plain text.
     static let client = #"""

@@ -5,8 +5,8 @@ import NIOPosix
 import RPC
 import Testing
 
-/// Against gRPC's own implementation. Needs a Python with `grpcio`, named by CASECLUSTER_PYTHON;
-/// skipped where there is none, for it is no part of the build.
+/// Tests interoperability with the official gRPC implementation. Requires a Python with `grpcio`,
+/// named by CASECLUSTER_PYTHON. Skipped otherwise, because the build does not provide one.
 @Suite(
     .enabled(
         if: ProcessInfo.processInfo.environment["CASECLUSTER_PYTHON"] != nil,

@@ -4,13 +4,13 @@ import NIOPosix
 import Synchronization
 import Testing
 
-/// One frame as it came.
+/// A received HTTP/2 frame.
 struct RawFrame: Sendable {
     let kind: UInt8
     let flags: UInt8
     let stream: UInt32
     let payload: [UInt8]
-    /// Of HEADERS, decoded.
+    /// The decoded fields of a HEADERS frame.
     var headers: [String: String] = [:]
 
     static let data: UInt8 = 0
@@ -23,15 +23,15 @@ struct RawFrame: Sendable {
 
     var endsStream: Bool { flags & 1 != 0 }
 
-    /// Four bytes of the payload as a number.
+    /// Reads a big-endian 32-bit number from the payload.
     func number(at offset: Int) -> UInt32 {
         payload[offset..<offset + 4].reduce(0) { $0 << 8 | UInt32($1) }
     }
 }
 
-/// The other end of a connection, played by hand: it can say what no library would.
+/// An HTTP/2 peer that the test controls directly, so it can send frames that no library would.
 ///
-/// `@unchecked Sendable`: the inflater is used under the lock only.
+/// `@unchecked Sendable`: the inflater is used only under the lock.
 final class RawPeer: @unchecked Sendable {
     private struct State {
         var bytes: [UInt8] = []
@@ -55,7 +55,7 @@ final class RawPeer: @unchecked Sendable {
 
     deinit { nghttp2_hd_inflate_del(inflater) }
 
-    /// Connects as a client; says nothing yet.
+    /// Connects as a client without sending anything.
     static func connect(port: Int, group: any EventLoopGroup) async throws -> RawPeer {
         let made = Mutex<RawPeer?>(nil)
         let channel = try await ClientBootstrap(group: group)
@@ -139,7 +139,8 @@ final class RawPeer: @unchecked Sendable {
         }
     }
 
-    /// The first frame that fits, taken out; nil when the connection has ended without one.
+    /// Waits for the first matching frame and removes it. Returns nil if the connection closes
+    /// first.
     func next(where fits: @Sendable (RawFrame) -> Bool) async -> RawFrame? {
         while true {
             let (frame, isClosed) = state.withLock { state -> (RawFrame?, Bool) in
@@ -161,7 +162,7 @@ final class RawPeer: @unchecked Sendable {
         }
     }
 
-    /// The first frame that fits and is here already, taken out.
+    /// Removes and returns the first matching frame already received, without waiting.
     func take(where fits: (RawFrame) -> Bool) -> RawFrame? {
         state.withLock { state in
             state.frames.firstIndex(where: fits).map { state.frames.remove(at: $0) }
@@ -211,7 +212,7 @@ final class RawPeer: @unchecked Sendable {
         [UInt8(id >> 8), UInt8(truncatingIfNeeded: id)] + bytes(value)
     }
 
-    /// Fields as literals that are not indexed.
+    /// Encodes header fields as HPACK literals without indexing.
     static func block(_ fields: [(String, String)]) -> [UInt8] {
         fields.flatMap { name, value in
             [0] + text(name) + text(value)
@@ -235,7 +236,7 @@ final class RawPeer: @unchecked Sendable {
         return length + Array(text.utf8)
     }
 
-    /// HEADERS of a gRPC request.
+    /// Builds the HEADERS frame of a gRPC request.
     static func request(
         _ stream: UInt32,
         _ path: String,
@@ -262,7 +263,7 @@ final class RawPeer: @unchecked Sendable {
         )
     }
 
-    /// DATA with one gRPC message.
+    /// Builds a DATA frame with one gRPC message.
     static func message(
         _ stream: UInt32,
         _ message: [UInt8],
@@ -277,13 +278,13 @@ final class RawPeer: @unchecked Sendable {
         )
     }
 
-    /// RST_STREAM.
+    /// Builds a RST_STREAM frame.
     static func reset(_ stream: UInt32, _ code: UInt32) -> [UInt8] {
         frame(RawFrame.reset, stream: stream, bytes(code))
     }
 }
 
-/// Hands what comes to its peer. Confined to the channel's loop.
+/// Forwards received bytes to a `RawPeer`. Confined to the channel's event loop.
 private final class RawCollector: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
 
@@ -302,7 +303,7 @@ private final class RawCollector: ChannelInboundHandler {
     }
 }
 
-/// Listens, and gives each connection as a raw peer.
+/// A server that exposes each accepted connection as a `RawPeer`.
 final class RawServer: Sendable {
     private struct State {
         var peers: [RawPeer] = []
@@ -314,7 +315,7 @@ final class RawServer: Sendable {
     let channel: any Channel
 
     var port: Int { channel.localAddress?.port ?? 0 }
-    /// Connections so far.
+    /// The number of connections accepted so far.
     var accepted: Int { state.withLock { $0.accepted } }
 
     private init(channel: any Channel, peers: PeerBox) {
@@ -348,7 +349,7 @@ final class RawServer: Sendable {
         waiter?.resume()
     }
 
-    /// The next connection; it has said its SETTINGS already.
+    /// Waits for the next connection and sends the server's SETTINGS on it.
     func accept() async -> RawPeer {
         while true {
             let peer = state.withLock { $0.peers.isEmpty ? nil : $0.peers.removeFirst() }
@@ -370,7 +371,7 @@ final class RawServer: Sendable {
     }
 }
 
-/// Keeps connections that come before the server object stands.
+/// Buffers connections that arrive before the `RawServer` is initialized.
 private final class PeerBox: Sendable {
     private struct State {
         var early: [RawPeer] = []

@@ -5,7 +5,7 @@ import RPC
 import SwiftProtobuf
 import Testing
 
-/// Health and reflection, and calls with protobuf messages.
+/// Tests the health and reflection services, and calls with protobuf messages.
 @Suite(.timeLimit(.minutes(1)))
 struct ServiceTests {
     private typealias HealthRequest = Grpc_Health_V1_HealthCheckRequest
@@ -170,7 +170,8 @@ struct ServiceTests {
         }
     }
 
-    /// Handlers with messages: the Task ends with its call, and odd errors tell nothing.
+    /// A protobuf handler's task ends with its call, and unexpected errors reveal no details to the
+    /// client.
     @Test func messageHandlers() async throws {
         struct Odd: Error { let secret = "secret" }
         try await run({ router in

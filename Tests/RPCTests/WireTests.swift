@@ -5,9 +5,10 @@ import Testing
 
 @testable import RPC
 
-/// The small texts and frames of the wire, against random input.
+/// Tests gRPC framing and header value encodings with random input.
 @Suite struct WireTests {
-    /// However a body is cut, the same messages come out, and memory follows what came.
+    /// The deframer yields the same messages however the body is fragmented, and its memory use is
+    /// proportional to the bytes received.
     @Test(arguments: UInt64(1)...64)
     func deframing(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
@@ -76,7 +77,7 @@ import Testing
         #expect(TimeoutText.decode(text) == .nanoseconds(nanoseconds))
     }
 
-    /// What the protocol says itself is no metadata, neither on its way in nor out.
+    /// Reserved protocol headers are excluded from both incoming and outgoing metadata.
     @Test(arguments: [
         ":path", ":x", "te", "content-type", "grpc-timeout", "grpc-encoding",
         "grpc-accept-encoding",
@@ -92,7 +93,8 @@ import Testing
         #expect(sent.fields.map(\.name) == ["grpc-other"])
     }
 
-    /// Calls with one time allowed mostly have one text.
+    /// Timeouts are rounded, so that calls with the same time limit usually send the same header
+    /// value.
     @Test(arguments: [
         (0, "0n"), (9_998, "9998n"), (10_001, "10010n"), (99_980_001, "99990000n"),
         (999_876_543, "999900u"), (999_990_000, "1000000u"), (1_000_000_000, "1000000u"),
@@ -105,7 +107,7 @@ import Testing
     @Test(arguments: ["", "S", "1", "123456789S", "-1S", "+1S", "1s", "1 S", "١S", "1.5S"])
     func brokenTimeouts(text: String) { #expect(TimeoutText.decode(text) == nil) }
 
-    /// What is sent is never shorter than what is meant, and not much longer.
+    /// The encoded timeout is never shorter than the requested one, and only slightly longer.
     @Test(arguments: UInt64(1)...200)
     func timeoutsRoundUp(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
@@ -114,10 +116,10 @@ import Testing
         let text = TimeoutText.encode(.nanoseconds(nanoseconds))
         #expect(text.utf8.count <= 9)
         let decoded = try #require(TimeoutText.decode(text)).nanoseconds
-        // Ten years are the most that is read.
+        // The decoder caps timeouts at ten years.
         let meant = min(nanoseconds, 315_360_000 * 1_000_000_000)
         #expect(decoded >= meant, "SEED=\(seed)")
-        // Four digits: an error of one in a thousand at most.
+        // Four significant digits limit the error to 0.1%.
         #expect(decoded - meant <= meant / 999, "SEED=\(seed)")
     }
 

@@ -2,17 +2,18 @@ import ClusterPrimitives
 
 @_spi(StableStorage) @testable import RaftCore
 
-/// One replica whose disk and state machine answer only when told; what it sends is collected.
+/// A replica whose disk and state machine advance only when the test says so. Its outgoing messages
+/// are recorded.
 struct DrivenReplica {
     var core: RaftCore
-    /// Sent, and not yet looked at.
+    /// The sent messages that the test has not consumed yet.
     var sent: [Message] = []
     var reads: [ReadState] = []
     var toApply: [Entry] = []
-    /// Earned by the writes that were handed out, oldest first.
+    /// The receipts for pending writes, oldest first.
     var receipts: [StorageReceipt] = []
 
-    /// Node 1 of a fresh group.
+    /// Creates node 1 of a new group.
     init(
         voters: [UInt64] = [1, 2, 3],
         learners: [UInt64] = [],
@@ -37,7 +38,7 @@ struct DrivenReplica {
         )
     }
 
-    /// Takes what there is and hands it to the log; the disk doesn't answer yet.
+    /// Takes all pending effects and writes them to the log without syncing.
     mutating func take() {
         while let effects = core.takeEffects() {
             if let snapshot = effects.snapshot { core.storage.applySnapshot(snapshot) }
@@ -57,14 +58,14 @@ struct DrivenReplica {
         }
     }
 
-    /// The disk answers one write.
+    /// Completes the oldest pending write.
     mutating func sync() {
         guard !receipts.isEmpty else { return }
         core.step(.persisted(receipts.removeFirst()))
         take()
     }
 
-    /// Disk and state machine answer until nothing moves.
+    /// Completes writes and applies entries until no work is left.
     mutating func settle() {
         take()
         while !receipts.isEmpty || !toApply.isEmpty {
@@ -77,7 +78,7 @@ struct DrivenReplica {
         }
     }
 
-    /// Steps and lets everything settle.
+    /// Processes an event and all resulting work.
     @discardableResult
     mutating func run(_ event: Event) -> Refusal? {
         let refusal = core.step(event)
@@ -85,7 +86,7 @@ struct DrivenReplica {
         return refusal
     }
 
-    /// A message to this node, in its present term unless said otherwise.
+    /// Delivers a message to this node. The term defaults to the node's current term.
     @discardableResult
     mutating func receive(
         _ kind: Message.Kind,
@@ -99,13 +100,14 @@ struct DrivenReplica {
         return core.step(.received(message))
     }
 
-    /// An acknowledgement, and what follows from it.
+    /// Delivers an append acknowledgement and processes all resulting work.
     mutating func acknowledge(_ index: UInt64, from: UInt64) {
         receive(.appendResponse, from: from) { $0.index = LogIndex(index) }
         settle()
     }
 
-    /// Wins an election by the vote of node 2; its first entry is not acknowledged by anybody.
+    /// Wins an election with node 2's vote. No follower has acknowledged the leader's first entry
+    /// yet.
     mutating func lead() {
         run(.campaign)
         receive(.voteResponse, from: 2)
@@ -113,7 +115,7 @@ struct DrivenReplica {
         sent = []
     }
 
-    /// Takes what was sent so far, of one kind.
+    /// Returns the sent messages of one kind and clears all sent messages.
     mutating func takeSent(_ kind: Message.Kind) -> [Message] {
         defer { sent = [] }
         return sent.filter { $0.kind == kind }
@@ -121,7 +123,7 @@ struct DrivenReplica {
 }
 
 extension Entry {
-    /// A short entry for tests.
+    /// A shorthand initializer for tests.
     init(_ term: UInt64, _ index: UInt64, _ payload: [UInt8] = []) {
         self.init(term: Term(term), index: LogIndex(index), payload: payload)
     }

@@ -3,7 +3,7 @@ import Testing
 
 @_spi(StableStorage) @testable import RaftCore
 
-/// Durable before sent, durable before applied: each rule on its own.
+/// Tests each rule that requires state to be durable before it is sent or applied.
 @Suite("Durability")
 struct DurabilityTests {
     @Test func voteLeavesOnlyAgainstReceipt() throws {
@@ -25,7 +25,8 @@ struct DurabilityTests {
         #expect(replica.takeSent(.appendResponse).map(\.index) == [LogIndex(1)])
     }
 
-    /// What repeats something durable waits for nothing, and asks the disk for nothing.
+    /// An append of entries that are already durable is acknowledged immediately, without a disk
+    /// write.
     @Test func repeatedAcknowledgementLeavesAtOnce() throws {
         var replica = try DrivenReplica()
         for _ in 0..<2 {
@@ -39,7 +40,7 @@ struct DurabilityTests {
         #expect(replica.takeSent(.appendResponse).count == 1)
     }
 
-    /// A group of one commits by its own disk alone: never before it.
+    /// A single voter commits an entry only after its own disk has synced it.
     @Test func singleVoterAppliesOnlyAfterItsDisk() throws {
         var replica = try DrivenReplica(voters: [1])
         replica.run(.campaign)
@@ -52,8 +53,8 @@ struct DurabilityTests {
         #expect(replica.toApply.map(\.payload) == [[1], [2]])
     }
 
-    /// A quorum of others may commit what the leader's own disk does not hold yet; it is not
-    /// applied.
+    /// A quorum of followers can commit an entry before the leader has synced it. The leader
+    /// applies it only after syncing.
     @Test func leaderAppliesOnlyWhatItsDiskHolds() throws {
         var replica = try DrivenReplica()
         replica.lead()
@@ -69,7 +70,8 @@ struct DurabilityTests {
         #expect(replica.toApply.map(\.index) == [LogIndex(1), LogIndex(2)])
     }
 
-    /// Or it could lead the same term again after a crash, and fill it with other entries.
+    /// A candidate must persist its own vote before leading. Otherwise it could lead the same term
+    /// again after a crash and write different entries.
     @Test func candidateLeadsOnlyOnceItsOwnVoteIsDurable() throws {
         var replica = try DrivenReplica()
         replica.core.step(.campaign)
@@ -82,8 +84,8 @@ struct DurabilityTests {
         #expect(replica.core.role == .leader)
     }
 
-    /// An answer to a write of an older term says nothing about what has replaced its entries
-    /// since.
+    /// The receipt for a write from an older term does not make the entries that replaced it
+    /// durable.
     @Test func receiptOfAnOlderTermConfirmsNothing() throws {
         var replica = try DrivenReplica(voters: [1, 2, 3, 4, 5])
         replica.receive(.append, from: 2, term: 1) { $0.entries = [Entry(1, 1, [1])] }
@@ -98,7 +100,8 @@ struct DurabilityTests {
         #expect(replica.core.storage.term(at: LogIndex(1)) == Term(2))
     }
 
-    /// A new term, then a vote in it: the log's end and the term are the same in both receipts.
+    /// A term change followed by a vote in that term produces two identical receipts. Only the
+    /// second may release the vote.
     @Test func receiptsThatLookAlikeReleaseOneAfterTheOther() throws {
         var replica = try DrivenReplica()
         replica.receive(.voteResponse, from: 3, term: 4) { $0.reject = true }
@@ -113,7 +116,7 @@ struct DurabilityTests {
         #expect(replica.takeSent(.voteResponse).count == 1)
     }
 
-    /// A log that answers several writes at once answers the earlier ones too.
+    /// The receipt for a write also confirms all earlier writes.
     @Test func oneReceiptMayAnswerSeveralWrites() throws {
         var replica = try DrivenReplica()
         for index: UInt64 in 1...3 {

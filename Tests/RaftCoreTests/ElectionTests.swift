@@ -5,7 +5,8 @@ import Testing
 
 @Suite("Elections")
 struct ElectionTests {
-    /// Paper 5.2: timeouts are drawn from an interval, and differ from seed to seed.
+    /// Raft paper, section 5.2: election timeouts are chosen at random from an interval, so they
+    /// vary with the seed.
     @Test func timeoutsAreSpread() throws {
         var seen: Set<Int> = []
         for seed: UInt64 in 1...100 {
@@ -29,7 +30,7 @@ struct ElectionTests {
         #expect(replica.core.term == Term(1))
     }
 
-    /// A replica that hears a leader passes candidates over; only a transfer may disturb.
+    /// A replica with a live leader ignores vote requests, except for a leadership transfer.
     @Test func voterProtectsTheLeaderItHears() throws {
         var replica = try DrivenReplica { $0.checkQuorum = true }
         replica.receive(.heartbeat, from: 2, term: 1)
@@ -44,7 +45,7 @@ struct ElectionTests {
         #expect(replica.core.vote == NodeID(3))
     }
 
-    /// Whoever is held back votes and follows, and lets nobody make it stand.
+    /// A held-back replica votes and follows, but never campaigns, even on request.
     @Test func whoIsHeldBackDoesNotStand() throws {
         var replica = try DrivenReplica { $0.preVote = true }
         replica.run(.holdBack(true))
@@ -63,7 +64,8 @@ struct ElectionTests {
         #expect(replica.core.role == .preCandidate)
     }
 
-    /// However its timeouts fall: one that is as short as the protection must not renew it for ever.
+    /// A held-back replica must eventually stop rejecting candidates when its leader is silent,
+    /// even if its election timeout is as short as the leader's lease.
     @Test(arguments: UInt64(1)...20)
     func whoIsHeldBackProtectsNoSilentLeader(seed: UInt64) throws {
         var replica = try DrivenReplica {
@@ -88,7 +90,7 @@ struct ElectionTests {
         #expect(replica.core.role == .leader)
     }
 
-    /// It may be a voter by now and not know it.
+    /// A learner grants votes, because it may have been promoted without knowing it yet.
     @Test func learnerVotesWhenAsked() throws {
         var replica = try DrivenReplica(voters: [2, 3], learners: [1])
         replica.receive(.vote, from: 2, term: 1)
@@ -98,7 +100,7 @@ struct ElectionTests {
         #expect(replica.core.role == .follower, "but it does not stand")
     }
 
-    /// Paper 5.4.1.
+    /// Raft paper, section 5.4.1: a candidate with an outdated log gets no vote.
     @Test func logBehindGetsNoVote() throws {
         var replica = try DrivenReplica()
         replica.receive(.append, from: 2, term: 1) { $0.entries = [Entry(1, 1), Entry(1, 2)] }
@@ -119,7 +121,8 @@ struct ElectionTests {
         #expect(replica.takeSent(.voteResponse).map(\.reject) == [false, true, false])
     }
 
-    /// Leaders elected at any time speak in the same ticks, if they are told their number; else each by its own count.
+    /// Leaders that share a tick number send heartbeats on the same ticks, regardless of when they
+    /// were elected. Otherwise each counts its own ticks.
     @Test(arguments: [true, false])
     func heartbeatsFallTogether(isTold: Bool) throws {
         var spoke: [Set<Int>] = []
@@ -146,7 +149,8 @@ struct ElectionTests {
         #expect(replica.core.role == .follower)
     }
 
-    /// A committed change that is not applied may have ended this replica's vote.
+    /// A replica must apply committed configuration changes before campaigning, because one of them
+    /// may remove it as a voter.
     @Test func standsOnlyWithChangesApplied() throws {
         var replica = try DrivenReplica()
         let change = ConfigurationChange(steps: [.init(.remove, NodeID(1))])
@@ -190,7 +194,7 @@ struct ElectionTests {
         #expect(replica.run(.propose([[1]])) == nil, "a transfer that failed is given up")
     }
 
-    /// Who answers a candidate says what is committed, be it yes or no.
+    /// A vote response carries the voter's commit index, whether it grants or rejects the vote.
     @Test(arguments: [
         (Message.Kind.vote, true), (.vote, false), (.preVote, true), (.preVote, false),
     ])
@@ -213,7 +217,8 @@ struct ElectionTests {
         #expect(answer.commit == LogIndex(1) && answer.logTerm == Term(2))
     }
 
-    /// A candidate takes that over only for an entry that it holds, from whatever term the answer is.
+    /// A candidate adopts the commit index from a vote response of any term, but only if its log
+    /// contains that entry.
     @Test(arguments: [Message.Kind.voteResponse, .preVoteResponse], [UInt64(1), 4])
     func candidateLearnsWhatIsCommitted(kind: Message.Kind, term: UInt64) throws {
         var replica = try DrivenReplica { $0.preVote = kind == .preVoteResponse }
@@ -235,7 +240,7 @@ struct ElectionTests {
         }
     }
 
-    /// A leader knows by its own counting alone.
+    /// A leader advances its commit index only by counting acknowledgements.
     @Test func leaderLearnsNothingFromAnswers() throws {
         var replica = try DrivenReplica()
         replica.lead()
@@ -244,8 +249,9 @@ struct ElectionTests {
         #expect(replica.core.status.commit == .zero)
     }
 
-    /// Two replicas that have left the group have the longer log: who stayed learns from them that they left, and
-    /// needs their votes no more. By an older term's word, too: they did not hear of the last elections.
+    /// Two removed replicas have longer logs than the candidate. Their responses show that their
+    /// removal is committed, so the candidate no longer needs their votes. This also works with
+    /// responses from an older term, because removed replicas miss later elections.
     @Test(arguments: [UInt64(1), 2])
     func whoStayedLeadsWithoutThoseWhoLeft(term: UInt64) throws {
         let joint = Configuration(

@@ -3,12 +3,13 @@ import Testing
 
 @testable import RaftCore
 
-/// A script's cluster: nodes in one process, and a list of messages that only the script moves.
+/// The cluster that a script drives: in-process nodes and a list of messages that are delivered
+/// only on the script's command.
 struct InteractionCluster {
     private var nodes: [InteractionNode] = []
     private var messages: [ScriptMessage] = []
     private var output = ""
-    /// At the level `none` nothing is printed but errors.
+    /// True at log level `none`, which prints only errors.
     private var isQuiet = false
 
     /// Runs one step and returns what it printed.
@@ -28,7 +29,7 @@ struct InteractionCluster {
         if step.directive != "add-nodes", step.directive != "deliver-msgs",
             let wrong = places.first(where: { !nodes.indices.contains($0) })
         {
-            // A compaction's index is no node.
+            // The second number of `compact` is a log index, not a node ID.
             if step.directive != "compact" || wrong == places.first {
                 return "no node \(wrong + 1)"
             }
@@ -78,7 +79,7 @@ struct InteractionCluster {
         if !isQuiet { output += text }
     }
 
-    /// What `body` prints, moved to the right.
+    /// Runs `body` and indents its output.
     private mutating func indented(_ body: (inout InteractionCluster) -> Void) {
         let before = output
         output = ""
@@ -88,7 +89,7 @@ struct InteractionCluster {
         output = before + lines.map { "  " + $0 + "\n" }.joined()
     }
 
-    /// With more than one node each gets a heading.
+    /// Runs `body` for each node. Prints a heading per node if there are several.
     private mutating func each(
         _ places: [Int],
         _ heading: String,

@@ -2,14 +2,16 @@ import ClusterPrimitives
 
 @_spi(StableStorage) @testable import RaftCore
 
-/// One replica of a script's cluster, with storage and state machine that move only when told.
+/// A replica in a scripted cluster. Its storage and state machine advance only on the script's
+/// command.
 ///
-/// Two ways to run it, as the scripts have it: in step (write, apply, send, all within one round)
-/// and asynchronously (storage answers by messages on the script's list).
+/// Scripts use two modes. In synchronous mode, one round writes, applies and sends. In asynchronous
+/// mode, storage responds through the script's message list.
 struct InteractionNode {
     var core: RaftCore
     let isAsynchronous: Bool
-    /// The state machine: a snapshot for each entry applied. The newest is what followers are sent.
+    /// The state machine, stored as one snapshot per applied entry. Followers receive the newest
+    /// snapshot.
     private var history: [Snapshot]
     private(set) var appendWork: [ScriptMessage] = []
     private(set) var applyWork: [ScriptMessage] = []
@@ -40,8 +42,8 @@ struct InteractionNode {
 
     // MARK: Rounds
 
-    /// Takes the effects and performs them as far as this node's way goes; returns what it printed
-    /// and what it sent.
+    /// Processes the pending effects according to the node's storage mode. Returns the printed text
+    /// and the sent messages.
     mutating func processReady() -> (text: String, sent: [ScriptMessage]) {
         let effects = core.take(form, mayWrite: true)
         return isAsynchronous ? hand(effects) : perform(effects)
@@ -70,8 +72,8 @@ struct InteractionNode {
         var held: [Message] = []
         if effects.needsReceipt, let last = core.writes.indices.last {
             let own = id
-            // In step everything is written before anything is sent, so held messages go with the
-            // round.
+            // Synchronous mode writes everything before sending, so held messages can be sent in
+            // this round.
             held = core.writes[last].held.filter { $0.to != own }
             core.writes[last].held.removeAll { $0.to != own }
         }
@@ -94,7 +96,7 @@ struct InteractionNode {
         return (text, sent)
     }
 
-    /// Performs the oldest write; returns what it printed and the answers.
+    /// Performs the oldest pending write. Returns the printed text and the responses.
     mutating func processAppend() -> (text: String, sent: [ScriptMessage]) {
         guard !appendWork.isEmpty else { return ("no append work to perform", []) }
         let work = appendWork.removeFirst()
@@ -102,7 +104,7 @@ struct InteractionNode {
         return (Self.describe(work), work.responses)
     }
 
-    /// Performs the oldest application; returns what it printed and the answer.
+    /// Applies the oldest pending batch. Returns the printed text and the response.
     mutating func processApply() -> (text: String, sent: [ScriptMessage]) {
         guard !applyWork.isEmpty else { return ("no apply work to perform", []) }
         let work = applyWork.removeFirst()
@@ -116,7 +118,7 @@ struct InteractionNode {
         core.storage.snapshot = newestSnapshot
     }
 
-    /// A state machine that appends every payload to its state.
+    /// Applies entries by appending each payload to the state.
     private mutating func apply(_ entries: [Entry]) {
         for entry in entries {
             var snapshot = newestSnapshot
@@ -128,7 +130,7 @@ struct InteractionNode {
                 snapshot.reference += entry.payload
             }
             history.append(snapshot)
-            // Later entries of the batch may already need it.
+            // Update the snapshot now, because later entries in the batch may need it.
             core.storage.snapshot = snapshot
         }
     }

@@ -2,8 +2,8 @@ import Testing
 
 @testable import RaftCore
 
-/// Goal: the core does, message by message, what the published scripts fix.
-/// Method: each script drives a cluster of cores; everything printed must be equal to the letter.
+/// Goal: the core behaves exactly as etcd's published Raft scripts specify, message by message.
+/// Method: each script drives a cluster of cores, and the output must match exactly.
 @Suite("Interaction scripts", .enabled(if: OracleScripts.areThere, "the oracle folder is absent"))
 struct InteractionScriptTests {
     @Test(arguments: OracleScripts.names("interaction"))
@@ -15,7 +15,7 @@ struct InteractionScriptTests {
             let printed = Script.comparable(cluster.run(step))
             let expected = Script.comparable(step.expected)
             #expect(printed == expected, "\(name):\(step.line)")
-            // What follows would only repeat the first difference.
+            // Stop at the first mismatch, because later ones would follow from it.
             guard printed == expected else { return }
         }
     }

@@ -16,13 +16,13 @@ struct MembershipTests {
         if case .unfitChange = refusal { true } else { false }
     }
 
-    /// The known fault of single-server changes: one proposed before the leader committed in its
-    /// term.
+    /// Guards against the known bug in single-server changes: a leader must not propose one before
+    /// it has committed an entry in its term.
     @Test func noChangeBeforeTheFirstCommitOfATerm() throws {
         var replica = try DrivenReplica()
         replica.lead()
         #expect(isUnfit(replica.run(change(.init(.addVoter, NodeID(4))))))
-        // The refused one left an empty entry behind.
+        // The refused change left an empty entry in the log.
         replica.acknowledge(2, from: 2)
         #expect(replica.run(change(.init(.addVoter, NodeID(4)))) == nil)
     }
@@ -35,7 +35,8 @@ struct MembershipTests {
         #expect(isUnfit(replica.run(change(.init(.addVoter, NodeID(5))))))
     }
 
-    /// Both majorities count, until the change is left; and it is left without being asked.
+    /// A joint configuration requires both majorities until the leader leaves it, which happens
+    /// automatically.
     @Test func jointChangeNeedsBothMajorities() throws {
         var replica = try DrivenReplica()
         replica.lead()
@@ -56,8 +57,8 @@ struct MembershipTests {
         )
     }
 
-    /// Who left may be needed until a quorum of those who stayed knows, durably, that it was left: an entry behind
-    /// the way out brings them the word.
+    /// Removed members may be needed until a quorum of the remaining members durably knows that the
+    /// joint configuration has ended. An extra entry after the leave-joint entry tells them.
     @Test func whoLeftMayGoOnceThoseWhoStayKnow() throws {
         var replica = try DrivenReplica()
         replica.lead()
@@ -88,7 +89,8 @@ struct MembershipTests {
         #expect(replica.core.status.isMembershipSettled)
     }
 
-    /// A leader that finds the group out of a joint configuration can't know who else does, before it has committed.
+    /// Until a new leader commits an entry, it cannot know whether the other members have also left
+    /// the joint configuration.
     @Test func aNewLeaderSettlesByItsFirstEntry() throws {
         let now = Configuration(voters: [1, 2, 4].map { NodeID($0) })
         var replica = try DrivenReplica(storage: MemoryLog(configuration: now))
@@ -98,7 +100,8 @@ struct MembershipTests {
         #expect(replica.core.status.isMembershipSettled)
     }
 
-    /// A leader that would lose its vote hands over before it leaves the joint configuration.
+    /// A leader that would lose its vote transfers leadership before leaving the joint
+    /// configuration.
     @Test func leaderThatIsDemotedHandsOverFirst() throws {
         var replica = try DrivenReplica()
         replica.lead()
@@ -109,7 +112,7 @@ struct MembershipTests {
         #expect(replica.core.configuration.isJoint)
         #expect(replica.core.status.lastIndex == LogIndex(2), "nothing is proposed")
         #expect(replica.takeSent(.timeoutNow).map(\.to) == [NodeID(2)])
-        // The transfer fails: it is tried again.
+        // The transfer times out, and the leader retries it.
         for _ in 0..<10 { replica.run(.tick) }
         #expect(replica.takeSent(.timeoutNow).map(\.to) == [NodeID(2)])
     }
@@ -121,8 +124,9 @@ struct MembershipTests {
         #expect(isUnfit(replica.run(change(.init(.remove, NodeID(1))))))
     }
 
-    /// Goal: a leader that is to go finds a successor although the first one it asks is dead, and takes proposals
-    /// between two tries. Method: both that stay hold everything; nobody ever answers `timeoutNow`.
+    /// Goal: a leader being removed tries another successor if the first does not respond, and
+    /// accepts proposals between attempts.
+    /// Method: both remaining voters are up to date, but neither responds to `timeoutNow`.
     @Test func whoHasToGoAsksTheOthersInTurn() throws {
         var replica = try DrivenReplica()
         replica.lead()
@@ -137,7 +141,7 @@ struct MembershipTests {
         var index = replica.core.status.lastIndex.rawValue
         for _ in 0..<40 {
             replica.run(.tick)
-            // Whoever lives says so, and takes what comes.
+            // Both followers stay active and acknowledge every entry.
             for node: UInt64 in 2...3 { replica.acknowledge(index, from: node) }
             asked += replica.takeSent(.timeoutNow).map(\.to)
             index = replica.core.status.lastIndex.rawValue
@@ -146,7 +150,8 @@ struct MembershipTests {
         #expect(zip(asked, asked.dropFirst()).allSatisfy { $0 != $1 }, "\(asked)")
     }
 
-    /// No limit may keep a group in a joint configuration.
+    /// The leave-joint entry is empty, so that no size limit can trap a group in a joint
+    /// configuration.
     @Test func leavingTakesNoBytes() throws {
         #expect(ConfigurationChange.leaveJoint.encodedBytes.isEmpty)
         let change = ConfigurationChange(
@@ -158,7 +163,7 @@ struct MembershipTests {
         #expect(try ConfigurationChange(decoding: []) == .leaveJoint)
     }
 
-    /// Bytes that nobody can read, and changes that don't fit, are passed over by everybody alike.
+    /// All replicas skip configuration changes that are undecodable or invalid.
     @Test func unreadableChangeIsPassedOver() throws {
         var replica = try DrivenReplica()
         let before = replica.core.configuration

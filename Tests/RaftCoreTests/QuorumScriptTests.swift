@@ -3,7 +3,7 @@ import Testing
 
 @testable import RaftCore
 
-/// Goal: commit indexes and votes of majorities and joint majorities are what the scripts say.
+/// Goal: commit indexes and vote results match the scripts, for both simple and joint quorums.
 @Suite("Quorum scripts", .enabled(if: OracleScripts.areThere, "the oracle folder is absent"))
 struct QuorumScriptTests {
     @Test(arguments: OracleScripts.names("quorum"))
@@ -72,7 +72,7 @@ struct QuorumScriptTests {
             + (result == .unbounded ? "∞" : result.description)
     }
 
-    /// A bar for each voter: how many voters are behind it.
+    /// Draws a bar for each voter. Its length is the number of voters with a lower index.
     private static func bars(_ voters: [NodeID], _ indexes: [NodeID: LogIndex]) -> String {
         guard !voters.isEmpty else { return "<empty majority quorum>" }
         var text = String(repeating: " ", count: voters.count) + "    idx\n"

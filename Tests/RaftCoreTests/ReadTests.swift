@@ -25,7 +25,8 @@ struct ReadTests {
         #expect(replica.reads == [ReadState(index: LogIndex(1), context: [1])])
     }
 
-    /// The same in a group of one: its commit index is written lazily and may lag after a restart.
+    /// A single voter must also commit in its term before serving reads. Its commit index is
+    /// persisted lazily and may lag after a restart.
     @Test func freshSingleVoterGrantsNothing() throws {
         var storage = MemoryLog(configuration: Configuration(voters: [NodeID(1)]))
         storage.append([Entry(1, 1), Entry(1, 2)])
@@ -45,7 +46,7 @@ struct ReadTests {
         #expect(replica.reads == [ReadState(index: LogIndex(3), context: [1])])
     }
 
-    /// The answers to a round say nothing about the time after it was sent.
+    /// A heartbeat round confirms leadership only for reads that arrived before it was sent.
     @Test func readJoinsOnlyARoundSentAfterIt() throws {
         var replica = try DrivenReplica()
         replica.lead()
@@ -65,7 +66,7 @@ struct ReadTests {
         #expect(replica.reads.map(\.context) == [[1], [2]])
     }
 
-    /// A read that is asked once more under its name gets what holds now.
+    /// A read repeated with the same context gets the current commit index.
     @Test func repeatedReadGetsANewerIndex() throws {
         var replica = try DrivenReplica()
         replica.lead()

@@ -5,7 +5,8 @@ import Testing
 
 @Suite("Replication")
 struct ReplicationTests {
-    /// Paper 5.4.2, figure 8: a majority does not commit an older term's entry.
+    /// Raft paper, section 5.4.2, figure 8: an entry from an older term is not committed just
+    /// because a majority stores it.
     @Test func olderTermIsNotCommittedByCounting() throws {
         var storage = MemoryLog(configuration: Configuration(voters: [1, 2, 3].map { NodeID($0) }))
         storage.append([Entry(1, 1), Entry(2, 2)])
@@ -18,7 +19,8 @@ struct ReplicationTests {
         #expect(replica.core.status.commit == LogIndex(3))
     }
 
-    /// An append that is older than what is compacted is answered, not compared.
+    /// An append that starts before the compacted index is acknowledged without comparing its
+    /// entries.
     @Test func appendBelowTheCompactedPrefixIsAnswered() throws {
         var storage = MemoryLog(configuration: Configuration(voters: [1, 2, 3].map { NodeID($0) }))
         storage.append((1...5).map { Entry(1, $0) })
@@ -38,7 +40,7 @@ struct ReplicationTests {
         #expect(replica.core.status.lastIndex == LogIndex(5))
     }
 
-    /// Entries behind the last one of a delayed append stay, as long as nothing contradicts them.
+    /// A delayed append does not truncate later entries unless it conflicts with them.
     @Test func delayedAppendCutsNothingOff() throws {
         var replica = try DrivenReplica()
         let entries = [Entry(1, 1), Entry(1, 2), Entry(1, 3)]
@@ -64,8 +66,8 @@ struct ReplicationTests {
         #expect(replica.core.storage.term(at: LogIndex(2)) == Term(1))
     }
 
-    /// A heartbeat that names more than this log holds: the log lost something. Nothing is
-    /// committed by guess.
+    /// A heartbeat with a commit index beyond the log means that the log lost entries. The follower
+    /// then commits nothing.
     @Test func heartbeatBeyondTheLogCommitsNothing() throws {
         var replica = try DrivenReplica()
         replica.receive(.append, from: 2, term: 1) { $0.entries = [Entry(1, 1)] }
@@ -89,7 +91,8 @@ struct ReplicationTests {
         #expect(appends.flatMap(\.entries).payloadBytes == 200, "the window's bytes, no more")
         let member = try #require(replica.core.progress[NodeID(2)])
         #expect(member.isInflightFull && member.isPaused)
-        // An answer makes room; what waited goes out in messages of at most three.
+        // An acknowledgement frees space in the window. The waiting entries are sent in messages of
+        // at most three entries.
         replica.acknowledge(12, from: 2)
         let more = replica.takeSent(.append).filter { $0.to == NodeID(2) }
         #expect(more.contains { $0.entries.count == 3 })
@@ -109,7 +112,7 @@ struct ReplicationTests {
         #expect(replica.run(.propose([large])) == nil, "an empty tail takes any size")
     }
 
-    /// Outstanding entries are bounded, whatever is committed.
+    /// The size of the entries being applied is bounded, however many are committed.
     @Test func applyBatchesAreBounded() throws {
         var replica = try DrivenReplica(voters: [1]) { $0.committedBytesMax = 200 }
         replica.run(.campaign)
@@ -135,7 +138,8 @@ struct ReplicationTests {
         #expect(replica.sent.isEmpty)
     }
 
-    /// A follower that lost its log's beginning gets a snapshot, and one that knows it.
+    /// A follower that needs compacted entries gets a snapshot, but only one whose configuration
+    /// includes that follower.
     @Test func snapshotFitsItsReceiver() throws {
         let voters = [1, 2, 3].map { NodeID($0) }
         var storage = MemoryLog(configuration: Configuration(voters: voters))

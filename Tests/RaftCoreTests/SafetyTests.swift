@@ -3,16 +3,15 @@ import Testing
 
 @testable import RaftCore
 
-/// Goal: what Raft promises, under everything that a network and a disk may do.
-/// Method: random events from a seed; a judge that looks at disks and applied entries only.
+/// Goal: Raft's safety properties hold under all network and disk faults.
+/// Method: generate random events from a seed. The checker inspects only disks and applied entries.
 @Suite("Safety")
 struct SafetyTests {
     static let movesPerSeed = 4_000
 
-    /// One leader a term; commit never outruns a quorum of disks; logs match; nobody applies
-    /// anything else than the others, or before its own disk holds it; no vote or acknowledgement
-    /// before it is durable; reads see what was applied before them. And once the faults end, all
-    /// catch up.
+    /// Each term has at most one leader, committed entries are durable on a quorum, and logs match.
+    /// All replicas apply the same entries. Applying, voting and acknowledging happen only after a
+    /// sync. Reads see all earlier applied entries. All replicas catch up after the faults end.
     @Test(arguments: UInt64(1)...60)
     func holdsUnderFaults(seed: UInt64) throws {
         let voters: UInt64 = [1, 3, 5][Int(seed % 3)]
@@ -31,7 +30,8 @@ struct SafetyTests {
         #expect(group.faults.isEmpty, "SIM_SEED=\(seed) after healing")
     }
 
-    /// The simulation does what it claims to: a run in which nothing happened would pass as well.
+    /// Checks that the simulation makes progress, because an idle run would also pass the safety
+    /// checks.
     @Test func simulationIsBusy() throws {
         var applied = 0
         var reads = 0

@@ -15,16 +15,16 @@ struct ScriptStep: Sendable {
     var input: [String]
     var expected: String
 
-    /// The values of `key`; nil where the argument is not given.
+    /// Returns the values of `key`, or nil if the argument is missing.
     func values(_ key: String) -> [String]? { arguments.first { $0.key == key }?.values }
 
     /// The arguments without a value, as numbers.
     var numbers: [UInt64] { arguments.compactMap { $0.values.isEmpty ? UInt64($0.key) : nil } }
 }
 
-/// Reads the format: `directive args`, optional input lines, `----`, the output up to a blank line,
-/// or, where the output has blank lines itself, between doubled `----`. Lines that begin with `#`
-/// are comments.
+/// Parses scripts. Each step consists of `directive args`, optional input lines, `----`, and the
+/// expected output up to a blank line. Output that contains blank lines is enclosed in doubled
+/// `----` lines. Lines that begin with `#` are comments.
 enum Script {
     static func steps(of text: String) -> [ScriptStep] {
         var lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)[
@@ -74,7 +74,7 @@ enum Script {
         return output.joined(separator: "\n")
     }
 
-    /// Splits at blanks outside parentheses.
+    /// Splits a line at spaces outside parentheses.
     private static func arguments(in line: String) -> [ScriptStep.Argument] {
         var words: [String] = []
         var word = ""
@@ -105,8 +105,8 @@ enum Script {
         }
     }
 
-    /// What remains to compare: without the log lines that only the scripts' own library writes,
-    /// and with no difference between printing nothing and printing `ok`.
+    /// Normalizes output for comparison. Removes the log lines that only etcd's library writes, and
+    /// treats empty output as `ok`.
     static func comparable(_ output: String) -> String {
         let levels = ["DEBUG", "INFO", "WARN", "ERROR", "FATAL"]
         let kept = output.split(separator: "\n", omittingEmptySubsequences: false).filter { line in
@@ -119,9 +119,9 @@ enum Script {
     }
 }
 
-/// The published scripts that the core is measured by. They are not part of this repository: the
-/// folder is named by `RAFT_ORACLE_DIR`, or lies in `CASECLUSTER_SHARED`, or beside the checkout.
-/// Where it is absent the suites that need it are skipped, by name.
+/// Locates etcd's published Raft test scripts, which are not in this repository. Looks in
+/// `RAFT_ORACLE_DIR`, then in `CASECLUSTER_SHARED`, then next to the checkout. If they are missing,
+/// the suites that need them are reported as skipped.
 enum OracleScripts {
     static let folder: URL? = {
         let environment = ProcessInfo.processInfo.environment

@@ -2,7 +2,7 @@ import ClusterPrimitives
 
 @testable import RaftCore
 
-/// Something on the scripts' message list: between replicas, or between a replica and its storage.
+/// A message in a script, either between replicas or between a replica and its storage.
 struct ScriptMessage {
     enum Party: Equatable {
         case node(NodeID)
@@ -18,7 +18,7 @@ struct ScriptMessage {
         }
     }
 
-    /// What a delivery does at the receiver.
+    /// The payload that the receiver processes.
     enum Content {
         case peer(Message)
         case appended(StorageWrite)
@@ -41,7 +41,7 @@ struct ScriptMessage {
     var rejectHint = LogIndex.zero
     var responses: [ScriptMessage] = []
 
-    /// Whether it stays within one node: such messages are never lost.
+    /// Whether the message stays within one node. Such messages are never lost.
     var isLocal: Bool {
         if from == to { return true }
         return [from, to].contains { $0 == .appendThread || $0 == .applyThread }
@@ -69,7 +69,7 @@ struct ScriptMessage {
         self.to = to
     }
 
-    /// The request to write, with the answers that it leads to.
+    /// Builds a storage write request, including the responses to send when it completes.
     static func append(_ effects: Effects, write: StorageWrite?, node: NodeID) -> ScriptMessage {
         var request = ScriptMessage(
             .work,
@@ -104,7 +104,7 @@ struct ScriptMessage {
         return request
     }
 
-    /// The request to apply, with its answer.
+    /// Builds an apply request, including its response.
     static func apply(_ entries: [Entry], node: NodeID) -> ScriptMessage {
         var request = ScriptMessage(
             .work,
@@ -124,7 +124,7 @@ struct ScriptMessage {
         return request
     }
 
-    /// One message, what belongs to it indented under it.
+    /// Formats the message, with its nested parts indented below it.
     func text(indent: String = "") -> String {
         var text =
             "\(indent)\(from.text)->\(to.text) \(type) Term:\(term) Log:\(logTerm)/\(index)"

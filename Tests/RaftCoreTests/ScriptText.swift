@@ -3,9 +3,9 @@ import Testing
 
 @testable import RaftCore
 
-/// Prints the core's values in the scripts' words, and reads theirs.
+/// Converts between the core's values and the scripts' text format.
 enum ScriptText {
-    /// `v1 l2 r3 u4`.
+    /// Parses configuration change steps such as `v1 l2 r3 u4`.
     static func steps(_ text: String) -> [ConfigurationChange.Step] {
         text.split(separator: " ").compactMap { word in
             let action: ConfigurationChange.Action? =
@@ -125,7 +125,7 @@ enum ScriptText {
         entries.map { entry($0) + "\n" }.joined()
     }
 
-    /// As Go's `%q` writes plain text.
+    /// Quotes plain text as Go's `%q` does.
     private static func quoted(_ bytes: [UInt8]) -> String {
         let text = String(decoding: bytes, as: UTF8.self)
         return "\"" + text.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"") + "\""

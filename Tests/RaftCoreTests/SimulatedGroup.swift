@@ -2,22 +2,23 @@ import ClusterPrimitives
 
 @testable import RaftCore
 
-/// A group of replicas over a network that loses, repeats and reorders, and what must always hold.
+/// Simulates a Raft group on a network that drops, duplicates and reorders messages, and checks its
+/// invariants.
 ///
-/// The judge knows nothing of the core's own counting: it looks at disks and at what was applied.
+/// The checks inspect disks and applied entries instead of trusting the core's own bookkeeping.
 struct SimulatedGroup {
     private(set) var replicas: [SimulatedReplica] = []
     private var network: [Message] = []
     private var random: SeededGenerator
     private let initialVoters: [NodeID]
-    /// Pairs between which nothing gets through.
+    /// The pairs of nodes that cannot communicate.
     private var cut: Set<[NodeID]> = []
 
-    /// The one history: what any replica has applied, by index.
+    /// The entries applied by any replica, in index order. All replicas must agree on them.
     private(set) var history: [Entry] = []
-    /// Who led which term.
+    /// The leader of each term.
     private var leaders: [Term: NodeID] = [:]
-    /// Reads that wait, with the least index that they may be given.
+    /// The pending reads, each with the lowest read index that would be correct.
     private var reads: [[UInt8]: (at: NodeID, least: LogIndex)] = [:]
     private var counter: UInt64 = 0
     private(set) var readsAnswered = 0
@@ -49,7 +50,7 @@ struct SimulatedGroup {
 
     // MARK: One move
 
-    /// Draws one thing to happen, lets it happen and judges.
+    /// Runs one random event and checks the invariants.
     mutating func move() throws(RaftError) {
         let place = below(replicas.count)
         switch below(100) {
@@ -111,7 +112,7 @@ struct SimulatedGroup {
         let message = network.remove(at: below(min(network.count, 6)))
         if below(30) == 0 { return }
         guard let place = replicas.firstIndex(where: { $0.id == message.to }) else { return }
-        // Over the wire and back: what the encoding loses shows here.
+        // Encode and decode the message to detect fields that the encoding loses.
         guard let copy = Self.throughTheWire(message) else {
             faults.append("a message can't be read back: \(message)")
             return
@@ -197,13 +198,13 @@ struct SimulatedGroup {
         }
     }
 
-    /// Ends all faults and lets the group run until everybody who belongs to it has everything.
+    /// Removes all faults and runs the group until all members have caught up.
     mutating func heal(rounds: Int) -> Bool {
         cut = []
         for _ in 0..<rounds {
             for place in replicas.indices {
                 replicas[place].step(.tick)
-                // As a transport does for each snapshot that it could not deliver.
+                // Report snapshots as failed, as a real transport does when it cannot deliver one.
                 for member in replicas.map(\.id) {
                     replicas[place].step(.reportSnapshot(member, arrived: false))
                 }
@@ -231,7 +232,7 @@ struct SimulatedGroup {
         return false
     }
 
-    /// For a failure's message: every replica in a line.
+    /// One line per replica, for failure messages.
     var summary: String {
         replicas.map { replica in
             let status = replica.core.status
@@ -257,7 +258,7 @@ struct SimulatedGroup {
 
     // MARK: Judging
 
-    /// At most one leader a term.
+    /// Checks that each term has at most one leader.
     private mutating func judgeRole(_ place: Int) {
         let core = replicas[place].core
         guard core.role == .leader else { return }
@@ -267,10 +268,11 @@ struct SimulatedGroup {
         leaders[core.term] = core.id
     }
 
-    /// The first replica to apply an entry: a quorum must have it on disk.
+    /// Checks that a quorum has an entry on disk when the first replica applies it.
     ///
-    /// A change is in force once the leader has applied it, and only one may be committed and not
-    /// yet applied: the quorum is that of all changes before the entry, or of all but the last.
+    /// A configuration change takes effect when the leader applies it, and at most one can be
+    /// committed but unapplied. So the quorum may come from either of the last two configurations
+    /// before the entry.
     private mutating func judgeCommit(_ entry: Entry) {
         let holders = replicas.filter { replica in
             replica.disk.log.term(at: entry.index) == entry.term
@@ -287,7 +289,7 @@ struct SimulatedGroup {
         }
     }
 
-    /// The membership that the history leads to, by a changer of the judge's own keeping.
+    /// Computes the configuration that results from the entries, independently of any replica.
     private func configuration(after entries: ArraySlice<Entry>) -> Configuration {
         var configuration = Configuration(voters: initialVoters)
         for entry in entries {
@@ -314,7 +316,7 @@ struct SimulatedGroup {
         return configuration
     }
 
-    /// Two logs that have an entry of one term in common are equal up to it.
+    /// Checks log matching: two logs with the same term at an index are identical up to that index.
     mutating func judgeLogs() {
         for left in replicas {
             for right in replicas where left.id < right.id {

@@ -2,19 +2,18 @@ import ClusterPrimitives
 
 @_spi(StableStorage) @testable import RaftCore
 
-/// One replica with a disk that can lose what was not synced and a state machine that may lag
-/// behind.
+/// A replica with a disk that can lose unsynced writes and a state machine that may lag.
 ///
-/// Runs the core as a server does, by its public interface alone, and checks with each message that
-/// what it depends on is durable.
+/// It drives the core only through its public interface, as a server does. For each outgoing
+/// message, it checks that the required state is durable.
 struct SimulatedReplica {
-    /// What the disk has promised to keep.
+    /// The durable state.
     struct Disk {
         var hardState = HardState()
         var log: MemoryLog
     }
 
-    /// The state machine: what was applied, and the membership that results.
+    /// The state machine: the last applied entry and the resulting configuration.
     struct State {
         var last: SnapshotID
         var configuration: Configuration
@@ -30,12 +29,12 @@ struct SimulatedReplica {
     private(set) var core: RaftCore
     private(set) var disk: Disk
     private(set) var state: State
-    /// What the state machine comes back with after a crash.
+    /// The state that the state machine recovers after a crash.
     private(set) var checkpoint: State
     private var settings: RaftConfiguration
     private var writes: [Write] = []
     private var applying: [Entry] = []
-    /// What was wrong, if anything.
+    /// The invariant violations found so far.
     private(set) var faults: [String] = []
 
     init(settings: RaftConfiguration, configuration: Configuration) throws(RaftError) {
@@ -52,8 +51,7 @@ struct SimulatedReplica {
     @discardableResult
     mutating func step(_ event: Event) -> Refusal? { core.step(event) }
 
-    /// Takes everything there is; gives what may be sent, what was granted and what is to be
-    /// applied.
+    /// Processes all pending effects. Returns the messages to send and the granted reads.
     mutating func flush() -> (messages: [Message], reads: [ReadState]) {
         var messages: [Message] = []
         var reads: [ReadState] = []
@@ -89,7 +87,7 @@ struct SimulatedReplica {
         return (messages, reads)
     }
 
-    /// Durable before sent, judged by the disk alone.
+    /// Checks against the disk that the state a message depends on is durable.
     private mutating func check(_ message: Message) {
         let durable = disk.hardState
         switch message.kind {
@@ -99,8 +97,8 @@ struct SimulatedReplica {
                 || (durable.term == message.term && durable.vote == message.to)
             if !kept { faults.append("a vote for \(message.to) left before it was durable") }
         case .appendResponse where !message.reject && durable.term <= message.term:
-            // In a later term the same write may have replaced it again: a late answer, not an
-            // early one.
+            // This check is skipped in a later term, because the acknowledged entries may have been
+            // overwritten since.
             if message.index > disk.log.lastIndex {
                 faults.append("an acknowledgement of \(message.index) left too early")
             }
@@ -119,7 +117,8 @@ struct SimulatedReplica {
 
     var writesPending: Int { writes.count }
 
-    /// Syncs the oldest writes. A log may answer each of them, or all with one receipt.
+    /// Syncs the oldest writes. Issues one receipt per write, or a single receipt if `merging` is
+    /// true.
     mutating func sync(_ count: Int, merging: Bool) {
         var receipts: [StorageReceipt] = []
         for _ in 0..<min(count, writes.count) {
@@ -163,7 +162,7 @@ struct SimulatedReplica {
 
     var entriesToApply: Int { applying.count }
 
-    /// Applies the oldest entries and gives them.
+    /// Applies and returns the oldest pending entries.
     mutating func apply(_ count: Int) -> [Entry] {
         let batch = Array(applying.prefix(count))
         applying.removeFirst(batch.count)
@@ -180,22 +179,22 @@ struct SimulatedReplica {
         return batch
     }
 
-    /// Makes the state durable and cuts the log below it.
+    /// Checkpoints the state machine and compacts the log up to the checkpoint.
     mutating func compact() {
         checkpoint = state
         guard checkpoint.last.index > .zero else { return }
         let snapshot = Snapshot(id: checkpoint.last, configuration: checkpoint.configuration)
         core.storage.snapshot = snapshot
         core.storage.compact(through: checkpoint.last.index)
-        // The disk may hold an older end still: cut it only as far as it has come.
+        // The disk may lag, so compact its log only if it already contains the checkpoint's entry.
         if disk.log.term(at: checkpoint.last.index) == checkpoint.last.term {
             disk.log.compact(through: checkpoint.last.index)
             disk.log.snapshot = snapshot
         }
     }
 
-    /// Loses what was not synced, and what the state machine had not made durable; some writes may
-    /// have come through without their receipt.
+    /// Simulates a crash that loses unsynced writes and all state since the last checkpoint. Some
+    /// writes may survive although no receipt was issued.
     mutating func crash(survivingWrites: Int, seed: UInt64) throws(RaftError) {
         for write in writes.prefix(survivingWrites) { persist(write) }
         writes = []

@@ -3,8 +3,8 @@ import Testing
 
 @testable import RaftCore
 
-/// Goal: whatever a peer sends, a replica neither stops nor throws, and its own promises hold.
-/// Method: random bytes into the decoder, random messages into replicas of every role.
+/// Goal: no message from a peer makes a replica trap, throw or violate its invariants.
+/// Method: feed random bytes to the decoder and random messages to replicas in every role.
 @Suite("Totality")
 struct TotalityTests {
     @Test(arguments: UInt64(1)...20)
@@ -43,7 +43,8 @@ struct TotalityTests {
         }
     }
 
-    /// Mostly small numbers, so that they meet what is there; now and then the largest.
+    /// Generates a random message. Most numbers are small, so that they match the replica's state,
+    /// and some are extreme.
     private static func message(_ random: inout SeededGenerator, term: Term) -> Message {
         func number() -> UInt64 {
             let kinds: [UInt64] = [0, 1, 2, 3, 4, 5, 7, 1 << 40, 1 << 62, .max]
@@ -57,7 +58,7 @@ struct TotalityTests {
         )
         let terms: [UInt64] = [term.rawValue, term.rawValue, term.rawValue + 1, number()]
         message.term = Term(terms[Int.random(in: 0..<terms.count, using: &random)])
-        // A term out of reach would end the run for all that follows.
+        // Avoid a huge term, which would make the rest of the run useless.
         if message.term.rawValue > 1 << 40, message.term.rawValue <= 1 << 62 {
             message.term = term
         }
@@ -92,7 +93,7 @@ struct TotalityTests {
         return message
     }
 
-    /// What is on the disk decides whether a node may start at all.
+    /// A replica refuses to start if its stored state is inconsistent.
     @Test func contradictionsOnDiskAreRefused() throws {
         var storage = MemoryLog(configuration: Configuration(voters: [NodeID(1)]))
         storage.append([Entry(1, 1), Entry(1, 2), Entry(1, 3)])
@@ -113,7 +114,7 @@ struct TotalityTests {
         #expect(throws: RaftError.self) { try DrivenReplica { $0.readMode = .lease } }
     }
 
-    /// What the log of the tests and the server's tail promise.
+    /// Tests `MemoryLog`, which serves as the log in tests and as the server's in-memory log tail.
     @Test func memoryLogTruncatesCompactsAndRestores() {
         var log = MemoryLog()
         log.append([Entry(1, 1), Entry(1, 2), Entry(1, 3)])

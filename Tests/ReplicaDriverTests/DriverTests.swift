@@ -39,7 +39,7 @@ import Testing
         var replica = try DrivenDriver()
         replica.driver.campaign()
         replica.driver.flush()
-        // The vote is durable: leads, its empty entry is not.
+        // Once its vote is durable, the replica leads. Its initial empty entry is not durable yet.
         replica.persist()
         #expect(replica.driver.status.role == .leader)
         replica.driver.read(ticket: 1)
@@ -141,11 +141,11 @@ import Testing
         replica.settle()
         replica.propose(1)
         replica.driver.flush()
-        replica.persist()  // 1 is in the store.
+        replica.persist()  // Proposal 1 is passed to the store.
         replica.driver.read(ticket: 2)
-        replica.driver.flush()  // 2 is granted and waits for the store.
+        replica.driver.flush()  // Read 2 is granted and waits for the store.
         replica.propose(3)
-        replica.driver.flush()  // 3 is in the log.
+        replica.driver.flush()  // Proposal 3 is passed to the log.
         replica.propose(4)
         replica.driver.read(ticket: 5)
         replica.driver.stop()
@@ -179,7 +179,7 @@ import Testing
         #expect(replica.outcome(1).count == 1 && replica.outcome(2).count == 1)
     }
 
-    /// A store that hangs holds up its own replica's reads alone.
+    /// A stalled store blocks only the reads of its own replica.
     @Test func lostLeadershipEndsReadsThatWaitForTheStore() throws {
         var replica = try DrivenDriver(voters: [1, 2, 3])
         replica.leadThree()

@@ -4,10 +4,12 @@ import ReplicaDriver
 import Testing
 
 @Suite struct GroupTests {
-    /// Goal: a group of drivers keeps Raft's promises through crashes, losses, compactions, snapshots and
-    /// changes of its membership: one leader a term, one entry a place, one state an index, nothing said
-    /// before it is durable, no read that misses what was acknowledged, one end for each ticket.
-    /// Method: random steps; naive tables of what was seen, compared after each.
+    /// Goal: a group of drivers keeps Raft's guarantees through crashes, message loss, compactions,
+    /// snapshots and membership changes. Each term has one leader, and each index has one entry and
+    /// one state. Nothing is acknowledged before it is durable, reads see all acknowledged writes,
+    /// and each ticket completes once.
+    /// Method: run random steps, and after each step compare with naive tables of the observed
+    /// history.
     @Test(arguments: UInt64(1)...40)
     func everyScheduleKeepsThePromises(seed: UInt64) throws {
         let group = try SimulatedGroup(seed: seed)
@@ -15,7 +17,8 @@ import Testing
         try group.settle()
     }
 
-    /// The schedules meet what they are about; one that never did would prove nothing.
+    /// Checks that the random schedules reach the rare code paths. Otherwise they would prove
+    /// nothing.
     @Test func theSchedulesMeetTheRarePaths() throws {
         var met = SimulatedGroup.Coverage()
         for seed in UInt64(101)...106 {

@@ -3,9 +3,10 @@ import RaftCore
 import ReplicaDriver
 import Testing
 
-/// The leader's steps from the members that a group has to those that it should have.
+/// Tests the steps by which a leader moves a group from its current members to its target members.
 @Suite struct MembershipMoveTests {
-    /// A leader of term 1 with the configuration that a change led to, and members that hold everything.
+    /// A leader in term 1, with helpers to apply configuration changes and bring members up to
+    /// date.
     private struct Leader {
         var replica: DrivenDriver
         private var ticket = 0
@@ -30,7 +31,7 @@ import Testing
             replica.settle()
         }
 
-        /// A node acknowledges all that the leader has.
+        /// Makes a node acknowledge the leader's whole log.
         mutating func acknowledge(_ node: UInt64) {
             let last = replica.driver.status.lastIndex.rawValue
             replica.receive(.appendResponse, from: node, term: 1, index: last)
@@ -52,7 +53,7 @@ import Testing
             #expect(leader.next([1, 2, 3]) == single(.addLearner, node))
             leader.carryOut(single(.addLearner, node))
         }
-        // Neither has said anything: their votes would hold the group up.
+        // Neither learner has responded yet, so promoting them could block the group.
         #expect(leader.next([1, 2, 3]) == nil)
         leader.acknowledge(2)
         #expect(leader.next([1, 2, 3]) == nil)
@@ -61,7 +62,7 @@ import Testing
         #expect(joint.transition == .jointAutoLeave)
         #expect(joint.steps == [.init(.addVoter, NodeID(2)), .init(.addVoter, NodeID(3))])
         leader.carryOut(joint)
-        // While it is joint nothing else is asked for.
+        // No further change is proposed while the configuration is joint.
         #expect(!leader.replica.driver.membership.isJoint || leader.next([1]) == nil)
     }
 
@@ -83,7 +84,7 @@ import Testing
         leader.carryOut(try #require(leader.next([1, 3, 4])))
         leader.acknowledge(3)
         #expect(leader.replica.driver.membership.learners == [NodeID(4)])
-        // The one that is lost says nothing, and the new one nothing yet.
+        // Neither the lost node nor its replacement has responded.
         #expect(leader.next([1, 3, 4]) == nil)
         leader.acknowledge(4)
         let joint = try #require(leader.next([1, 3, 4]))

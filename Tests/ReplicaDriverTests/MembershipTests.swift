@@ -3,13 +3,13 @@ import RaftCore
 import ReplicaDriver
 import Testing
 
-/// Changes of the membership, snapshots, and what the log keeps, one driver at a time.
+/// Tests membership changes, snapshots and log retention on a single driver.
 @Suite struct MembershipTests {
     private func addLearner(_ id: UInt64) -> ConfigurationChange {
         ConfigurationChange(transition: .single, steps: [.init(.addLearner, NodeID(id))])
     }
 
-    /// Node 2 acknowledges everything that a leader of term 1 has.
+    /// Makes a node acknowledge the whole log of a leader in term 1.
     private func acknowledge(_ replica: inout DrivenDriver, from node: UInt64 = 2) {
         let last = replica.driver.status.lastIndex.rawValue
         replica.receive(.appendResponse, from: node, term: 1, index: last)
@@ -57,7 +57,7 @@ import Testing
         replica.settle()
         replica.driver.propose(addLearner(2), ticket: 5)
         replica.settle()
-        // It holds nothing: it says so to the first append, and then needs a copy.
+        // The new learner has an empty log, so it rejects the first append and needs a snapshot.
         replica.driver.receive(
             Message(
                 .appendResponse,
@@ -86,7 +86,8 @@ import Testing
         #expect(newcomer.driver.status.lastIndex == .zero)
     }
 
-    /// A leader of three, of whom node 3 is known to hold nothing, and whose log is cut behind that.
+    /// Returns the leader of three voters with a compacted log. It knows that node 3 has no
+    /// entries.
     private func leaderWithSomebodyBehind(
         _ change: (inout DriverLimits) -> Void = { _ in }
     ) throws -> DrivenDriver {
@@ -165,22 +166,24 @@ import Testing
         for ticket in 1...20 { replica.propose(ticket) }  // Four bytes each: indexes 2 to 21.
         replica.settle()
         acknowledge(&replica)
-        // Node 3 was never heard of: nothing is kept for it but what is kept for everybody.
+        // Node 3 has never responded, so only the default amount of log is retained.
         var silent = replica
         #expect(silent.driver.compact(through: LogIndex(21)) == LogIndex(17))
-        // It is there, and holds 14: kept for it.
+        // Node 3 is active at index 14, so the later entries are retained for it.
         replica.receive(.appendResponse, from: 3, term: 1, index: 14)
         #expect(replica.driver.compact(through: LogIndex(21)) == LogIndex(14))
         for ticket in 21...30 { replica.propose(ticket) }
         replica.settle()
         acknowledge(&replica)
-        // And no further back than the limit.
+        // The log retained for a follower never exceeds `heldBytesMax`.
         #expect(replica.driver.compact(through: LogIndex(31)) == LogIndex(21))
         #expect(replica.driver.compact(through: LogIndex(99)) == LogIndex(21), "applied ends it")
     }
 
-    /// Goal: what comes in while a snapshot travels is kept for its receiver, or the next one would follow without
-    /// end; and no longer than it gets on. Method: a limit of a tenth for members that only lag.
+    /// Goal: entries appended during a snapshot transfer are retained for the receiver while the
+    /// transfer makes progress. Otherwise it would need one snapshot after another.
+    /// Method: set the retention limit for lagging members to a tenth of the limit for snapshot
+    /// receivers.
     @Test func whatTheReceiverOfASnapshotWillNeedIsKeptWhileItGetsOn() throws {
         var replica = try leaderWithSomebodyBehind { limits in
             limits.heldForSnapshotBytesMax = 80
@@ -193,25 +196,25 @@ import Testing
         for ticket in 21...30 { replica.propose(ticket) }
         replica.settle()
         acknowledge(&replica)
-        // It travels: nothing behind its index goes, tick after tick, as long as parts of it arrive.
+        // While chunks keep arriving, no entry after the snapshot's index is compacted.
         for _ in 0..<5 {
             #expect(replica.driver.compact(through: LogIndex(31)) == LogIndex(21))
             for _ in 0..<8 { replica.driver.tick() }
             replica.driver.snapshotProgressed(to: NodeID(3))
             replica.receive(.heartbeatResponse, from: 3, term: 1)
         }
-        // It is there, and the rest follows from the log.
+        // If the snapshot arrives, the follower gets the remaining entries from the log.
         var arrived = replica
         arrived.driver.snapshotSent(id, to: NodeID(3), arrived: true)
         arrived.receive(.appendResponse, from: 3, term: 1, index: 21)
         #expect(arrived.driver.compact(through: LogIndex(31)) == LogIndex(21))
-        // Or it stands still: given up, and its log is freed.
+        // If the transfer stalls instead, the leader stops retaining entries for it.
         for _ in 0..<11 { replica.driver.tick() }
         replica.receive(.heartbeatResponse, from: 3, term: 1)
         #expect(replica.driver.compact(through: LogIndex(31)) == LogIndex(29))
     }
 
-    /// Goal: a second try goes to another voter.
+    /// Goal: a second attempt to transfer leadership picks a different voter.
     @Test func aHandOverTakesTurns() throws {
         var replica = try DrivenDriver(voters: [1, 2, 3])
         replica.leadThree()
@@ -220,15 +223,16 @@ import Testing
         for _ in 0..<4 {
             replica.driver.handOver()
             asked.append(replica.driver.status.transferee)
-            // The transfer fails: an election timeout later the leader takes proposals again.
+            // The transfer fails, and the leader accepts proposals again after an election timeout.
             for _ in 0..<20 { replica.driver.tick() }
             #expect(replica.driver.status.transferee == .none)
         }
         #expect(Set(asked) == [NodeID(2), NodeID(3)], "\(asked)")
     }
 
-    /// A leader that tried only in step with its looks at who is there would never find anybody: a full disk kept
-    /// leadership so.
+    /// `handOver` returns false if no follower is known to be active yet. A leader that retried
+    /// only right after each quorum check would never find a target. That once kept a node with a
+    /// full disk as leader.
     @Test func aHandOverSaysThatNobodyIsThereYet() throws {
         var replica = try DrivenDriver(voters: [1, 2, 3], checksQuorum: true)
         replica.leadThree()
@@ -305,14 +309,14 @@ import Testing
         #expect(answer?.index == LogIndex(30))
         #expect(replica.outcome(1) == [.readable])
         #expect(replica.driver.appliedIndex == LogIndex(30))
-        // The same again is of no use.
+        // A duplicate of the snapshot is rejected.
         let isOfUse = replica.driver.receiveSnapshot(message)
         #expect(!isOfUse)
     }
 }
 
 extension DrivenDriver {
-    /// A follower refuses the last append that it was sent: it holds nothing.
+    /// Makes a follower with an empty log reject the last append sent to it.
     mutating func reject(from node: UInt64, term: UInt64) {
         let last = ports.sent.last { $0.to == NodeID(node) && $0.kind == .append }
         driver.receive(

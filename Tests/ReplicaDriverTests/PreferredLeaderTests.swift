@@ -4,13 +4,13 @@ import Testing
 
 @testable import ReplicaDriver
 
-/// Leadership goes back to who is to lead.
+/// Tests that leadership returns to the preferred leader.
 @Suite struct PreferredLeaderTests {
     private func returns() -> PreferredLeader {
         PreferredLeader(fitTicks: 3, pauseMin: 6, pauseMax: 12, silentTicksMax: 2)
     }
 
-    /// After how many ticks of a fit member leadership goes back.
+    /// Returns how many ticks the preferred leader must be healthy before leadership returns to it.
     private func ticks(_ returns: inout PreferredLeader) -> Int {
         for tick in 1...100 where returns.tick(.fit) { return tick }
         return .max
@@ -48,7 +48,8 @@ import Testing
         var returns = returns()
         let waits = (1...4).map { _ in ticks(&returns) }
         #expect(waits == [3, 6, 12, 12])
-        // A blip near the end of a pause costs no more than being fit anew.
+        // A brief failure near the end of the backoff restarts only the `fitTicks` wait, not the
+        // backoff.
         let early = (1...11).map { _ in returns.tick(.fit) } + [returns.tick(.unfit)]
         #expect(!early.contains(true))
         let next = ticks(&returns)
@@ -58,7 +59,7 @@ import Testing
     @Test func whoHasLedForLongIsForgiven() {
         var returns = returns()
         for _ in 1...3 { _ = ticks(&returns) }
-        // That others lead says nothing for it.
+        // Time during which other nodes lead does not reset the backoff.
         let others = (1...30).map { _ in returns.tick(nil) }
         let first = ticks(&returns)
         #expect(first == 3)
@@ -70,7 +71,7 @@ import Testing
         #expect(waits == [3, 6])
     }
 
-    /// Node 1 leads three, of which node 3 is to lead.
+    /// Returns node 1 as the leader of three voters, with node 3 as the preferred leader.
     private func leader() throws -> DrivenDriver {
         var replica = try DrivenDriver(voters: [1, 2, 3]) { limits in
             limits.returnTicks = 3

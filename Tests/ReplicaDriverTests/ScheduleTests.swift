@@ -4,10 +4,11 @@ import ReplicaDriver
 import Testing
 
 @Suite struct ScheduleTests {
-    /// Goal: whatever the order in which log and store answer, each ticket ends once, what is acknowledged is
-    /// durable, and a read sees every write that was committed before it was asked for, hence every
-    /// acknowledged one.
-    /// Method: random steps; a naive model keeps what was committed when each read came.
+    /// Goal: in any order of log and store completions, each ticket completes once and acknowledged
+    /// writes are durable. A read sees every write committed before it arrived, and therefore every
+    /// acknowledged write.
+    /// Method: run random steps. A naive model records the commit index at the arrival of each
+    /// read.
     @Test(arguments: UInt64(1)...64)
     func everyScheduleIsLinearizable(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
@@ -17,7 +18,7 @@ import Testing
         }
         replica.driver.campaign()
         replica.settle()
-        /// By read: what had been committed when it came.
+        /// The commit index at the arrival of each read, keyed by ticket.
         var mustSee: [Int: LogIndex] = [:]
         var acknowledged = LogIndex.zero
         var tickets = 0
@@ -65,7 +66,8 @@ import Testing
                     #expect(index <= replica.ports.durable.index, place)
                     acknowledged = max(acknowledged, index)
                 case .readable:
-                    // It was looked at in the step that made it readable, or earlier: applied never falls.
+                    // The applied index never decreases, so it is enough to check it in the step in
+                    // which the read became ready.
                     #expect(applied >= mustSee[ticket] ?? .zero, place)
                 case .failed(.overloaded), .index: break
                 case .failed(let failure): Issue.record("\(failure) \(place)")

@@ -2,15 +2,16 @@ import ClusterPrimitives
 @_spi(StableStorage) import RaftCore
 import ReplicaDriver
 
-/// Ports whose log and store answer only when told. Collects what the driver wants done.
+/// Ports that record the driver's requests. The log and store complete them only when the test says
+/// so.
 final class ScriptedPorts: ReplicaPorts {
     /// How a ticket ended.
     enum Outcome: Equatable {
-        /// Applied, as the entry of this index.
+        /// The proposal was applied at this index.
         case applied(LogIndex)
         /// The store may be read.
         case readable
-        /// Any store may be read at this index.
+        /// Any store that has applied this index may be read.
         case index(LogIndex)
         case failed(ReplicaFailure)
     }
@@ -18,18 +19,18 @@ final class ScriptedPorts: ReplicaPorts {
     private(set) var writes: [ReplicaWrite] = []
     private(set) var deliveries: [[DeliveredEntry<Int>]] = []
     private(set) var sent: [Message] = []
-    /// Each ticket's ends; more than one is a fault.
+    /// The outcomes of each ticket. More than one outcome indicates a bug.
     private(set) var outcomes: [Int: [Outcome]] = [:]
-    /// What the store keeps of the membership, by the entry that it came with.
+    /// The configurations saved by the store, keyed by the index of their entry.
     private(set) var configurations: [LogIndex: Configuration] = [:]
     private(set) var copiesWanted = 0
     private(set) var snapshotsSent: [Message] = []
     private(set) var dropped: [SnapshotID] = []
     private(set) var leaderships: [Leadership] = []
-    /// What the log holds on stable storage.
+    /// The last durable entry of the log.
     private(set) var durable = SnapshotID.zero
     private var durableTerm = Term.zero
-    /// What the store has applied, in order.
+    /// The entries that the store has applied, in order.
     private(set) var store: [Entry] = []
 
     func write(_ write: ReplicaWrite) { writes.append(write) }
@@ -60,7 +61,7 @@ final class ScriptedPorts: ReplicaPorts {
         outcomes[ticket, default: []].append(outcome)
     }
 
-    /// The log makes its oldest write durable; the receipt, if one is waited for.
+    /// Makes the oldest write durable. Returns its receipt if the write requires one.
     func persist() -> StorageReceipt? {
         guard !writes.isEmpty else { return nil }
         let write = writes.removeFirst()
@@ -73,7 +74,7 @@ final class ScriptedPorts: ReplicaPorts {
         return StorageReceipt(group: write.group, last: durable, term: durableTerm)
     }
 
-    /// The store applies its oldest delivery and answers its tickets.
+    /// Applies the oldest batch and completes its tickets.
     func applyOldest() -> (through: LogIndex, tickets: Int)? {
         guard !deliveries.isEmpty else { return nil }
         let batch = deliveries.removeFirst()
@@ -125,7 +126,7 @@ struct DrivenDriver {
         )
     }
 
-    /// The log answers one write; false if none waited.
+    /// Completes one log write. Returns false if none was pending.
     @discardableResult
     mutating func persist() -> Bool {
         guard !ports.writes.isEmpty else { return false }
@@ -134,7 +135,7 @@ struct DrivenDriver {
         return true
     }
 
-    /// The store answers one delivery; false if none waited.
+    /// Applies one batch. Returns false if none was pending.
     @discardableResult
     mutating func apply() -> Bool {
         guard let (index, tickets) = ports.applyOldest() else { return false }
@@ -143,7 +144,7 @@ struct DrivenDriver {
         return true
     }
 
-    /// Log and store answer until nothing moves.
+    /// Completes writes and applies batches until no work is left.
     mutating func settle() {
         driver.flush()
         while persist() || apply() {}
@@ -162,7 +163,8 @@ struct DrivenDriver {
         driver.flush()
     }
 
-    /// Of three voters: wins term 1 with the vote of node 2, who also acknowledges the first entry.
+    /// Becomes the leader of three voters in term 1. Node 2 grants its vote and acknowledges the
+    /// first entry.
     mutating func leadThree() {
         driver.campaign()
         settle()

@@ -3,14 +3,14 @@ import RaftCore
 import ReplicaDriver
 import Testing
 
-/// What can happen to a node, to the group, and between its members.
+/// The simulated events for nodes, the group and the network.
 extension SimulatedGroup {
     // MARK: One node
 
     func persist(_ number: Int) {
         let ports = nodes[number].ports
         guard nodes[number].isUp, let write = ports.writes.first else { return }
-        // A snapshot takes the store's place behind what was handed out before.
+        // Apply all earlier batches before a snapshot replaces the store.
         if write.snapshot != nil {
             while !ports.deliveries.isEmpty { apply(number) }
             coverage.installations += 1
@@ -53,7 +53,7 @@ extension SimulatedGroup {
         guard nodes[number].isUp else { return }
         let ports = nodes[number].ports
         let store = ports.store
-        // What is on its way to the store stands behind it; an installation must not be undone.
+        // Only move the checkpoint forward, so that it never undoes a snapshot installation.
         guard store.applied.index > ports.disk.store.applied.index else { return }
         ports.disk.store = store
         let end = nodes[number].driver.compact(through: store.applied.index)
@@ -75,7 +75,8 @@ extension SimulatedGroup {
         use(number) { $0.snapshotMade(copy.applied, configuration: configuration) }
     }
 
-    /// Everything that was not synced is gone, but for some writes of which nobody was told.
+    /// Crashes a running node, or restarts a crashed one. A crash loses unsynced writes, except for
+    /// a random prefix that was never confirmed.
     func crash(_ number: Int) throws {
         let ports = nodes[number].ports
         if nodes[number].isUp {
@@ -135,7 +136,7 @@ extension SimulatedGroup {
         if cuts.count > 8 { cuts = [] }
     }
 
-    /// Nobody hears the leader any more, and it goes on for a while.
+    /// Drops all messages from the leader, which keeps acting as leader for a while.
     func isolateLeader() {
         guard let leader else { return }
         for other in 0..<5 where other != leader { cuts.insert(leader * 5 + other) }

@@ -3,10 +3,11 @@ import RaftCore
 import ReplicaDriver
 import Testing
 
-/// Five nodes, of which the first three found a group, on one thread from one seed: messages are lost, repeated,
-/// delayed and reordered, links are cut one way, nodes crash and forget what was not synced.
+/// A deterministic, single-threaded simulation of five nodes. The first three bootstrap the group.
+/// Messages are dropped, duplicated, delayed and reordered, links are cut in one direction, and
+/// crashes lose unsynced data.
 final class SimulatedGroup {
-    /// How often what was met.
+    /// Counts how often each kind of event occurred.
     struct Coverage {
         var crashes = 0
         var installations = 0
@@ -31,10 +32,10 @@ final class SimulatedGroup {
         var due: Int
     }
 
-    /// What a read must see, by ticket.
+    /// A pending read and the lowest index that it must observe.
     struct Read {
         var mustSee: LogIndex
-        /// Asked here, to be read elsewhere.
+        /// Whether the read index is requested on one node and the read is served on another.
         var isRemote: Bool
     }
 
@@ -93,7 +94,7 @@ final class SimulatedGroup {
 
     // MARK: Running
 
-    /// Lets `count` random things happen.
+    /// Runs `count` random steps and checks the invariants after each.
     func run(steps count: Int) throws {
         for _ in 0..<count {
             now += 1
@@ -108,7 +109,8 @@ final class SimulatedGroup {
         let number = draw(nodes.count)
         switch draw(100) {
         case 0..<14: use(number) { $0.tick() }
-        // Faster than anything is sent in the long run, or every message would be late in the end.
+        // Deliver messages faster than they are sent on average. Otherwise the backlog would grow
+        // until every message is late.
         case 14..<50: for _ in 0..<4 { deliver() }
         case 50..<64: persist(number)
         case 64..<76: apply(number)
@@ -128,7 +130,7 @@ final class SimulatedGroup {
     func disturb(_ number: Int) throws {
         switch draw(36) {
         case 0..<2: try crash(number)
-        // What is down comes back before long.
+        // Restart a crashed node.
         case 2..<4: if let down = nodes.firstIndex(where: { !$0.isUp }) { try crash(down) }
         case 4..<6: toggleLink()
         case 6: cuts = []
@@ -212,7 +214,7 @@ final class SimulatedGroup {
 
     // MARK: The end
 
-    /// Heals everything, and lets it settle: the group serves, and its members are equal.
+    /// Removes all faults and runs until the group serves requests and its members have converged.
     func settle() throws {
         isCalm = true
         cuts = []
@@ -232,7 +234,7 @@ final class SimulatedGroup {
         Issue.record("the group does not settle \(place)\n\(description)")
     }
 
-    /// What every node looks like, for who looks into a failure.
+    /// The state of every node, for debugging a failure.
     var description: String {
         nodes.map { node in
             let status = node.driver.status

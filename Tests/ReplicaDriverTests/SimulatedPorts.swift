@@ -2,7 +2,7 @@ import ClusterPrimitives
 @_spi(StableStorage) import RaftCore
 import ReplicaDriver
 
-/// A state machine that is as good as a file: what was applied, folded into a number.
+/// A stand-in for the store that reduces all applied entries to a single hash.
 struct SimulatedStore: Equatable {
     var applied = SnapshotID.zero
     var digest: UInt64 = 0
@@ -15,7 +15,7 @@ struct SimulatedStore: Equatable {
         if let configuration { self.configuration = configuration }
     }
 
-    /// FNV-1a over what an entry says.
+    /// Adds an entry's contents to the digest with FNV-1a.
     static func fold(_ digest: UInt64, _ entry: Entry) -> UInt64 {
         var value = digest ^ entry.term.rawValue &* 31 ^ entry.index.rawValue
         for byte in entry.payload { value = (value ^ UInt64(byte)) &* 0x100_0000_01B3 }
@@ -23,15 +23,15 @@ struct SimulatedStore: Equatable {
     }
 }
 
-/// What a node finds again after a crash: the log as far as it was synced, the store as of its last
-/// checkpoint.
+/// The state that survives a crash: the synced part of the log and the store's last checkpoint.
 struct SimulatedDisk {
     let founding: Configuration
     var base = SnapshotID.zero
     var entries: [Entry] = []
     var hardState = HardState()
     var store = SimulatedStore()
-    /// A received snapshot, checked and synced; in the store's place once the log names it.
+    /// A received snapshot that is verified and synced. It replaces the store once the log records
+    /// it.
     var prepared: SimulatedStore?
     var isNamed = false
     var truncations = 0
@@ -70,7 +70,8 @@ struct SimulatedDisk {
         entries.removeFirst(count)
     }
 
-    /// A start after a crash: finishes or undoes an installation, and gives what the driver begins with.
+    /// Completes or rolls back a snapshot installation after a crash, and returns the driver's
+    /// initial log.
     mutating func recover() -> MemoryLog {
         if isNamed, let prepared { store = prepared }
         prepared = nil
@@ -84,9 +85,9 @@ struct SimulatedDisk {
     }
 }
 
-/// One node's ports: everything waits to be let happen.
+/// The ports of one node. They queue all work until the simulation runs it.
 final class SimulatedPorts: ReplicaPorts {
-    /// What the world has to hear of.
+    /// An event that the ports report to the simulation.
     enum Notice {
         case send(Message)
         case sendCopy(Message, SimulatedStore)
@@ -123,7 +124,7 @@ final class SimulatedPorts: ReplicaPorts {
         }
     }
 
-    /// Nothing is acknowledged, and no vote given, that the disk does not hold.
+    /// Checks that an acknowledgement or vote is durable before it is sent.
     private func checkDurable(_ message: Message) {
         guard !message.reject else { return }
         switch message.kind {
@@ -171,7 +172,7 @@ final class SimulatedPorts: ReplicaPorts {
 
     // MARK: What is let happen
 
-    /// The oldest write becomes durable; its receipt, if one is waited for.
+    /// Makes the oldest write durable. Returns its receipt if the write requires one.
     func persist() -> StorageReceipt? {
         guard !writes.isEmpty else { return nil }
         let write = writes.removeFirst()
@@ -190,7 +191,7 @@ final class SimulatedPorts: ReplicaPorts {
         disk.isNamed = false
     }
 
-    /// The store applies its oldest delivery.
+    /// Applies the oldest pending batch to the store.
     func applyOldest() -> (through: LogIndex, tickets: Int)? {
         guard !deliveries.isEmpty else { return nil }
         let batch = deliveries.removeFirst()

@@ -4,7 +4,8 @@ import RaftCore
 import ReplicationLog
 import Testing
 
-/// Damage at rest: what was durable is never given up silently, what was not is cut.
+/// Tests recovery from damaged files. Durable data is never dropped silently, and a damaged
+/// unsynced tail is truncated.
 @Suite struct DamageTests {
     private static let limits = LogConfiguration(
         segmentBytes: 8 << 10,
@@ -29,7 +30,7 @@ import Testing
         return try LogModel(log, recovered)
     }
 
-    /// Some calls, each synced, over two segments, marked at the end.
+    /// Writes synced batches across two segments and records the durable mark at the end.
     private func marked() throws -> (SimulatedDisk, LogModel, LogPosition) {
         let disk = SimulatedDisk()
         let (log, _) = try open(disk)
@@ -68,7 +69,8 @@ import Testing
         #expect(disk.bytes(path) == before, "nothing was cut; \(label)")
     }
 
-    /// Every byte of the batches, and of the headers what is not a run of zeros.
+    /// Returns the offsets to damage: every byte of the batches and the segment header, but only a
+    /// sample of the header's zero padding.
     private func damagedOffsets(end: Int) -> [Int] {
         Array(0..<96) + Array(stride(from: 96, to: 4080, by: 41)) + Array(4080..<end)
     }
@@ -89,7 +91,7 @@ import Testing
         }
     }
 
-    /// The second segment's header names it, at byte 32.
+    /// Reads the first segment's end offset from byte 32 of the second segment's header.
     private func end(ofFirstSegment disk: SimulatedDisk) -> Int? {
         let header = disk.bytes(LogFixture.segmentPath(2))
         guard header.count > 40 else { return nil }
@@ -178,8 +180,8 @@ import Testing
         )
     }
 
-    /// The last batch, not marked, reaches the disk up to any byte: nothing before it suffers, and
-    /// nothing of it ever joins what is written there next.
+    /// Truncates the last, unmarked batch at every byte. Earlier data must survive, and the
+    /// leftover bytes must never combine with later writes.
     @Test func everyCutOfAnUnsyncedTail() throws {
         let disk = SimulatedDisk()
         let (log, _) = try open(disk)
@@ -217,7 +219,8 @@ import Testing
         }
     }
 
-    /// Without a mark: a batch that another one names durable is not a torn tail.
+    /// Even without a mark, a damaged batch is not treated as a torn tail if a later batch records
+    /// it as durable.
     @Test func aLaterBatchBearsWitness() throws {
         let disk = SimulatedDisk()
         let (log, _) = try open(disk)
@@ -237,8 +240,8 @@ import Testing
             if offset < starts[3] {
                 requireRefusal(copy, path, offset, "byte \(offset)")
             } else {
-                // The last batch: above every witness, so it passes for torn. A mark is what
-                // forbids it.
+                // No later batch proves the last batch durable, so it is treated as torn. Only a
+                // mark would prevent this.
                 let (_, recovered) = try open(copy)
                 #expect(recovered[Self.group]?.last.index == LogIndex(3))
                 #expect(recovered.report.tornTail?.offset == UInt64(starts[3]))
@@ -246,8 +249,8 @@ import Testing
         }
     }
 
-    /// Equal batches: in a reused segment, where the log ends, an old batch starts, whole but for
-    /// its place in time.
+    /// With batches of equal size, an intact old batch starts exactly at the log's end in a reused
+    /// segment. Recovery must reject it as stale.
     @Test func staleBatchesOfAReusedSegmentDoNotCheck() throws {
         let disk = SimulatedDisk()
         let (log, _) = try open(disk)

@@ -4,11 +4,11 @@ import RaftCore
 import ReplicationLog
 import Testing
 
-/// The disk refuses: no space, no sync, somebody else's files.
+/// Tests a full disk, failed syncs and files that belong to another owner.
 @Suite struct FaultTests {
     private let group = GroupID(rawValue: 1)
 
-    /// A failed sync, wherever it happens, stops the log for good, and is never tried again.
+    /// A failed sync at any point stops the log permanently and is never retried.
     @Test(arguments: [UInt64(21), 22])
     func aFailedSyncStopsTheLog(seed: UInt64) throws {
         var failing = 0
@@ -81,7 +81,8 @@ import Testing
         let last = try fill(log)
         #expect(last > 50)
         #expect(log.stoppedBy == nil && log.lastIndex(group) == LogIndex(last))
-        // Still readable, and what makes space or keeps the group's promises is still taken.
+        // A full log is still readable. It also accepts writes that free space or that Raft's
+        // safety requires.
         #expect(
             try log.entries(group, from: LogIndex(1), through: LogIndex(9), bytesMax: .max).count
                 == 9
@@ -161,7 +162,7 @@ import Testing
         _ = try LogFixture.open(disk)
     }
 
-    /// A file system that copies on write can run out of space in a reserved place.
+    /// A copy-on-write file system can run out of space even within a preallocated file.
     @Test func aRefusedWriteCanBeRepeated() throws {
         let disk = SimulatedDisk()
         let (log, _) = try LogFixture.open(disk)

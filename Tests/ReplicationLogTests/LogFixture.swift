@@ -3,7 +3,8 @@ import DiskSimulator
 import RaftCore
 import ReplicationLog
 
-/// A log on a simulated disk, with limits so small that a few hundred calls roll and retire.
+/// A log on a simulated disk. Its limits are so small that a few hundred calls roll and retire
+/// segments.
 enum LogFixture {
     static let directory = "log"
     static let identity = LogIdentity(cluster: Array(1...16), node: NodeID(3))
@@ -32,7 +33,7 @@ enum LogFixture {
         )
     }
 
-    /// Opens, reads everything and closes.
+    /// Opens the log, reads all of it and closes it.
     static func read(_ disk: SimulatedDisk) throws(LogError) -> (LogModel, RecoveryReport) {
         let (log, recovered) = try open(disk, opening: .existing)
         defer { log.close() }
@@ -54,7 +55,7 @@ enum LogFixture {
 }
 
 extension SimulatedDisk {
-    /// The power goes and comes back: of what was not synced any part stays, as the seed has it.
+    /// Simulates a power cut. The seed determines which parts of the unsynced data survive.
     func tear(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         cutPower(using: &random)

@@ -2,7 +2,7 @@ import ClusterPrimitives
 import RaftCore
 import ReplicationLog
 
-/// What a log should hold, computed in the most naive way.
+/// A naive reference model of the log's contents.
 struct LogModel: Equatable {
     struct Group: Equatable {
         var hardState = HardState()
@@ -54,7 +54,7 @@ struct LogModel: Equatable {
         }
     }
 
-    /// Reads a log back whole.
+    /// Builds a model by reading the whole log.
     init(_ log: ReplicationLog, _ recovered: RecoveredLog) throws(LogError) {
         for found in recovered.groups {
             var group = Group()
@@ -77,17 +77,18 @@ struct LogModel: Equatable {
     init() {}
 }
 
-/// Draws calls that a correct replica could make.
+/// Generates random calls that a correct replica could make.
 struct LogWorkload {
     var random: SeededGenerator
     var model = LogModel()
-    /// The last group is written to rarely: its records must be moved, or retirement stands still.
+    /// The last group is rarely written, so the log must move its records forward to retire old
+    /// segments.
     var groupCount: UInt32 = 5
     var payloadBytesMax = 120
 
     init(seed: UInt64) { random = SeededGenerator(seed: seed) }
 
-    /// One call, already applied to the model.
+    /// Returns the writes of the next call, after applying them to the model.
     mutating func next() -> [LogWrite] {
         var number = UInt32.random(in: 0..<groupCount, using: &random)
         if number == groupCount - 1, Int.random(in: 0..<8, using: &random) > 0 { number = 0 }
@@ -126,8 +127,8 @@ struct LogWorkload {
         }
     }
 
-    /// A new leader: term and vote, and sometimes entries that replace a suffix above the commit
-    /// index.
+    /// Simulates a new leader: writes a term and a vote, and sometimes overwrites entries above the
+    /// commit index.
     private mutating func newTerm(_ id: GroupID, _ group: LogModel.Group) -> [LogWrite] {
         var state = group.hardState
         state.term = max(state.term, group.last.term).next

@@ -4,9 +4,9 @@ import RaftCore
 import ReplicationLog
 import Testing
 
-/// The same log on the machine's own files.
+/// Tests the log on the real file system.
 @Suite struct POSIXFileSystemTests {
-    /// A directory that goes with the test.
+    /// A temporary directory that is deleted when the test ends.
     private final class Scratch {
         let path: String
 

@@ -4,12 +4,13 @@ import RaftCore
 import ReplicationLog
 import Testing
 
-/// The power goes at every operation of a workload that rolls, retires, truncates and compacts.
+/// Cuts the power at every disk operation of a workload that rolls and retires segments, truncates
+/// and compacts.
 @Suite struct PowerCutTests {
-    /// What a run had promised when it ended.
+    /// The outcome of a run, including the states that recovery may produce.
     private struct Run {
-        /// The states after each call since the last sync, that sync's state first. One of them
-        /// must be found.
+        /// The state at the last sync, followed by the state after each later call. Recovery must
+        /// produce one of them.
         var candidates = [LogModel()]
         var phases: Set<LogPhase> = []
         /// The operations that wrote or synced metadata.
@@ -20,7 +21,7 @@ import Testing
     private static let calls = 160
     private static let seeds: [UInt64] = [11, 12]
 
-    /// Runs until the power goes or the calls are done.
+    /// Runs the workload until the power is cut or all calls are done.
     private func run(_ disk: SimulatedDisk, seed: UInt64) -> Run {
         var run = Run()
         var phases: Set<LogPhase> = []
@@ -77,7 +78,8 @@ import Testing
         }
     }
 
-    /// Recovery finds a promised state, can be cut itself, and the log goes on from there.
+    /// Checks that recovery produces an allowed state, that this state survives another power cut,
+    /// and that the log accepts new writes.
     private func verify(_ disk: SimulatedDisk, _ run: Run, _ label: String) throws {
         let (log, recovered) = try LogFixture.open(disk)
         let found = try LogModel(log, recovered)
@@ -95,7 +97,7 @@ import Testing
         #expect(report.tornTail == nil)
     }
 
-    /// The power goes again in every operation of the recovery.
+    /// Cuts the power a second time, at each disk operation of the recovery.
     @Test(arguments: seeds)
     func everyOperationOfARecovery(seed: UInt64) throws {
         let whole = SimulatedDisk()
@@ -107,7 +109,7 @@ import Testing
                 let promised = run(disk, seed: seed)
                 disk.tear(seed: UInt64(first))
                 disk.operationsUntilCut = second
-                // It may end before the cut: then it is a plain restart.
+                // Recovery may finish before the power cut, which makes this a normal restart.
                 _ = try? LogFixture.open(disk)
                 disk.tear(seed: UInt64(second))
                 try verify(disk, promised, "SIM_SEED=\(seed) first=\(first) second=\(second)")
@@ -115,8 +117,8 @@ import Testing
         }
     }
 
-    /// The process dies over a metadata slot that is written and not synced; then the power goes
-    /// while the next life acts on that slot.
+    /// Kills the process after it writes a metadata slot but before it syncs. Then cuts the power
+    /// while the next process recovers from that slot.
     @Test(arguments: seeds)
     func everyOperationOfARecoveryFromThePageCache(seed: UInt64) throws {
         let whole = SimulatedDisk()
@@ -129,7 +131,7 @@ import Testing
                 let promised = run(disk, seed: seed)
                 disk.endProcess()
                 disk.operationsUntilCut = second
-                // It may end before the cut: then it is a plain restart.
+                // Recovery may finish before the power cut, which makes this a normal restart.
                 _ = try? LogFixture.open(disk)
                 disk.tear(seed: UInt64(first * 16 + second))
                 try verify(disk, promised, "SIM_SEED=\(seed) first=\(first) second=\(second)")

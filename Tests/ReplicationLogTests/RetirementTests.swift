@@ -4,12 +4,12 @@ import RaftCore
 import ReplicationLog
 import Testing
 
-/// Segments go when nothing live stands in them; quiet groups do not hold them.
+/// Segments are retired once they hold no live records. Idle groups do not prevent this.
 @Suite struct RetirementTests {
     private let busy = GroupID(rawValue: 1)
     private let quiet = GroupID(rawValue: 2)
 
-    /// Appends and compacts in the busy group until the log has rolled so often.
+    /// Appends and compacts in the busy group until the log has started `times` new segments.
     private func roll(_ log: ReplicationLog, times: UInt64) throws {
         let end = log.durableEnd.generation + times
         while log.durableEnd.generation < end {
@@ -52,7 +52,7 @@ import Testing
         )
     }
 
-    /// Neither the open segment keeps what was erased nor those that have retired and wait to be used again.
+    /// Erased data remains neither in the active segment nor in retired segments that await reuse.
     @Test func whatWasErasedIsInNoFile() throws {
         let disk = SimulatedDisk()
         let (log, _) = try LogFixture.open(disk)
@@ -105,7 +105,8 @@ import Testing
         #expect(log.compactionWanted().isEmpty)
     }
 
-    /// Goal: nobody waits for the log's housekeeping. Method: counts what the disk did up to the acknowledgement.
+    /// Goal: log maintenance never delays an acknowledgement.
+    /// Method: count the disk operations before the acknowledgement.
     @Test func receiptsComeRightAfterTheSync() throws {
         let disk = SimulatedDisk()
         let (log, _) = try LogFixture.open(disk)
@@ -129,7 +130,7 @@ import Testing
         #expect(tidied > 10, "there was something to tidy")
     }
 
-    /// While nothing is written, a smaller log is wanted, and all that may go goes at once.
+    /// An idle log requests compaction earlier and immediately retires every segment that it can.
     @Test func anIdleLogBecomesSmall() throws {
         let disk = SimulatedDisk()
         let (log, _) = try LogFixture.open(disk)
@@ -162,8 +163,9 @@ import Testing
         #expect(again.lastIndex(quiet) == LogIndex(1), "the id starts afresh")
     }
 
-    /// A compaction stands in a later segment than the suffix that it keeps; the suffix is moved
-    /// behind entries that follow it. Recovery meets the group in the middle.
+    /// A compaction record is in a later segment than the entries it keeps. Those entries are then
+    /// moved, so they are stored after newer entries. Recovery must reassemble the group from
+    /// records that are out of order.
     @Test func aGroupThatStartsInARetiredSegmentIsPutTogether() throws {
         let disk = SimulatedDisk()
         let (log, _) = try LogFixture.open(disk)

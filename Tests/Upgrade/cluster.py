@@ -12,7 +12,7 @@ import time
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BIN = os.environ.get("CASECLUSTER_BIN", f"{ROOT}/.build/debug")
-PORT = 7860  # The kept data directories name it.
+PORT = 7860  # The saved data directories refer to this port.
 PATIENCE_SECONDS = 60
 
 
@@ -63,7 +63,7 @@ class Cluster:
     def stop(self, node, how=signal.SIGTERM):
         process = self.processes.pop(node)
         if process.poll() is None:
-            # faketime runs the node as its child, and passes no signal on.
+            # faketime runs the node as a child process and does not forward signals.
             children = pathlib.Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text().split()
             os.kill(int(children[0]) if children else process.pid, how)
         process.wait(PATIENCE_SECONDS)

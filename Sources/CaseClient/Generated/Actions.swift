@@ -210,14 +210,14 @@ extension CaseOperation {
         }))
     }
 
-    /// Add a tag.
+    /// Adds a tag.
     public static func addTag(_ text: String) -> CaseOperation {
         CaseOperation(.addTag(.with {
             $0.text = text
         }))
     }
 
-    /// Remove a tag.
+    /// Removes a tag.
     public static func removeTag(_ text: String) -> CaseOperation {
         CaseOperation(.removeTag(.with {
             $0.text = text

@@ -1,11 +1,11 @@
-// Tells of cases that come while the desk is out of sight: by a mark and a count in the tab's title, by a notification, by a
-// sound. Each has a switch, which this browser keeps for the person.
+// Alerts the user to cases that arrive while the desk is hidden: with a dot and a count in the tab title, a
+// notification and a sound. The browser stores an on/off setting per user for each alert.
 const { reader } = document.documentElement.dataset;
 const place = `alerts ${reader}`;
 const wishes = { title: true, notification: false, sound: false, ...JSON.parse(localStorage.getItem(place)) };
 const tabs = reader && new BroadcastChannel(place);
 
-// The title: how many cases somebody has, and a dot while one has come that they have not seen.
+// The tab title shows the user's case count, and a dot while there is an unseen case.
 let hasNews = false;
 export function writeTitle(title = document.title) {
   const name = title.replace(/^(● )?(\(\d+\) )?/, ""), count = Number(document.querySelector("#count-mine")?.textContent);
@@ -19,7 +19,7 @@ function markTitle() {
 }
 if (tabs) tabs.onmessage = markTitle;
 
-// Tabs in sight hold a lock: the one that has the stream asks whether there is any.
+// Visible tabs hold a shared lock, so the tab that owns the event stream can check whether any tab is visible.
 let hide = () => {};
 function watchSight() {
   if (document.hidden) return hide();
@@ -47,10 +47,10 @@ function play() {
     tone.stop(start + 0.3);
   }
 }
-// Browsers let a page sound once somebody has pressed something in it.
+// Browsers allow audio only after the user has interacted with the page.
 if (wishes.sound) addEventListener("pointerdown", () => { audio ??= new AudioContext(); }, { once: true });
 
-// `news` says in words what came: its first part why, its second one the case's title.
+// Raises an alert. The first child of `news` holds the reason, and the second holds the case title.
 export async function tell(news) {
   const [why, title] = [...news.children].map(part => part.textContent), { case: id } = news.dataset;
   markTitle();
@@ -62,7 +62,7 @@ export async function tell(news) {
   notification.onclick = () => { focus(); location.assign(`/desk/mine/${id}`); };
 }
 
-// The switches. Leave is asked for by a click, never when a page loads.
+// The alert settings. Notification permission is requested only on a click, never on page load.
 export function showSwitches() {
   for (const field of document.querySelectorAll("[data-alert]")) field.checked = wishes[field.dataset.alert];
 }

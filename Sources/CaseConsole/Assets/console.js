@@ -1,4 +1,4 @@
-// Makes the pages live. Each of them works without it too.
+// Adds live updates to the pages. Every page also works without JavaScript.
 import { begin as watch } from "./alerts.js";
 import { showKept } from "./drafts.js";
 import "./keys.js";
@@ -8,7 +8,7 @@ import "./sending.js";
 import { follow } from "./stream.js";
 import { arrive } from "./visits.js";
 
-// A link's token stands behind the #, which browsers tell nobody.
+// A sign-in link carries its token in the URL fragment, which browsers never send to a server.
 function takeLink() {
   const form = document.querySelector("#signin");
   if (!form || location.hash.length < 2) return;

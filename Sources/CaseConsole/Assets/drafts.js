@@ -1,11 +1,13 @@
-// Keeps what somebody types, in every form of every page, until its receipt has come.
+// Saves the text typed into any form until the server confirms that it was received.
 //
-// A draft goes by its form's address and its writer. It holds the version of the case that it was begun on, and, once it was
-// sent, its key, so that it is not sent twice after a reload. The lasting copy is encrypted, with a key that the cluster gives
-// to the writer alone: whoever uses the browser next can't read it. The window's own copy is plain: it bridges the moment until
-// the other one is stored, and goes with its writer.
+// A draft is keyed by its form's URL and its author. It stores the case version at which typing began. Once sent, it
+// also stores its idempotency key, so that a reload cannot submit it twice.
+//
+// The persistent copy is encrypted with a key that the cluster gives only to the author, so the browser's next user
+// cannot read it. An unencrypted copy in sessionStorage covers the time until the persistent copy is written, and is
+// removed when the user changes.
 const { reader, draftKey } = document.documentElement.dataset;
-// Days after which a draft that nobody came back to is dropped.
+// The number of days after which an untouched draft is deleted.
 const daysMax = 90;
 
 const isTicked = field => field.matches("[type=radio], [type=checkbox]");
@@ -17,15 +19,15 @@ const isKept = form => reader && form.method === "post" && fieldsOf(form).some(i
 const nameOf = form => form.getAttribute("action");
 const formsIn = root => [...root.querySelectorAll("form")].filter(isKept);
 
-// A box that somebody has unticked is kept, too: it may be ticked in a fresh page.
+// Save unchecked boxes too, because a reloaded page may check them by default.
 const valueOf = field => field.type === "checkbox" && !field.checked ? "" : field.value;
 const valuesOf = form => Object.fromEntries(
   fieldsOf(form).filter(field => field.type !== "radio" || field.checked).map(field => [field.name, valueOf(field)]));
 
-// A form that has been written in keeps the version that its writer had before them.
+// True if the user has typed in the form. Such a form keeps the case version that the user saw at that time.
 export const isBegun = form => "begun" in form.dataset;
 
-// A key belongs to one answer of the server: what is sent next is something else.
+// Generates a new idempotency key. The server stores one result per key, so the next submission needs its own.
 export function renewKey(form) {
   delete form.dataset.sent;
   const bytes = crypto.getRandomValues(new Uint8Array(16));
@@ -40,7 +42,7 @@ function mark(form, hasDraft) {
   if (hint) hint.hidden = !hasDraft;
 }
 
-// Where the copies are.
+// Draft storage: sessionStorage and IndexedDB.
 
 const windowName = name => `draft ${reader} ${name}`;
 for (const name of Object.keys(sessionStorage)) {
@@ -53,7 +55,7 @@ const database = new Promise((done, fail) => {
   request.onsuccess = () => done(request.result);
   request.onerror = () => fail(request.error);
 });
-// A private window may have none: each use of it says so again.
+// IndexedDB may be unavailable in a private window. Ignore the error here, because every use of it fails again.
 database.catch(() => {});
 
 async function inStore(mode, work) {
@@ -65,17 +67,17 @@ async function inStore(mode, work) {
   });
 }
 
-// Browsers encrypt on secure pages and on their own machine alone.
+// Web Crypto is available only over HTTPS and on localhost.
 const keyBytes = Uint8Array.from(atob(draftKey ?? ""), letter => letter.charCodeAt(0));
 const secret = draftKey && crypto.subtle
   ? crypto.subtle.importKey("raw", keyBytes, "AES-GCM", false, ["encrypt", "decrypt"]) : null;
 
-// The latest text of each draft that is still to be stored; null for one that goes.
+// The latest unsaved text of each draft. Null means that the draft must be deleted.
 const unstored = new Map();
 let isStoring = false;
 async function store(name, text) {
   unstored.set(name, text);
-  // Empty where the lasting copy is still to go: a page may be left at any moment.
+  // An empty value records a pending deletion of the persistent copy, in case the user leaves the page first.
   sessionStorage.setItem(windowName(name), text ?? "");
   if (!secret || isStoring) return;
   isStoring = true;
@@ -85,9 +87,9 @@ async function store(name, text) {
       await seal(next, latest);
       if (unstored.get(next) === latest) sessionStorage.removeItem(windowName(next));
     } catch {
-      // The browser has no room for it: the window's own copy stays.
+      // The browser's storage is full, so keep the copy in sessionStorage.
     }
-    // Another text may have come meanwhile.
+    // The draft may have changed during the write.
     if (unstored.get(next) === latest) unstored.delete(next);
   }
   isStoring = false;
@@ -110,7 +112,7 @@ async function stored(name) {
     const text = await crypto.subtle.decrypt({ name: "AES-GCM", iv: found.iv }, await secret, found.sealed);
     return new TextDecoder().decode(text);
   } catch {
-    // From before a restore, which gives everybody new keys: nothing reads it any more.
+    // The draft cannot be decrypted: it predates a cluster restore, which changes all users' keys.
     return null;
   }
 }
@@ -129,7 +131,7 @@ function dropOld() {
 }
 if (reader) {
   dropOld().catch(() => {});
-  // The page before this one was left in the middle of it.
+  // Finish the writes that were interrupted when the user left the previous page.
   for (const name of Object.keys(sessionStorage)) {
     if (name.startsWith(windowName(""))) store(name.slice(windowName("").length), sessionStorage.getItem(name) || null);
   }
@@ -137,7 +139,7 @@ if (reader) {
 
 // Forms and their drafts.
 
-// Forms whose draft is being looked for: what is typed by then is put behind it.
+// The forms whose draft is still loading. Text typed in the meantime is appended to the draft.
 const awaited = new Set();
 
 export function keep(form, isSent = false) {
@@ -164,7 +166,7 @@ export function forget(form) {
   if (!awaited.has(form)) store(nameOf(form), null);
 }
 
-// It has arrived: the same text must not stand in another tab, ready to be sent again.
+// The server has received the text. Clear it in other tabs too, so that it is not sent again.
 export function received(form, text) {
   forget(form);
   tabs?.postMessage({ name: nameOf(form), text });
@@ -176,7 +178,7 @@ if (tabs) tabs.onmessage = ({ data: { name, text } }) => {
   for (const field of fieldsOf(form).filter(isText)) field.value = field.defaultValue;
   forget(form);
 };
-// Boxes don't count: the other tab may show the case as it is after the answer, with others.
+// Compare only text fields. Another tab may already show the updated case, which can have different checkboxes.
 export const textOf = form => JSON.stringify(fieldsOf(form).filter(isText).map(field => [field.name, field.value]));
 
 function fill(form, { values, version, seen, key }) {
@@ -196,7 +198,7 @@ function fill(form, { values, version, seen, key }) {
   mark(form, true);
 }
 
-// Puts back what was typed into the forms of a new page, or part of one.
+// Restores the drafts of the forms in a newly loaded page or region.
 export async function restore(root) {
   const forms = formsIn(root).filter(form => !isBegun(form));
   for (const form of forms) awaited.add(form);
@@ -204,7 +206,7 @@ export async function restore(root) {
   for (const form of forms) {
     const name = nameOf(form), isKnown = places.includes(`${reader} ${name}`) || sessionStorage.getItem(windowName(name));
     const text = isKnown && await stored(name);
-    // It was sent meanwhile.
+    // Skip a form that was submitted while its draft was loading.
     if (!awaited.delete(form)) continue;
     if (text) fill(form, JSON.parse(text));
     if (isWritten(form)) keep(form, "sent" in form.dataset);
@@ -212,7 +214,7 @@ export async function restore(root) {
   }
 }
 
-// Shows texts for a case that their writer sees no more, to be copied.
+// Shows the drafts for a case that the user can no longer see, so that the user can copy them.
 export async function showKept() {
   const place = document.querySelector("#kept"), id = location.pathname.split("/")[3];
   if (!place || !id) return;
@@ -225,7 +227,7 @@ export async function showKept() {
   }
 }
 
-// Takes along what stands in the forms of a region that is replaced.
+// Copies form contents from a region to its replacement.
 export function carry(old, fresh) {
   const next = formsIn(fresh);
   for (const form of formsIn(old).filter(isBegun)) {
@@ -233,7 +235,7 @@ export function carry(old, fresh) {
     if (place) pass(form, place);
     else goHome(form);
   }
-  // Something else can be done now, which somebody may have written for before.
+  // A newly available form may have a draft that was saved earlier.
   const before = formsIn(old).map(nameOf);
   if (next.some(form => !before.includes(nameOf(form)))) restore(fresh);
 }
@@ -242,7 +244,7 @@ function pass(form, next) {
   if (isBegun(form)) fill(next, { seen: form.dataset.seen, values: valuesOf(form), version: form.elements.version?.value });
 }
 
-// An answer stands in one place: in the form of a solution while that is open, else in the answer's own field.
+// The reply text lives in one field at a time: in the solution form while that is open, otherwise in the composer.
 export const composer = () => document.querySelector("#composer");
 const isReply = () => composer()?.elements.kind?.value === "reply" && !("underWay" in composer().dataset);
 
@@ -251,7 +253,7 @@ function move(from, to, source, target) {
   target.value = source.value;
   source.value = source.defaultValue;
   keep(from);
-  // A text stays with its version, wherever it stands.
+  // The text keeps its original case version when it moves to another form.
   if (!isBegun(to)) {
     to.elements.version.value = version;
     Object.assign(to.dataset, { begun: "", seen });
@@ -274,7 +276,7 @@ document.addEventListener("toggle", event => {
   if (message && !message.value && text?.value && isReply()) move(composer(), form, text, message);
 }, true);
 
-// Its fields are empty once the event is over.
+// Defer the save, because the browser clears the fields only after the reset event.
 document.addEventListener("reset", event => setTimeout(keep, 0, event.target));
 
 document.addEventListener("input", event => {

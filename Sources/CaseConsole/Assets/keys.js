@@ -1,9 +1,9 @@
-// The keyboard: single letters work outside fields.
+// Keyboard shortcuts. Single-letter shortcuts work only outside input fields.
 import { composer } from "./drafts.js";
 import { showWaiting } from "./list.js";
 
 function step(by) {
-  // The next case may be one that has just come.
+  // Show newly arrived rows first, because the next case may be one of them.
   if (!document.activeElement.closest("#cases")) showWaiting();
   const links = [...document.querySelectorAll("#cases li:not(.gone) a")];
   const focused = links.indexOf(document.activeElement);
@@ -41,7 +41,7 @@ document.addEventListener("keydown", event => {
   target.parentElement.querySelector("input:not([type=hidden]), textarea, select")?.focus();
 });
 
-// A text that somebody chose stands beside what was typed, never in its place.
+// Insert the selected text at the cursor, without overwriting anything that the user typed.
 document.addEventListener("click", event => {
   const reply = event.target.closest("[data-text]");
   if (!reply) return;

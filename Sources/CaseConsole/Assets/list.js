@@ -1,5 +1,5 @@
-// The list of cases keeps its place: a row is put anew where it stands, cases that come wait behind a button, and nothing moves
-// under somebody's pointer.
+// Updates the case list without disturbing the user. Rows are replaced in place, new cases stay hidden until the user
+// clicks a button, and no row moves while the pointer is over the list.
 import { parse, refresh } from "./regions.js";
 import { writeTimes } from "./times.js";
 
@@ -7,18 +7,19 @@ const list = () => document.querySelector("#cases[data-list]");
 const rowsOf = section => section.querySelector("ul");
 const isHeld = section => section.querySelector("ul:hover, ul :focus") !== null;
 const openedCase = () => document.querySelector("#moves")?.dataset.case;
-// Rows of cases that came since the list was shown, by their ids.
+// The rows of newly arrived cases that are not shown yet, keyed by ID.
 const waiting = new Map();
 
-// A row as the server tells of it, in a page of its own; empty for a case that has left the reader's sight.
+// Applies a row from the server, parsed in a separate document. An empty row means that the user can no longer see the
+// case.
 export function take(row) {
   enter(row);
   const section = list();
-  // Where many rows have left, those of the next page move up.
+  // If few rows remain, refill the list from the next page.
   if (section?.dataset.last && rowsOf(section).children.length < 10) refresh();
 }
 
-// `isFound`: a page of the list has it.
+// `isFound` is true if the row comes from a fetched page of this list.
 function enter(row, isFound = false) {
   row.remove();
   const section = list();
@@ -32,8 +33,8 @@ function enter(row, isFound = false) {
   tellWaiting(section);
 }
 
-// Rows before the first one or behind the last one belong to another page of the list, unless they have come since: in a queue
-// they stand at its end.
+// A row that sorts before the first or after the last row belongs to another page. The exception is a case that entered
+// a queue after the page loaded, which is shown at the end.
 function belongs(row, { dataset: { list, order, first, last, now } }, isKnown) {
   const rank = row.dataset[order], hasCome = order === "turn" && rank?.slice(2) > now;
   if (!row.firstElementChild || !rank || (first && rank < first) || (last && rank > last && !hasCome)) return false;
@@ -76,7 +77,7 @@ function place(row, section) {
 
 function tellWaiting(section) {
   const button = section.querySelector("#arrived");
-  // Above an empty list there is nothing to keep in its place.
+  // In an empty list no rows can shift, so show new cases immediately.
   if (!rowsOf(section).querySelector("li[id]")) return showWaiting();
   button.hidden = waiting.size === 0;
   button.textContent = `${waiting.size} ${button.dataset.word}`;
@@ -92,7 +93,7 @@ export function showWaiting() {
   came[0]?.scrollIntoView({ block: "nearest" });
 }
 
-// Does what was held back while a pointer or the cursor was in the list.
+// Applies the updates that were deferred while the pointer or focus was in the list.
 function settle() {
   const section = list();
   if (!section || isHeld(section)) return;
@@ -104,7 +105,7 @@ document.addEventListener("mouseleave", event => event.target.id === "cases" && 
 document.addEventListener("focusout", event => event.target.closest("#cases") && setTimeout(settle));
 document.addEventListener("click", event => event.target.id === "arrived" && showWaiting());
 
-// The same list, asked for again.
+// Merges a freshly fetched copy of the list into the displayed list.
 export function merge(fresh) {
   const section = list();
   if (!section || !fresh || fresh.dataset.view !== section.dataset.view) return;
@@ -114,7 +115,7 @@ export function merge(fresh) {
     const rank = old.dataset[order];
     if (!ids.has(old.id) && !(first && rank < first) && !(last && rank > last)) leave(old, section);
   }
-  // Where the list goes on, nothing moves.
+  // Rows beyond the old end of the list are appended directly, because they shift no visible row.
   const end = section.dataset.last;
   if (end && (!last || last > end)) section.dataset.last = last;
   for (const row of rows) {
@@ -123,7 +124,7 @@ export function merge(fresh) {
   }
 }
 
-// A search that has found little so far goes on by itself, from where its last page ended.
+// Automatically fetches the next page of a search that has few results so far.
 export async function searchOn() {
   const section = list(), next = section?.querySelector("a[data-on]");
   if (!next) return;
@@ -131,10 +132,11 @@ export async function searchOn() {
   try {
     fresh = parse(await (await fetch(next.href)).text()).querySelector("#cases");
   } catch {
-    // No node answers: the page's own button goes on.
+    // No node responded. The user can continue the search with the page's button.
   }
   if (!fresh || !next.isConnected) return;
-  // Not `merge`: cases of the same instant may stand on either side of a page's end, and it would drop or hold back some.
+  // Do not use `merge` here. Cases with equal timestamps can span a page boundary, and `merge` would drop or defer
+  // some.
   section.dataset.last = fresh.dataset.last;
   for (const row of fresh.querySelectorAll("li[id]")) if (!document.getElementById(row.id)) place(dress(row, section), section);
   for (const part of ["ul + p", "#reach"]) section.querySelector(part).replaceWith(fresh.querySelector(part));
@@ -150,7 +152,7 @@ export function showCount(count) {
   document.getElementById("count-waiting").textContent = queues.reduce((sum, queue) => sum + Number(queue.textContent), 0);
 }
 
-// The place where a list stood when its page was left, by what scrolls around its rows.
+// Saves and restores the list's scroll position across page loads, as the offsets of all elements around its rows.
 const name = () => `${list().dataset.view} ${new URLSearchParams(location.search).get("from") ?? ""}`;
 function scrollers() {
   const parts = [rowsOf(list())];

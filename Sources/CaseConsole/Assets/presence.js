@@ -1,4 +1,4 @@
-// Says that somebody is at work: at once when they type or click, and then every half minute while they go on.
+// Reports user activity: immediately on a key press or click, then every 30 seconds while the activity continues.
 import { refresh } from "./regions.js";
 
 const restTime = 30000;
@@ -11,7 +11,7 @@ async function tell() {
   try {
     await fetch("/here", { method: "POST", body });
   } catch {
-    return;  // Time in which no node answers counts as theirs.
+    return;  // The user counts as present while no node responds.
   }
   if (document.querySelector("#gone")) refresh();
 }

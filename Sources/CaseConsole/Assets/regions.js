@@ -1,4 +1,4 @@
-// The page's regions: what the server shows anew takes the place of what stands there, and what somebody types in stays.
+// Replaces regions of the page with fresh markup from the server, and preserves the user's input.
 import { carry, composer, isBegun } from "./drafts.js";
 import { merge } from "./list.js";
 import { writeTitle } from "./alerts.js";
@@ -12,20 +12,22 @@ export const parse = text => new DOMParser().parseFromString(text, "text/html");
 export const pause = milliseconds => new Promise(done => setTimeout(done, milliseconds));
 export const opened = root => root.querySelector("#moves")?.dataset ?? {};
 
-// Regions are left alone while their reader is at work in them. An empty field may be replaced: the cursor goes along.
+// A region is not replaced while the user is interacting with it. An empty field may be replaced, because its focus is
+// restored.
 const work = [
   ".move[open]", ":active", "[data-under-way]", ":is(input, select, button, summary):focus",
   "textarea:focus:not(:placeholder-shown)",
 ].join();
 const isBusy = region => region.querySelector(work) !== null;
-// A region that was left as it is takes its turn when its reader has done.
+// True if a busy region was skipped. It is refreshed when the focus moves.
 let isBehind = false;
 document.addEventListener("focusout", () => {
   if (isBehind) refresh("case");
   isBehind = false;
 });
 
-// The end of the conversation is before somebody's eyes, and was when the news of it came.
+// The user has seen an update only if the end of the conversation is visible and the tab was not hidden when the update
+// arrived.
 let cameUnseen = false;
 function isInSight() {
   const log = document.querySelector(".log"), last = log?.querySelector("#log > li:last-child");
@@ -33,7 +35,7 @@ function isInSight() {
   return last.getBoundingClientRect().bottom < Math.min(log.getBoundingClientRect().bottom, innerHeight) + 40;
 }
 
-// `sent` is the form that this page answers: its own region is shown anew whatever stands there.
+// `sent` is the submitted form that `page` responds to. Its region is replaced even if it is busy.
 export function show(page, sent) {
   const before = opened(document).version, { version } = opened(page), wasInSight = isInSight();
   const next = page.querySelector("#composer");
@@ -55,7 +57,7 @@ function replace(old, fresh, isOwn) {
   writeTimes(fresh);
   carry(old, fresh);
   if (old.outerHTML === fresh.outerHTML) return;
-  // Recipients whom somebody left out stay out, beside those who have come since.
+  // Preserve the checkboxes, so that deselected recipients stay deselected when new recipients appear.
   for (const { name, checked } of isOwn ? [] : old.querySelectorAll("[type=checkbox][name]")) {
     const box = fresh.querySelector(`[type=checkbox][name="${CSS.escape(name)}"]`);
     if (box) box.checked = checked;
@@ -71,7 +73,8 @@ function replace(old, fresh, isOwn) {
   }
 }
 
-// A text stays with the version that it was begun on. What comes before its writer's eyes meanwhile is told beside it.
+// A draft keeps the case version at which typing began. `seen` separately tracks the latest version that the user has
+// seen.
 function follow(form, before, now, isSeen) {
   const field = form.elements.version;
   if (!field) return;
@@ -79,7 +82,7 @@ function follow(form, before, now, isSeen) {
   else if (isSeen && form.dataset.seen === before) form.dataset.seen = now;
 }
 
-// The field that somebody writes in is never replaced; an empty one is when other things can be written there.
+// Never replace a composer that has text. Replace an empty one only if the available message kinds have changed.
 function exchangeComposer(next) {
   const form = composer(), kinds = root => root.querySelectorAll("[name=kind]").length;
   if (!form) return next && document.querySelector("main").append(next);
@@ -89,7 +92,7 @@ function exchangeComposer(next) {
   if (isFocused) next?.elements.text.focus();
 }
 
-// Tells beside the answer's field; where there is none, at the top of the page. Without words it falls silent.
+// Shows a notice beside the composer, or at the top of a page without one. A call without arguments hides the notice.
 export function say(...words) {
   let notice = document.querySelector("#notice");
   if (!notice && words.length === 0) return;
@@ -102,7 +105,7 @@ export function say(...words) {
   notice.hidden = words.length === 0;
 }
 
-// Asks for this address again: all of it, or what stands around the opened case.
+// Fetches the current URL again: either the whole page or only the regions of the open case.
 const wanted = new Set();
 let isAsking = false;
 export async function refresh(part = "page") {
@@ -116,15 +119,15 @@ export async function refresh(part = "page") {
   await whileUnderWay(async () => {
     try {
       const answer = await fetch(address), page = parse(await answer.text());
-      // The reader may have gone on to another case.
+      // The user may have opened another case in the meantime.
       if (answer.ok && !answer.redirected && opened(page).case === opened(document).case) show(page);
-      // The case has gone to others. What somebody has written stays before them.
+      // The user can no longer see the case. Show only a notice, so that their typed text stays on screen.
       if (answer.status === 404) say(page.querySelector("h1").textContent);
     } catch {
-      // The stream tells when somebody answers again.
+      // Ignore the error. The event stream triggers a refresh when it reconnects.
     }
   });
-  // On a busy floor something changes all the time.
+  // Throttle refreshes, because a busy help desk changes constantly.
   await pause(document.querySelector("#board") ? 3000 : 200);
   isAsking = false;
   const [next] = wanted;
@@ -132,7 +135,8 @@ export async function refresh(part = "page") {
 }
 document.addEventListener("visibilitychange", () => { const [next] = wanted; if (next) refresh(next); });
 
-// News that arrive while a page is loading are put in once more after it, since that page may be older.
+// Tracks page loads in flight. Events that arrive during a load are applied again afterwards, because the loaded page
+// may be older.
 let underWay = 0, isOver = () => {};
 export const isUnderWay = () => underWay > 0;
 export const whenOver = body => { isOver = body; };

@@ -1,5 +1,5 @@
-// Sends forms: again and again until somebody answers, which their key makes harmless. What was typed goes when its receipt is
-// there, and not before.
+// Submits forms, and retries until a node responds. The idempotency key makes retries safe. Typed text is cleared only
+// after the server has confirmed it.
 import { composer, keep, received, renewKey, textOf } from "./drafts.js";
 import { parse, pause, say, show, whileUnderWay } from "./regions.js";
 import { arrive, visit } from "./visits.js";
@@ -16,7 +16,7 @@ async function send(form, button) {
   sent.texts = [...form.querySelectorAll(texts)].map(field => [field, field.value]);
   keep(form, true);
   form.dataset.underWay = "";
-  // Letters that are typed on belong to the next text, and are no shortcuts.
+  // Keep the focus in a text field, so that further typing starts the next message instead of triggering shortcuts.
   if (!isWriting()) form.querySelector(texts)?.focus();
   const buttons = [...document.querySelectorAll("button")].filter(button => button.form === form);
   for (const button of buttons) button.disabled = true;
@@ -31,7 +31,7 @@ async function deliver(sent, buttons) {
       const found = await fetch(sent.target, { method: "POST", body: sent.body });
       if (found.status !== 503) answer = found;
     } catch {
-      // The node is not there.
+      // The node is unreachable. Retry below.
     }
     if (answer) break;
     say(unanswered);
@@ -74,7 +74,7 @@ function accepted({ form, text, texts }, answer, page) {
   }
 }
 
-// The cursor stays where somebody writes; where that field has gone, it is in the answer's.
+// Restores the focus to the field in which the user was typing, or to the composer if that field is gone.
 function writeOn(form, name) {
   if (isWriting()) return;
   const next = [...document.forms].find(other => other.getAttribute("action") === form.getAttribute("action"));
@@ -88,9 +88,9 @@ function refused({ form }, answer, page) {
   const told = [...page.querySelectorAll("h1, h1 + p")].map(part => part.textContent).join(" ");
   const words = notice ? [...notice.childNodes] : [told || answer.status];
   if (isHere(page)) show(page);
-  // The writer has gone on to another case, and believes that this text has left.
+  // The user has opened another case and assumes that the text was sent, so link back to the original case.
   if (!form.isConnected) words.unshift(link(form, page));
-  // It is told what happened up to here.
+  // The notice shows the user all changes up to this version, so the next submission may use it.
   if (version && form.elements.version) form.elements.version.value = form.dataset.seen = version;
   keep(form);
   say(...words);
@@ -103,7 +103,8 @@ function link(form, page) {
   return link;
 }
 
-// Forms that hold something written, or speak of a case. The others, such as "Sign out", are the browser's own matter.
+// This script submits only forms that contain typed text or act on a case. The browser submits the others, such as
+// "Sign out".
 const isOurs = form => form.matches("[data-live]") || ("begun" in form.dataset);
 
 document.addEventListener("submit", event => {

@@ -1,5 +1,6 @@
-// Follows the server's events: one stream for all tabs, since a browser has six connections to a host. The newest
-// page takes it over, since a stream begins where its page does, and tells the others.
+// Receives server-sent events. All tabs share one stream, because a browser allows only six connections per host. The
+// newest page takes over the stream, so that the stream covers the time of that page's load, and forwards events to the
+// other tabs.
 import { tell as alertOf, writeTitle } from "./alerts.js";
 import { showCount, take as takeRow } from "./list.js";
 import { isUnderWay, parse, refresh, whenOver } from "./regions.js";
@@ -8,7 +9,7 @@ const { reader } = document.documentElement.dataset;
 const tabs = new BroadcastChannel(`cases ${reader}`);
 const parseOne = text => parse(`<ul>${text}</ul>`).querySelector("ul").firstElementChild;
 
-// News that arrive while a page is loading are put in once more after it, since that page may be older.
+// Events that arrive during a page load are applied again afterwards, because the loaded page may be older.
 const repeated = new Map(), news = [];
 whenOver(() => {
   news.push(...repeated.values());
@@ -18,14 +19,14 @@ whenOver(() => {
 
 function take(kind, data) {
   if (kind === "page") return refresh();
-  // Each piece begins with its id.
+  // The first attribute of each HTML fragment is its ID.
   if (isUnderWay()) repeated.set(data.split(" ", 2)[1], [kind, data]);
   news.push([kind, data]);
   showNews();
 }
 
 function showNews() {
-  // A row that is pressed just now stays where it is.
+  // Defer updates while the user is clicking a row, so that the row does not move.
   if (document.querySelector("#cases li:active")) return setTimeout(showNews, 300);
   for (const [kind, data] of news.splice(0)) {
     if (kind === "case") showCase(parseOne(data));
@@ -51,14 +52,15 @@ function listen(steal) {
     source = new EventSource("/events");
     for (const kind of ["case", "count", "page"]) source.addEventListener(kind, event => tell(kind, event.data));
     source.addEventListener("came", event => alertOf(parseOne(event.data)));
-    // After a break the whole page is asked for, but not by all browsers at once.
+    // Refresh the whole page after a reconnect. The random delay spreads the load from many browsers.
     source.onopen = () => { if (isLost) timer = setTimeout(tell, Math.random() * 5000, "page"); isLost = false; };
     source.onerror = () => {
       isLost = true;
-      // After an answer that is no stream it does not try again by itself.
+      // EventSource does not reconnect automatically after a response that is not an event stream.
       if (source.readyState === EventSource.CLOSED) timer = setTimeout(open, 3000);
     };
-    // This person has too many browsers open: the stream comes back with them.
+    // The server ended the stream because the user has too many browsers open. Reopen it when this window gets the
+    // focus.
     source.addEventListener("over", () => { source.close(); addEventListener("focus", open, { once: true }); });
   };
   const isHeld = navigator.locks.request(`cases ${reader}`, { steal }, () => { open(); return new Promise(() => {}); });
@@ -73,7 +75,8 @@ function listen(steal) {
 export function follow() {
   tabs.onmessage = event => take(...event.data);
   listen(true);
-  // Once a minute everything is made sure of, not by all browsers at once. It also says who looks at a case.
+  // Refresh the whole page about once a minute, with jitter to spread the load. This also reports that the user is
+  // viewing the case.
   const check = () => setTimeout(() => { refresh(); check(); }, 45000 + Math.random() * 10000);
   check();
 }

@@ -1,4 +1,4 @@
-// Times in the reader's own zone and manner: the minutes that are left, the hour, the day.
+// Formats times in the user's time zone and locale, as remaining minutes, a time of day or a date.
 const { late } = document.documentElement.dataset;
 
 export function writeTimes(root) {

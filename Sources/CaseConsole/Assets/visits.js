@@ -1,4 +1,4 @@
-// Opens another case of the same list: only what stands beside the list changes, so that the list keeps its place.
+// Opens another case from the same list. Only the case pane is replaced, so the list keeps its scroll position.
 import { writeTitle } from "./alerts.js";
 import { restore } from "./drafts.js";
 import { opened, parse, whileUnderWay } from "./regions.js";
@@ -15,7 +15,7 @@ async function load(address) {
   return answer.ok && !answer.redirected && page.querySelector("main") ? page : null;
 }
 
-// The link under a finger is asked for while that is still down.
+// The link that is prefetched on pointerdown, before the click completes.
 let pressed = {};
 
 let shown = location.pathname, visits = 0;
@@ -23,12 +23,12 @@ export async function visit(href, isBack = false) {
   const address = new URL(href, location), loading = pressed.href === address.href ? pressed.page : load(address);
   pressed = {};
   if (!isHere(address)) return isBack ? location.reload() : location.assign(address);
-  // The page of the list is part of where it stands.
+  // Keep the list's current page in the URL.
   const from = new URLSearchParams(location.search).get("from");
   if (from) address.searchParams.set("from", from);
   if (!isBack) history.pushState(null, "", address);
   shown = address.pathname;
-  // Nothing that is typed or pressed from now on may reach the case before.
+  // Remove the previous case immediately, so that further input cannot affect it.
   document.querySelector("#about")?.remove();
   document.querySelector("main").replaceChildren();
   const own = ++visits;
@@ -49,13 +49,13 @@ function put(page) {
   arrive(document.querySelector("main"));
 }
 
-// Finishes a new page, or the part of it that has changed.
+// Formats times and restores drafts in a newly loaded page or region.
 export function arrive(root) {
   writeTimes(document);
   restore(root);
 }
 
-// The link that an event goes to, if it leads to a case of this list.
+// Returns the event's target link if it leads to a case in this list.
 function linkOf(event) {
   const link = event.target.closest("a[href^='/desk/']");
   const isOthers = event.defaultPrevented || event.button || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey;
@@ -74,6 +74,6 @@ document.addEventListener("click", event => {
   visit(link);
 });
 addEventListener("popstate", () => {
-  // Panes open by what stands behind the #.
+  // Ignore changes of the URL fragment, which only open panes.
   if (location.pathname !== shown) visit(location, true);
 });

@@ -2,15 +2,16 @@ import CaseClient
 import NIOCore
 import Synchronization
 
-/// Rows of cases that changed, read and written down once for all who look at them.
+/// Caches the rows of changed cases, so that each row is read and rendered once for all viewers.
 ///
-/// A row goes only to those whom the cluster has told, under their own token, of that very version of the case. Whoever was
-/// told of an older one hears of the newer one too, if they may see it.
+/// A user gets a row only if their own watch reported exactly that case version, which proves that
+/// they may see it. A user whose event is older gets another event for the newer version, if they
+/// may see that.
 final class LiveRows: Sendable {
-    /// Cases that are remembered, at most; one more, and all are read again when they change.
+    /// The maximum number of cached cases. The cache is cleared when it would exceed this.
     static let casesMax = 4_096
 
-    /// Those who get the same text.
+    /// Identifies a group of users who get identical markup for a row.
     private struct Readers: Hashable {
         let language: String
         let isOwner: Bool
@@ -19,7 +20,8 @@ final class LiveRows: Sendable {
 
     private struct Known {
         let version: UInt64
-        /// Nil for a case that left the sight of who read it: a newer version than the one that was asked for.
+        /// Nil if the user who read the case could no longer see it, which implies a newer version
+        /// than the requested one.
         let record: CaseDetails?
         var rows: [Readers: ByteBuffer] = [:]
     }
@@ -30,7 +32,7 @@ final class LiveRows: Sendable {
 
     init(_ client: CaseClient) { self.client = client }
 
-    /// Begins to read a case unless this version of it is known.
+    /// Starts reading a case, unless the event's version or a newer one is cached.
     func read(_ event: WatchEvent, _ session: Session) -> Task<CaseDetails?, any Error>? {
         let isKnown = cases.withLock { ($0[event.caseID]?.version ?? 0) >= event.version }
         guard !isKnown else { return nil }
@@ -46,7 +48,8 @@ final class LiveRows: Sendable {
         }
     }
 
-    /// The row as it was at the event's version; nil if there is a newer one, of which another event tells.
+    /// Returns the row at the event's version. Returns nil if the case has a newer version, which a
+    /// later event reports.
     func row(
         of event: WatchEvent,
         _ reading: Task<CaseDetails?, any Error>?,
@@ -57,7 +60,8 @@ final class LiveRows: Sendable {
             do {
                 record = try await reading.value
             } catch {
-                // Another reader began it, whose token may have ended.
+                // The shared read may have used another user's expired token. Retry with this
+                // user's token.
                 record = try await get(event.caseID, session)
             }
             remember(record, event)
@@ -85,7 +89,7 @@ final class LiveRows: Sendable {
         }
     }
 
-    /// A case as it was read for its row.
+    /// Returns the cached case, if any.
     func record(_ caseID: String) -> CaseDetails? { cases.withLock { $0[caseID]?.record } }
 
     private func remember(_ record: CaseDetails?, _ event: WatchEvent) {

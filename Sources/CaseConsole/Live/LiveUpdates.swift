@@ -2,21 +2,23 @@ import CaseClient
 import Hummingbird
 import NIOCore
 
-/// Tells open browsers of changes: rows of cases that changed, and counts that moved.
+/// Pushes changed case rows and counts to connected browsers.
 ///
-/// Each browser has a watch of its own under the token of the person who looks, so that the cluster alone says which cases it
-/// hears of. All else is read once for everybody.
+/// Each browser has its own watch with its user's token, so only the cluster decides which cases it
+/// learns about. All other reads are shared between browsers.
 struct LiveUpdates: Sendable {
-    /// Milliseconds for which changes are gathered: a browser gets a few answers a second, however much happens.
+    /// The batching interval in milliseconds. It limits each browser to a few updates per second
+    /// under any load.
     static let gatherMilliseconds: UInt32 = 250
-    /// Changes that are told one by one. After more of them a browser asks for its page again: it was away for long.
+    /// The maximum number of changes sent in one batch. A browser that is further behind reloads
+    /// its page instead.
     static let changesMax = 1_000
 
     private let client: CaseClient
     private let connections: WatchConnections
     private let places = RecentPlaces()
     private let rows: LiveRows
-    /// Of queues: whoever has one among their views gets the same number.
+    /// Shared reads of queue counts. All users who have a view of a queue get the same count.
     private let counts = SharedReads<DeskView, UInt64>(pause: .milliseconds(100))
 
     init(client: CaseClient) {
@@ -27,7 +29,8 @@ struct LiveUpdates: Sendable {
 
     func shutdown() async { await connections.shutdown() }
 
-    /// Tells one browser, until it goes. `place` is the last event that it has; empty for a new page.
+    /// Streams events to one browser until it disconnects. `place` is the ID of its last event, or
+    /// empty for a new page.
     func follow(
         _ session: Session,
         after place: String,
@@ -43,7 +46,8 @@ struct LiveUpdates: Sendable {
         }
     }
 
-    /// False if the browser has missed too much, and is to ask for its page again once a watch from now on has begun.
+    /// Runs one watch and returns true when it ends. Returns false if the browser has missed too
+    /// many changes; the caller then starts a new watch, which makes the browser reload its page.
     private func hasEnded(
         _ client: CaseClient,
         _ session: Session,
@@ -81,7 +85,7 @@ struct LiveUpdates: Sendable {
 
     private func tell(_ news: [WatchEvent], _ session: Session) async throws -> ByteBuffer {
         guard !news.isEmpty else { return ByteBuffer() }
-        // A customer has few cases, and their page is small.
+        // Customers simply reload their page, which is small because they have few cases.
         guard session.me.role != .requester else {
             return ServerEvent("page", "\(news.last?.caseID ?? "")").bytes
         }
@@ -110,7 +114,8 @@ struct LiveUpdates: Sendable {
             do {
                 number = try await count.value
             } catch {
-                // Another reader began it, whose token may have ended.
+                // The shared read may have used another user's expired token. Retry with this
+                // user's token.
                 number = try await self.count(view, session)
             }
             let markup = Navigation.count(view, number)
@@ -119,8 +124,9 @@ struct LiveUpdates: Sendable {
         return text
     }
 
-    /// Cases that somebody wants to hear of though they look elsewhere: given to them by others, answered by a customer, or
-    /// waiting for whoever takes cases by hand. Supervisors hear of what was handed up.
+    /// Returns alert texts by case ID. A user is alerted when a case is assigned to them, needs
+    /// their help or gets a customer reply. Users who pick cases manually are also alerted to
+    /// waiting cases: agents to new ones, supervisors to escalated ones.
     private func alerts(_ news: [WatchEvent], _ session: Session) -> [String: String] {
         let (me, phrases) = (session.me, session.phrases)
         var found: [String: String] = [:]
@@ -149,7 +155,7 @@ struct LiveUpdates: Sendable {
         return try await client.count([view.query], options: options).first ?? 0
     }
 
-    /// Counts what cases have entered or left, as far as it stands among this person's views.
+    /// Starts recounting each of the user's views that a case has entered or left.
     private func begin(
         counting news: [WatchEvent],
         _ session: Session

@@ -1,15 +1,16 @@
 import Synchronization
 
-/// Where the cluster's changes stood in the last minute.
+/// The watch resume tokens of the last minute.
 ///
-/// A browser's stream begins a few seconds back: so it brings what changed while its page was on the way, which else had to be
-/// asked for a second time. No place is anybody's own, and each goes with the token of the person who looks.
+/// A new browser stream starts a few seconds in the past. It then includes changes made while the
+/// page was loading, which saves a second page request. Resume tokens can be shared between users,
+/// because each watch is authorized by its own user's access token.
 final class RecentPlaces: Sendable {
-    /// The longest way of a page that is made up for.
+    /// The longest page load time that a new stream compensates for.
     static let wayMax = Duration.seconds(3)
-    /// Changes of a longer time are more than a page.
+    /// The maximum age of a token. Replaying more changes would cost more than reloading the page.
     static let ageMax = Duration.seconds(60)
-    /// Between two places that are kept.
+    /// The minimum interval between two stored tokens.
     private static let step = Duration.seconds(1)
 
     private struct Place {
@@ -19,7 +20,7 @@ final class RecentPlaces: Sendable {
 
     private let places = Mutex<[Place]>([])
 
-    /// Keeps the token that a watch has just been given.
+    /// Records a resume token that a watch has just received.
     func note(_ token: String, at now: ContinuousClock.Instant = .now) {
         places.withLock { places in
             guard places.last.map({ now - $0.at >= Self.step }) ?? true else { return }
@@ -28,7 +29,7 @@ final class RecentPlaces: Sendable {
         }
     }
 
-    /// Where a new page's stream begins; empty if nobody has watched lately.
+    /// Returns the resume token for a new page's stream. Empty if there was no recent watch.
     func start(at now: ContinuousClock.Instant = .now) -> String {
         places.withLock { places in
             places.last { now - $0.at >= Self.wayMax && now - $0.at <= Self.ageMax }?.token ?? ""

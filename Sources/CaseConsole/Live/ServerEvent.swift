@@ -1,10 +1,11 @@
 import NIOCore
 
-/// An event of a stream, as browsers read it.
+/// An event in the Server-Sent Events format.
 struct ServerEvent {
     let bytes: ByteBuffer
 
-    /// Any kind of line break ends a field there, and what customers write may have each of them.
+    /// Splits the data at CR, LF and CRLF. Each of them ends a field in this format, and customer
+    /// text may contain any of them.
     init(_ name: String, _ data: HTML = .nothing) {
         let lines = data.text.split(omittingEmptySubsequences: false) {
             $0 == "\n" || $0 == "\r" || $0 == "\r\n"
@@ -13,6 +14,7 @@ struct ServerEvent {
         bytes = ByteBuffer(string: "event: \(name)\n\(fields)\n")
     }
 
-    /// Where the stream goes on after a lost connection.
+    /// Creates an event whose ID is the position at which the stream resumes after a lost
+    /// connection.
     init(place: String) { bytes = ByteBuffer(string: "id: \(place)\ndata:\n\n") }
 }

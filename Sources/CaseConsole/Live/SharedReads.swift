@@ -1,17 +1,17 @@
 import Synchronization
 
-/// Reads that many ask for at about the same time, made once for all of them.
+/// Coalesces nearly simultaneous reads of the same key into one read.
 ///
-/// Invariant: a read begins after everybody who gets its answer has asked, so that nobody gets an older state than a read of
-/// their own would have found.
+/// Invariant: a read starts only after all of its callers have requested it, so no caller gets
+/// older data than its own read would return.
 final class SharedReads<Key: Hashable & Sendable, Value: Sendable>: Sendable {
     private let pause: Duration
     private let waiting = Mutex<[Key: Task<Value, any Error>]>([:])
 
-    /// `pause` is how long the first one waits for others.
+    /// `pause` is how long the first caller waits for others to join.
     init(pause: Duration) { self.pause = pause }
 
-    /// Joins the next read of a key; whoever is first brings it.
+    /// Joins the next read of a key. Only the first caller's `read` closure runs.
     func begin(
         _ key: Key,
         _ read: @escaping @Sendable () async throws -> Value

@@ -1,12 +1,14 @@
 import CaseClient
 import Synchronization
 
-/// The connections of browsers' watches: as many as they need, and none that a page's call uses.
+/// A connection pool for browsers' watches. It grows on demand and is separate from the connections
+/// for page requests.
 ///
-/// A connection carries 256 streams. When all of them were watches, no page could ask anything. One that nobody needs any
-/// more is closed by the node.
+/// A connection carries at most 256 streams, so watches on a shared connection could block all page
+/// requests. The node closes unused connections.
 final class WatchConnections: Sendable {
-    /// Watches of one connection: below its 256 streams, since one that is opened again meets the one that it replaces.
+    /// The maximum number of watches per connection. It is below the limit of 256 streams, because
+    /// a reopened watch briefly overlaps the one it replaces.
     static let watchesMax = 200
 
     private struct Line {
@@ -14,13 +16,14 @@ final class WatchConnections: Sendable {
         var watches = 0
     }
 
-    /// The pages' own, whose certificates these connections share.
+    /// The client for page requests. The pool's connections share its certificates.
     private let pages: CaseClient
     private let lines = Mutex<[Line]>([])
 
     init(_ pages: CaseClient) { self.pages = pages }
 
-    /// The first connection with room, for one watch more.
+    /// Reserves a slot for a watch on the first connection with spare capacity, or on a new
+    /// connection.
     func take() throws(CaseClientError) -> CaseClient {
         let result: Result<CaseClient, CaseClientError> = lines.withLock { lines in
             if let place = lines.firstIndex(where: { $0.watches < Self.watchesMax }) {
@@ -38,7 +41,7 @@ final class WatchConnections: Sendable {
         return try result.get()
     }
 
-    /// The watch has ended.
+    /// Releases the slot of a watch that has ended.
     func giveBack(_ client: CaseClient) {
         lines.withLock { lines in
             guard let place = lines.firstIndex(where: { $0.client === client }) else { return }

@@ -1,7 +1,7 @@
 import CaseClient
 import Foundation
 
-/// The load of each agent, and the cases that wait: for whoever leads a team.
+/// The team leader's page, which shows each agent's load and the waiting cases.
 struct BoardPage {
     let client: CaseClient
     let session: Session
@@ -58,7 +58,7 @@ struct BoardPage {
         )
     }
 
-    /// Days of figures below the board.
+    /// The number of days of statistics shown below the board.
     private static let days: UInt32 = 14
 
     private func lastDays(_ days: [Figures]) -> HTML {
@@ -85,7 +85,7 @@ struct BoardPage {
             """
     }
 
-    /// The median, in whole units.
+    /// Formats the median in whole minutes, hours or days.
     private func length(_ lengths: FigureDurations) -> String {
         guard lengths.count > 0 else { return "" }
         let minutes = lengths.medianMs / 60_000
@@ -96,12 +96,12 @@ struct BoardPage {
         }
     }
 
-    /// `43` as `4.3`, with the comma where it is written so.
+    /// Formats two digits as a decimal number, for example `43` as `4.3`.
     private static func tenths(_ text: String) -> String {
         text.count == 2 ? "\(text.prefix(1)).\(text.suffix(1))" : text
     }
 
-    /// Admins see no cases.
+    /// Links to a view. Admins get plain text, because they cannot see cases.
     private func link(to view: DeskView, _ title: String) -> HTML {
         session.me.role == .admin
             ? "\(title)" : #"<a href="/desk/\#(view.address)">\#(title)</a>"#

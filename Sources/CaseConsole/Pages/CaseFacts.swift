@@ -1,7 +1,8 @@
 import CaseClient
 import Foundation
 
-/// A case's customer and facts, at its side. Each changes where it stands, for whoever may change it.
+/// The side panel with a case's customer and properties. Users with permission edit each value in
+/// place.
 struct CaseFacts {
     let session: Session
     let content: Desk.Content
@@ -37,7 +38,8 @@ struct CaseFacts {
             """
     }
 
-    /// Text that opens a small form; mere text for whoever may not change it. `part` tells forms of one action apart.
+    /// Renders a value that opens a small edit form, or plain text if the user may not change it.
+    /// `part` distinguishes forms that post the same action.
     private func change(
         _ action: String,
         _ part: String,
@@ -80,7 +82,7 @@ struct CaseFacts {
         return change("update", "priority", value, #"<div class="choices">\#(choices)</div>"#)
     }
 
-    /// Another queue has the case moved.
+    /// The queue field. Choosing another queue transfers the case.
     private var queue: HTML {
         let title = content.allQueues.first { $0.name == record.queue }?.title ?? record.queue
         guard let fields = moves.fields(of: "transfer-to-queue") else { return "\(title)" }

@@ -1,7 +1,7 @@
 import CaseClient
 import Foundation
 
-/// A case on the desk: its title and buttons, what was said, the field to write in, and its facts at the side.
+/// The desk's view of one case: title and buttons, conversation, reply field and side panel.
 struct CasePane {
     let session: Session
     let content: Desk.Content
@@ -76,7 +76,7 @@ struct CasePane {
         return #"<small class="row" id="readers" role="status">\#(words)</small>"#
     }
 
-    /// Why a form was refused, beside the text that was to be sent.
+    /// Shows why a form was rejected, next to the unsent text.
     private func notice(_ log: ConversationLog) -> HTML {
         guard let fault else { return #"<div id="notice" role="alert" hidden></div>"# }
         let isStale = fault.error.kind == "stale-version"
@@ -85,7 +85,8 @@ struct CasePane {
         return #"<div id="notice" role="alert">\#(text)</div>"#
     }
 
-    /// The steps of others while somebody wrote, and the button that sends their text all the same.
+    /// Shows the changes that others made while the agent was typing, and a button to submit
+    /// anyway.
     private func news(_ fault: DeskPage.Fault, _ log: ConversationLog) -> HTML {
         let news = CaseNews(fault.form, for: fault.action, by: session.me.name)
         let entries = opened.entries.filter { news.contains($0) }
@@ -114,7 +115,8 @@ struct CasePane {
 
     // MARK: Writing
 
-    /// "Reply" and "Note" can't be confused: a note colours the whole field, and its button says what it does.
+    /// The form for replies and internal notes. To prevent mix-ups, note mode colours the whole
+    /// field and has its own button label.
     private var composer: HTML {
         let mayReply = record.actions.contains("comment")
         let mayNote = record.actions.contains("note")
@@ -153,7 +155,8 @@ struct CasePane {
             """
     }
 
-    /// Says that the customer's silence solves the case, and switches it off.
+    /// The checkbox that controls whether the case is resolved automatically if the customer does
+    /// not reply.
     private var silence: HTML {
         guard let queue = content.allQueues.first(where: { $0.name == record.queue }),
             queue.silenceSolves
@@ -170,7 +173,8 @@ struct CasePane {
             """
     }
 
-    /// An AI agent's suggested answer. Only its button puts it into the field, beside the text there.
+    /// An AI agent's suggested reply. It is added to the text in the reply field only when the user
+    /// presses its button.
     private var suggestion: HTML {
         let draft = record.draft
         guard record.hasDraft else { return #"<div id="suggestion" hidden></div>"# }
@@ -192,7 +196,8 @@ struct CasePane {
         )
     }
 
-    /// Texts to choose from, with the names filled in. The script puts the chosen one where the cursor is.
+    /// The menu of canned replies, with names filled in. The script inserts the chosen reply at the
+    /// cursor.
     private var replies: HTML {
         guard !opened.replies.isEmpty else { return .nothing }
         let buttons = opened.replies.map { reply -> HTML in

@@ -1,27 +1,28 @@
 import CaseClient
 import Foundation
 
-/// A case in a list: the same markup in a page and in what open browsers are told, so that the script can put one in the place
-/// of the other.
+/// One case in a list. Pages and live updates use the same markup, so the script can replace a row
+/// with its update.
 struct CaseRow {
     let record: CaseDetails
     let phrases: Phrases
-    /// Its reader owns the case.
+    /// True if the signed-in user owns the case.
     let isOwners: Bool
-    /// It calls its reader for help.
+    /// True if the case has a help call for the signed-in user.
     var callsReader = false
-    /// The node's time, by which promises are late.
+    /// The node's current time, used to decide whether a deadline has passed.
     let now: Date
 
-    /// The row of a case that somebody sees no more.
+    /// An empty row for a case that the user can no longer see.
     static func gone(_ caseID: String) -> HTML { #"<li id="case-\#(caseID)"></li>"# }
 
-    /// As it stands in a view. The script sets the view and what is open where it puts a row into a list.
+    /// Renders the row for `view`. When the script inserts a row into a list, it sets the view and
+    /// the selection itself.
     func html(in view: DeskView = .mine, isOpen: Bool = false) -> HTML {
         guard !record.isOutline else { return outline }
         let last = record.lastMessage
-        // Others' mail is known by its bare address, staff in a chat by their name there; customers by something like
-        // `mailto:ann@example.com`, or as the directory calls them.
+        // `from` is a bare address for third-party mail, and the chat name for staff in a chat. For
+        // customers it is a URI such as `mailto:ann@example.com`, or their name in the directory.
         let isNamed = last.from != record.requester.principal && !last.from.contains(":")
         let isOthers = isNamed && last.from.contains("@")
         let isCustomer = last.customers && !isNamed
@@ -43,7 +44,7 @@ struct CaseRow {
             """
     }
 
-    /// Another team's case of a customer: nobody here can open it.
+    /// The row for a customer's case that belongs to another team. The user cannot open it.
     private var outline: HTML {
         """
         <li id="case-\(record.id)"\(places)><a title="\(phrases.otherTeams)">\(Icon.people.html(phrases.otherTeams))\
@@ -53,7 +54,7 @@ struct CaseRow {
 
     // MARK: Its place
 
-    /// The lists that it stands in, and its rank there.
+    /// Data attributes that name the lists containing the case, and its sort keys.
     private var places: HTML {
         let ranks = DeskView.Order.allCases.compactMap { order -> HTML? in
             rank(in: order).map { #" data-\#(order.rawValue)="\#($0)""# }
@@ -76,13 +77,13 @@ struct CaseRow {
             let own = record.unread ? [DeskView.owner(record.owner).address] : []
             return promised + own + [Self.solved(by: record.owner)]
         case .archived where record.unread: return [DeskView.owner(record.owner).address]
-        // An erased case can't be brought back, and is due for nothing.
+        // An erased case has no due time. It cannot be restored, so the bin omits it.
         case .deleted: return record.dueAt > 0 ? [DeskView.bin.address] : []
         default: return promised
         }
     }
 
-    /// A case's demand on its owner, in the order of their list.
+    /// The groups in an owner's list, in display order. Cases are grouped by the action they need.
     enum Stage: Int, CaseIterable { case answer, offered, read, waiting, parked }
 
     private var stage: Stage? {
@@ -96,7 +97,7 @@ struct CaseRow {
         }
     }
 
-    /// The heading above the cases of a stage; hidden while it has none.
+    /// The heading above the cases of a stage. It is hidden while the stage is empty.
     static func heading(_ stage: Stage, _ phrases: Phrases, of view: DeskView) -> HTML {
         let title =
             switch stage {
@@ -109,20 +110,22 @@ struct CaseRow {
         return #"<li class="group" data-stage="\#(stage.rawValue)">\#(title)</li>"#
     }
 
-    /// The list of what somebody has solved. It has an address for them alone.
+    /// The name of the list of cases that `owner` has solved. Only the owner has a URL for this
+    /// list.
     static func solved(by owner: String) -> String { "solved.\(DeskView.owner(owner).address)" }
 
-    /// Its rank in a list: the smaller number first. Nil for a list that it can't stand in.
+    /// Returns the case's sort key (smallest first), or nil if the case cannot appear in a list
+    /// with this order.
     func rank(in order: DeskView.Order) -> String? {
         switch order {
         case .latest: return Self.digits(-record.updatedAt)
         case .turn:
-            // As queues are served.
+            // Matches the order in which queues are served.
             guard record.status == .new || record.status == .escalated else { return nil }
             return
                 "\(9 - record.priority.rawValue)\(9 - record.turn)\(Self.digits(record.queuedAt))"
         case .stage:
-            // Promised cases come first, the next to be late on top.
+            // Cases with a service-level deadline come first, earliest deadline on top.
             guard let stage else { return nil }
             let latest = Self.digits(-record.updatedAt)
             return "\(stage.rawValue)\(promise.map { "0\(Self.digits($0))" } ?? "1\(latest)")"
@@ -135,26 +138,27 @@ struct CaseRow {
         }
     }
 
-    /// Where in a search the cases begin that have ended, and the heading above them; hidden while there are none.
+    /// The sort key at which ended cases begin in search results. Their heading is hidden while
+    /// there are none.
     static let endedRank = "1"
 
     static func ended(_ phrases: Phrases) -> HTML {
         #"<li class="group" data-found="\#(endedRank)">\#(phrases.ended)</li>"#
     }
 
-    /// By when the customer was promised something: whichever comes first.
+    /// The earlier of the reply deadline and the solution deadline.
     private var promise: Int64? {
         [record.answerDue, record.solutionDue].filter { $0 > 0 }.min()
     }
 
-    /// An instant in as many digits as any other.
+    /// Formats a timestamp with a fixed number of digits, so that it sorts as text.
     static func digits(_ milliseconds: Int64) -> String {
         String(50_000_000_000_000 + milliseconds)
     }
 
     // MARK: What matters about it now
 
-    /// The next promise in words, for the case's own page.
+    /// Renders the next service-level deadline for the case page.
     static func promise(_ record: CaseDetails, _ phrases: Phrases, at now: Date) -> HTML {
         let promises = [
             (record.answerDue, phrases.answerBy), (record.solutionDue, phrases.solveBy),
@@ -171,7 +175,7 @@ struct CaseRow {
         Double(milliseconds) / 1_000 < now.timeIntervalSince1970
     }
 
-    /// Why it calls for help, and since when.
+    /// Shows why the case needs help, and since when.
     static func help(_ record: CaseDetails, _ phrases: Phrases) -> HTML {
         guard let call = record.helpCalls.first else { return .nothing }
         return """
@@ -196,7 +200,7 @@ struct CaseRow {
             #"<span class="\#(looks)">\#(phrases.word(for: record.priority)) \#(marks)</span>"#
     }
 
-    /// At the right: when it is due, else when something last happened.
+    /// The time at the right of the row: the due time if there is one, otherwise the last activity.
     private var due: HTML {
         func until(_ words: String) -> HTML {
             #"<span class="due">\#(words) \#(Frame.time(record.dueAt, .short))</span>"#
@@ -219,12 +223,13 @@ struct CaseRow {
 }
 
 extension CaseDetails {
-    /// When it ended, else when something last happened; of another team's case, when it began.
+    /// The time shown in lists: when the case ended, or otherwise its last update. For another
+    /// team's case, this is the creation time.
     var shownAt: Int64 { closedAt > 0 ? closedAt : max(updatedAt, createdAt) }
 }
 
 extension Phrases {
-    /// A reason as entries of a history spell it.
+    /// Returns the display text for a help reason, given its label in a history entry.
     func reason(ofHelp label: String) -> String {
         CaseHelpReason.allCases.first { $0.label == label }.map(word) ?? label
     }
@@ -238,7 +243,7 @@ extension Phrases {
         }
     }
 
-    /// The customer's name, or the best there is.
+    /// The customer's name, falling back to address, phone number or principal.
     func customer(of record: CaseDetails) -> String {
         let requester = record.requester
         return [requester.name, requester.address, requester.phone, requester.principal]

@@ -1,8 +1,9 @@
 import CaseClient
 
-/// Changes of the directory and the settings, with their authors, for admins. Removed entries can be brought back here.
+/// The admin page that lists changes to the directory and the settings, with their authors. Admins
+/// can restore removed entries here.
 struct ChangesPage: Sendable {
-    /// Changes on a page.
+    /// The number of changes per page.
     static let rows: UInt32 = 50
 
     let client: CaseClient
@@ -38,7 +39,7 @@ struct ChangesPage: Sendable {
         )
     }
 
-    /// Addresses without the word that says what they are.
+    /// Removes the `mailto:` and `tel:` prefixes from addresses.
     private static func plain(_ value: String) -> String {
         value.replacing("mailto:", with: "").replacing("tel:", with: "")
     }

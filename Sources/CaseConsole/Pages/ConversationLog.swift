@@ -1,24 +1,24 @@
 import CaseClient
 
-/// A case's history as a conversation: each text by whoever said it, on the ground of their side; steps of the case as grey
-/// lines.
+/// Renders a case's history as a conversation. Each message shows its author, on a background that
+/// depends on its `Side`. Events appear as grey lines.
 struct ConversationLog {
     let phrases: Phrases
     let record: CaseDetails
     /// The customer's name.
     let customer: String
-    /// A colleague's name, by their principal.
+    /// Returns a colleague's display name, given their principal.
     let name: (String) -> String
-    /// Queues, by whose addresses our own mail is known.
+    /// The queues. Their addresses identify mail that the help desk sent itself.
     let queues: [QueueEntry]
     var senders: SenderButtons?
 
-    /// Sides of a conversation; each has a ground of its own.
+    /// The sides of a conversation. Each has its own background.
     private enum Side {
-        /// The customer, and others from outside.
+        /// The customer and other external senders.
         case theirs
         case ours
-        /// Only staff read it.
+        /// Internal notes, visible only to staff.
         case notes
         case machine
 
@@ -54,7 +54,8 @@ struct ConversationLog {
         return links { $0 != .followedUpBy } + lines + folded(steps) + links { $0 == .followedUpBy }
     }
 
-    /// The cases before and after this one, where they stand in time.
+    /// Renders links to related cases. Follow-up cases appear after the conversation, all others
+    /// before it.
     private func links(_ isThere: (CaseLinkKind) -> Bool) -> [HTML] {
         record.links.filter { isThere($0.kind) && $0.entry == 0 }.map { link in
             let words =
@@ -102,7 +103,7 @@ struct ConversationLog {
             """
     }
 
-    /// A message of a chat.
+    /// Renders one chat message.
     private func said(_ line: CaseChatLine) -> HTML {
         let isOurs = line.role != .requester
         let mark: HTML = line.role == .aiAgent ? "<span>\(phrases.program)</span>" : .nothing
@@ -113,7 +114,8 @@ struct ConversationLog {
             """
     }
 
-    /// Mail of ours may come back in, as a copy; a record of a call is what staff have written down.
+    /// Returns the side that an entry belongs to. Call records and incoming copies of our own mail
+    /// count as ours, because staff wrote them.
     private func side(of entry: CaseEntry) -> Side {
         let facts = entry.interaction
         if facts.contains(where: { $0.name == "automatic" }) { return .machine }
@@ -140,11 +142,11 @@ struct ConversationLog {
         switch entry.role {
         case .requester: return customer
         case .intake:
-            // A new case's first mail is its customer's, whatever it came through.
+            // The first mail of a case is attributed to the customer, however it arrived.
             if entry.kind == .created, side(of: entry) == .theirs { return customer }
             let address = entry.from.isEmpty ? fact("from") : entry.from
             guard let name = fact("from-name") else { return address ?? phrases.byItself }
-            // Anybody can write under a customer's name: the address tells them apart.
+            // Show the address too, because any sender can use a customer's name.
             return address.map { $0.contains("@") ? "\(name) (\($0))" : name } ?? name
         case .system: return phrases.automaticMail
         default: return entry.actorName.isEmpty ? name(entry.actor) : entry.actorName
@@ -157,7 +159,8 @@ struct ConversationLog {
         return Icon.of(channel).html(phrases.word(for: channel))
     }
 
-    /// Beside the author: for whom it is, and reasons to doubt that the sender is who it says.
+    /// The labels next to the author, such as "internal note" or a warning that the sender may be
+    /// forged.
     private func remarks(_ entry: CaseEntry, _ side: Side) -> [String] {
         var remarks: [String] = []
         if entry.kind == .review { remarks.append("\(phrases.reviewMark) \(entry.to) / 5") }
@@ -191,7 +194,7 @@ struct ConversationLog {
 
     // MARK: Steps
 
-    /// Several in a row fold into one line, which opens.
+    /// Collapses consecutive events into one expandable line.
     private func folded(_ steps: [Step]) -> [HTML] {
         guard let last = steps.last else { return [] }
         let time = Frame.time(last.entry.at)
@@ -208,7 +211,8 @@ struct ConversationLog {
         ]
     }
 
-    /// A step of the case in a line; nil for words, and for what another line says.
+    /// Describes an event in one line. Returns nil for messages and for events that another line
+    /// already covers.
     private func step(_ entry: CaseEntry) -> HTML? {
         func by(_ words: String, _ reason: String = "") -> HTML {
             let actor =
@@ -228,20 +232,20 @@ struct ConversationLog {
         case (.status, "parked"): return by(phrases.parkedStep, entry.text)
         case (.status, "waiting") where entry.to != "requester":
             return by("\(phrases.waitsFor) \(entry.to),", entry.text)
-        // The line of the status names an agent who takes a case.
+        // Skip self-assignment: the status line already names the agent who took the case.
         case (.assignment, "owner") where !entry.to.isEmpty && entry.to != entry.actor:
             return by("\(phrases.givenTo) \(name(entry.to))", entry.text)
         case (.assignment, "queue"):
             let queue = queues.first { $0.name == entry.to }?.title ?? entry.to
             return by("\(phrases.movedTo) \(queue)", entry.text)
-        // A new customer brings a name and an address, which have lines of their own.
+        // Changing the requester also changes name and address, which get their own lines.
         case (.field, "requester"): return nil
         case (.field, "sender"):
             let kind = CaseSenderKind(label: entry.to)
             let words = phrases.words(for: kind, sender: entry.from, customer: customer)
             return by(kind == .participant ? "\(words)," : "\(entry.from): \(words),")
         case (.field, let field):
-            // Links stand before and behind the conversation.
+            // Links are shown separately, before and after the conversation.
             return CaseLinkKind(label: field) == nil ? by(change(entry)) : nil
         case (.erased, _): return by(phrases.erasedStep, entry.text)
         default: return nil

@@ -1,6 +1,6 @@
 import CaseClient
 
-/// The customer's own pages: their cases, and one conversation with the newest word on top.
+/// The customer's pages: their list of cases, and one conversation with the newest message on top.
 struct CustomerDesk: Sendable {
     let client: CaseClient
     let session: Session
@@ -18,7 +18,8 @@ struct CustomerDesk: Sendable {
     }
 
     private func page(_ title: String, _ content: HTML) -> HTML {
-        // A link in a mail opens one case.
+        // A session opened by a mail link has access to one case only, so it gets no link to the
+        // list.
         let cases: HTML =
             session.me.onlyCase.isEmpty
             ? #"<a class="button bare" href="/my">\#(phrases.yourCases)</a>"# : .nothing
@@ -34,7 +35,7 @@ struct CustomerDesk: Sendable {
         )
     }
 
-    /// Their cases: what has not ended first; below it what has, with the date.
+    /// Lists the customer's cases with their dates: active cases first, then ended cases.
     func list(from place: String = "") async throws -> HTML {
         let query = CaseFilter.with {
             $0.order = .liveFirst
@@ -90,9 +91,11 @@ struct CustomerDesk: Sendable {
 
     private func said(_ entry: CaseEntry) -> HTML {
         guard entry.chat.isEmpty else { return "\(entry.chat.reversed().map { said($0) })" }
-        // A channel brings the customer's first words; a case that staff wrote down has theirs.
+        // The first message is the customer's if it arrived through a channel, but not if staff
+        // created the case.
         let isMine = entry.role == .requester || (entry.kind == .created && !entry.isByStaff)
-        // The reader may be somebody else than the mail's recipient.
+        // The message was written through a mail link, and the mail's recipient may not be the
+        // current user.
         let isLinks = !entry.linkSentTo.isEmpty && session.me.onlyCase.isEmpty
         let author =
             isMine
@@ -102,7 +105,7 @@ struct CustomerDesk: Sendable {
         return line(isMine, author, program, entry.at, entry.text)
     }
 
-    /// A message of a chat.
+    /// Renders one chat message.
     private func said(_ line: CaseChatLine) -> HTML {
         let isMine = line.role == .requester
         let program = line.role == .aiAgent ? phrases.program : ""
@@ -122,7 +125,7 @@ struct CustomerDesk: Sendable {
         """
     }
 
-    /// Ends a solved case and takes it off the customer's list.
+    /// The button that ends a solved case and removes it from the customer's list.
     private func withdrawal(of record: CaseDetails) -> HTML {
         guard record.actions.contains("withdraw") else { return .nothing }
         return """
@@ -131,8 +134,8 @@ struct CustomerDesk: Sendable {
             """
     }
 
-    /// The form that fits the case's status: two large buttons once it is solved, a field while it lives, and a question at
-    /// the end.
+    /// The form for the case's status: a reply field while it is active, accept and reject buttons
+    /// once it is solved, and a survey at the end.
     private func answer(to record: CaseDetails) -> HTML {
         func form(_ action: String, _ content: HTML, isAsked: Bool = false) -> HTML {
             """
@@ -146,7 +149,7 @@ struct CustomerDesk: Sendable {
             """
         var parts: [HTML] = []
         if record.actions.contains("accept-solution") {
-            // A single form: the text in it goes with either answer.
+            // Both buttons share one form, so either submits the typed text.
             let choice: HTML = """
                 <h2>\(phrases.doesItWork)</h2><div class="pairs"><button formnovalidate
                 formaction="/cases/\(record.id)/accept-solution">\(phrases.itWorks)</button>

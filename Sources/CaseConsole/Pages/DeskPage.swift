@@ -1,9 +1,10 @@
 import CaseClient
 import Foundation
 
-/// The agent's screen. Its regions have ids: the script asks for the same address again and puts the new ones in place.
+/// The agent's screen. Its regions have IDs, so the script can fetch the same URL again and replace
+/// them.
 struct DeskPage {
-    /// Why something was refused, with what was typed.
+    /// A rejected form submission: the error and the values that the user typed.
     struct Fault {
         let error: CaseClientError
         let action: String
@@ -50,7 +51,7 @@ struct DeskPage {
                     place: .view(content.view),
                     queues: content.queues,
                     counts: content.counts,
-                    // Only where something is promised.
+                    // Show the deadlines view only if some queue has service levels.
                     isPromising: content.allQueues.contains { !$0.serviceLevels.isEmpty }
                 ).body(self.title(of: content.view), desk, isReading: content.opened != nil)
         )
@@ -108,7 +109,8 @@ struct DeskPage {
             let place = markup.firstIndex { $0.rank >= CaseRow.endedRank } ?? markup.endIndex
             markup.insert((CaseRow.endedRank, CaseRow.ended(phrases)), at: place)
         }
-        // Rows of other pages stay there. A search may have an empty page, with another one behind it.
+        // These sort key bounds keep rows of other pages off this page. A page of search results
+        // can be empty and still have a next page.
         let first =
             content.isFirstPage || isByStage ? nil : rows.first?.rank(in: view.order) ?? "~"
         let last =
@@ -124,7 +126,8 @@ struct DeskPage {
             """
     }
 
-    /// Leads to the next page. A search that has found little so far goes on by itself: the script follows `data-on`.
+    /// The link to the next page. If a search has few results so far, the link has `data-on` and
+    /// the script follows it automatically.
     private var more: HTML {
         guard !content.nextPage.isEmpty else { return .nothing }
         let isShort = content.reach != nil && content.cases.count < Desk.listRows
@@ -134,7 +137,7 @@ struct DeskPage {
             """
     }
 
-    /// How far a search has looked.
+    /// Shows how far back the search has scanned.
     private var reach: HTML {
         guard content.view.order == .found else { return .nothing }
         guard let reach = content.reach else {
@@ -144,7 +147,8 @@ struct DeskPage {
         return "<p class=\"soft\">\(words) \(Frame.time(reach.since, .short))</p>"
     }
 
-    /// The view's name in rows; empty for a search, which cases enter when it is asked for again.
+    /// The name by which rows refer to this view in `data-lists`. Empty for a search, which gains
+    /// new cases only when reloaded.
     private var list: String {
         switch content.view {
         case .mine: DeskView.owner(session.me.name).address
@@ -154,7 +158,8 @@ struct DeskPage {
         }
     }
 
-    /// Solves all cases that the page shows, as they stand there: what changes meanwhile is left alone.
+    /// The button that solves all cases on the page. Cases that changed after the page was rendered
+    /// are skipped.
     private var together: HTML {
         guard content.view == .over, !content.cases.isEmpty else { return .nothing }
         let shown = content.cases.map { Frame.hidden("case-\($0.id)", "\($0.version)") }
@@ -164,7 +169,7 @@ struct DeskPage {
             """
     }
 
-    /// Supervisors hand over all that somebody has in hand.
+    /// The form with which a supervisor reassigns all of an agent's cases.
     private var relief: HTML {
         guard case .owner(let name) = content.view, session.me.role == .supervisor,
             !content.cases.isEmpty

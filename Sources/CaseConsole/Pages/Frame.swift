@@ -3,7 +3,8 @@ import Foundation
 
 /// The parts that all pages share.
 enum Frame {
-    /// `reader` is who is signed in. What a browser keeps for them is nobody else's.
+    /// Wraps `body` in a complete page. `reader` is the signed-in user; data that the browser
+    /// stores is private to that user.
     static func page(
         _ phrases: Phrases,
         title: String,
@@ -19,24 +20,26 @@ enum Frame {
         """
     }
 
-    /// Names the reader whose drafts the browser keeps, and the key that seals them. The link in a mail has its own.
+    /// Attributes that name the owner of the browser's drafts and give the key that encrypts them.
+    /// A session opened by a mail link has separate drafts.
     private static func keeper(of reader: Principal) -> HTML {
         let name = reader.onlyCase.isEmpty ? reader.name : "\(reader.name) \(reader.onlyCase)"
         return
             #"data-reader="\#(name)" data-draft-key="\#(reader.draftKey.base64EncodedString())""#
     }
 
-    /// Manners of writing an instant.
+    /// Display formats for a timestamp.
     enum TimeForm: String {
-        /// Day and hour.
+        /// Date and time.
         case full
-        /// The hour today, else the day.
+        /// The time if the date is today, otherwise the date.
         case short
-        /// The minutes that are left, or that it is late; red once late.
+        /// Minutes remaining or overdue. Shown in red when overdue.
         case due
     }
 
-    /// An instant in milliseconds. The script writes it in the reader's own time and manner.
+    /// Renders a timestamp given in milliseconds. The script converts it to the user's time zone
+    /// and format.
     static func time(_ milliseconds: Int64, _ form: TimeForm = .full) -> HTML {
         guard milliseconds > 0 else { return .nothing }
         let date = Date(timeIntervalSince1970: Double(milliseconds) / 1_000)
@@ -47,12 +50,12 @@ enum Frame {
             """
     }
 
-    /// Where a case stands, as a shape and a word.
+    /// Renders a case's status as an icon and a label.
     static func status(_ status: CaseState, _ phrases: Phrases) -> HTML {
         #"<span class="row status">\#(Icon.of(status).html())\#(phrases.word(for: status))</span>"#
     }
 
-    /// The first letters of a name, beside it.
+    /// Renders an avatar with the initials of `name`.
     static func face(_ name: String, isOurs: Bool, isLarge: Bool = false) -> HTML {
         let words = name.split { !$0.isLetter && !$0.isNumber }
         let letters = (words.prefix(1) + words.dropFirst().suffix(1)).compactMap(\.first)
@@ -66,15 +69,16 @@ enum Frame {
     }
 }
 
-/// The customer's verdict on a solution, by one of the two links in its mail.
+/// The customer's response to a solution, chosen through one of the two links in the solution mail.
 enum SolutionAnswer: String, CaseIterable {
     case works
     case fails
 }
 
 enum SignInPage {
-    /// For the customer who has followed one of the links below a solution: the button says it, since mail scanners open
-    /// links. The script sends it until a node answers, so that the words in it are not lost.
+    /// The page behind the two links in a solution mail. The customer must confirm with a button,
+    /// because mail scanners also open links. The script retries until a node responds, so the
+    /// typed text is not lost.
     static func html(_ phrases: Phrases, key: String, _ answer: SolutionAnswer) -> HTML {
         Frame.page(
             phrases,
@@ -89,8 +93,8 @@ enum SignInPage {
         )
     }
 
-    /// The link's token stands behind the `#`, which browsers tell nobody; the script puts it into the form. `key` is the
-    /// session's idempotency key.
+    /// Renders the sign-in page. A link carries its token in the URL fragment, which browsers do
+    /// not send; the script copies it into the form. `key` is the session's idempotency key.
     static func html(
         _ phrases: Phrases,
         key: String,
@@ -118,7 +122,8 @@ enum SignInPage {
 }
 
 enum ErrorPage {
-    /// Below stands the text that `reader` has written for a case that they can't see any more.
+    /// Renders an error. If `reader` has a draft for a case that they can no longer see, the draft
+    /// appears below the error.
     static func html(
         _ phrases: Phrases,
         _ error: CaseClientError,

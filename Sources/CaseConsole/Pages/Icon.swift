@@ -1,24 +1,26 @@
-/// A drawing of 16 by 16 units, in the colour of the text beside it.
+/// A 16 by 16 icon, drawn in the colour of the surrounding text.
 enum Icon: String, CaseIterable {
     // Channels
     case mail, chat, call, web
-    // States of a case; each has a shape of its own.
+    // Case states, each with a distinct shape
     case new, escalated, open, waiting, parked, solved, bin
-    // Things to do
+    // Actions
     case search, plus, down, close, more, back, menu, check, move, up, undo, out, texts
-    // Places
+    // Navigation
     case inbox, people, clock, board, gear, changes, person
-    // Remarks
+    // Indicators
     case eye, program, warning, bell
 
-    /// Beside words that say the same, it is hidden from assistive programs; alone it needs a label.
+    /// Renders the icon. Without a `label`, screen readers ignore it, so pass one unless adjacent
+    /// text has the same meaning.
     func html(_ label: String = "") -> HTML {
         label.isEmpty
             ? #"<i class="i i-\#(rawValue)"></i>"#
             : #"<i class="i i-\#(rawValue)" role="img" aria-label="\#(label)" title="\#(label)"></i>"#
     }
 
-    /// Belongs to the style sheet: masks, since the policy allows no styles in the markup.
+    /// The icons as CSS masks. They are part of the style sheet because the Content Security Policy
+    /// forbids inline styles.
     static let styles = allCases.map { icon in
         let begin =
             "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16' fill='none' stroke='%23000' "

@@ -1,9 +1,10 @@
 import CaseClient
 import Foundation
 
-/// The buttons of a case: what the cluster says that the caller may do now, with a small form where something has to be said.
+/// The buttons for the actions that the cluster currently allows the caller on a case. An action
+/// that needs input opens a small form.
 struct MoveForms {
-    /// Buttons of their own; the others are behind "More".
+    /// The number of buttons shown directly. The rest are in the "More" menu.
     private static let shown = 4
 
     let phrases: Phrases
@@ -30,7 +31,7 @@ struct MoveForms {
         return "\(moves.prefix(Self.shown).map { button($0) })\(more)"
     }
 
-    /// True for a case that waits, and for one that nobody works on.
+    /// True if no colleague owns the case, or if its owner is offline or an AI agent.
     private var mayTake: Bool {
         guard let owner = content.colleagues.first(where: { $0.name == record.owner }) else {
             return true
@@ -38,9 +39,10 @@ struct MoveForms {
         return owner.role == .aiAgent || owner.presence == .offline
     }
 
-    /// The fields that every form has. The key makes sending it again harmless.
+    /// The hidden fields of every form. The idempotency key makes resubmitting safe.
     ///
-    /// A written text belongs to a version of the case; facts change whatever others do meanwhile.
+    /// Forms with a message include the case version, to detect concurrent changes. Property edits
+    /// omit it and apply regardless.
     static func frame(
         _ record: CaseDetails,
         _ view: DeskView,
@@ -53,7 +55,8 @@ struct MoveForms {
         """
     }
 
-    /// A move's fields and its button, for a second place where it can be asked for. Nil for a move that is not open.
+    /// Renders an action's fields and button for use elsewhere on the page. Returns nil if the
+    /// action is not available.
     func fields(of action: String) -> HTML? {
         guard record.actions.contains(action),
             let move = Move.named(action),
@@ -64,13 +67,15 @@ struct MoveForms {
             #"\#(move.fields.map { field($0, of: move, nil) })<button class="primary">\#(title)</button>"#
     }
 
-    /// A queue that nobody serves is no place to send anything to.
+    /// The queues that the case can be transferred to. Queues whose team has no members are
+    /// excluded.
     private var queues: [QueueEntry] {
         let served = Set(content.colleagues.flatMap(\.teams))
         return content.allQueues.filter { $0.name != record.queue && served.contains($0.team) }
     }
 
-    /// Those who can have the case: supervisors give it to anybody, agents to their own team.
+    /// The colleagues who can receive the case. Supervisors may choose from all teams, agents only
+    /// from their own.
     private func agents(for move: Move) -> [Principal] {
         content.colleagues.filter { colleague in
             colleague.name != record.owner

@@ -1,18 +1,18 @@
 import CaseClient
 import Foundation
 
-/// The views at the left of each page of staff: only those that the reader may open.
+/// The sidebar on every staff page. It lists only the views that the user may open.
 struct Navigation {
-    /// Places beside the lists of cases.
+    /// A navigation target: a list of cases or another page.
     enum Place: Hashable {
         case view(DeskView)
         case new, board, people, changes
     }
 
     let session: Session
-    /// The page that it stands beside.
+    /// The current page.
     let place: Place
-    /// Those with a view of their own.
+    /// The queues that have their own view.
     var queues: [QueueEntry] = []
     var counts: [DeskView: UInt64] = [:]
     var isPromising = false
@@ -20,7 +20,8 @@ struct Navigation {
     private var phrases: Phrases { session.phrases }
     private var role: PrincipalRole { session.me.role }
 
-    /// The whole body of a page. `bar` is its title where the views are hidden, `content` one element.
+    /// Renders the page body. `bar` is the title shown when the sidebar is hidden. `content` must
+    /// be a single element.
     func body(_ bar: String, _ content: HTML, isReading: Bool = false) -> HTML {
         """
         <body class="app\(isReading ? " reading" : "")">\(html)
@@ -51,7 +52,7 @@ struct Navigation {
             """
     }
 
-    /// The words that this page looks for: they stay in the field, to be corrected.
+    /// The current search terms. They stay in the search field so that the user can edit them.
     private var words: String {
         if case .view(.find(let words)) = place { words } else { "" }
     }
@@ -102,14 +103,15 @@ struct Navigation {
             """
     }
 
-    /// How many cases a view has: in a page, and in what open browsers are told.
+    /// Renders a view's case count, for both pages and live updates.
     static func count(_ view: DeskView, _ count: UInt64) -> HTML {
         #"<span class="count" id="count-\#(view.address)">\#(count)</span>"#
     }
 
     // MARK: The reader
 
-    /// Says that cases have come while the desk is out of sight. The browser keeps the switches.
+    /// The settings for alerts about cases that arrive while the desk is not visible. The browser
+    /// stores them.
     private var alerts: HTML {
         func field(_ name: String, _ title: String) -> HTML {
             #"<label class="row"><input type="checkbox" data-alert="\#(name)">\#(title)</label>"#
@@ -130,14 +132,15 @@ struct Navigation {
             """
     }
 
-    /// Cases are given to agents and supervisors.
+    /// True for the roles that can be assigned cases.
     private var takesCases: Bool { role == .agent || role == .supervisor }
 
     private var state: String {
         takesCases ? phrases.word(for: session.me.presence) : phrases.word(for: role)
     }
 
-    /// Why no cases come, where that is not their own wish, and the way back.
+    /// Explains why the user receives no cases, unless they chose that themselves. Includes a
+    /// button to resume.
     private var notice: HTML {
         guard takesCases else { return .nothing }
         let me = session.me
@@ -162,7 +165,7 @@ struct Navigation {
         if case .view(let view) = place { view.address } else { DeskView.mine.address }
     }
 
-    /// The switch that has cases come by themselves.
+    /// The switch that turns automatic case assignment on or off.
     private var presence: HTML {
         guard takesCases else { return .nothing }
         let isOn = session.me.takesCases
@@ -175,12 +178,12 @@ struct Navigation {
 }
 
 extension QueueEntry {
-    /// As people call it.
+    /// The display name, or `name` if there is none.
     var title: String { displayName.isEmpty ? name : displayName }
 }
 
 extension Principal {
-    /// As people call them.
+    /// The display name, or `name` if there is none.
     var title: String { displayName.isEmpty ? name : displayName }
 }
 

@@ -1,13 +1,14 @@
 import CaseClient
 
-/// A case that staff write down: somebody is on the line.
+/// The page on which staff create a case for a customer, typically during a phone call.
 struct NewCasePage: Sendable {
     let client: CaseClient
     let session: Session
 
     private var options: CaseCallOptions { CaseCallOptions(token: session.token) }
 
-    /// Makes it, in the hands of whoever writes it down; another team's matter waits there.
+    /// Creates the case with the current user as owner. A case for another team's queue waits there
+    /// unassigned.
     func create(_ form: FormValues) async throws -> String {
         let queues = try await client.queues(options: options)
         let team = queues.first { $0.name == form["queue"] }?.team
@@ -25,7 +26,7 @@ struct NewCasePage: Sendable {
         return try await client.create(new, options: options).caseID
     }
 
-    /// With what was typed, where the case could not be made, and why not.
+    /// Renders the form. After a failed submission, it shows the typed values and the error.
     func html(
         _ form: FormValues = FormValues(),
         _ fault: CaseClientError? = nil

@@ -1,7 +1,7 @@
 import CaseClient
 import Foundation
 
-/// The admin's page: who works here, and which queues there are. It is also the first minute of a new cluster.
+/// The admin page for staff and queues. It also guides the initial setup of a new cluster.
 struct PeopleDesk: Sendable {
     static let team = "support"
 
@@ -11,15 +11,15 @@ struct PeopleDesk: Sendable {
     private var options: CaseCallOptions { CaseCallOptions(token: session.token) }
     private var phrases: Phrases { session.phrases }
 
-    /// A way in for somebody, shown once: a link that signs them in, or a program's token.
+    /// A credential that is shown only once: a sign-in link for a person, or a token for a program.
     struct Access {
         let name: String
         let secret: String
-        /// Where the link leads; nil for a token.
+        /// The sign-in URL, or nil for a program's token.
         let link: String?
     }
 
-    /// Does what a form asks for, and shows the links and tokens that came of it.
+    /// Applies a submitted form and renders the page with any newly issued links and tokens.
     func change(_ what: String, _ form: FormValues, at host: String) async throws -> HTML {
         let title = form["name"].trimmingCharacters(in: .whitespaces)
         let name = Self.name(from: title)
@@ -46,7 +46,8 @@ struct PeopleDesk: Sendable {
         let address = settings.first { $0.name == "desk-address" }?.value ?? ""
         for person in people {
             let role = try await client.principal(named: person, options: options)?.role
-            // Programs don't come by a browser, and begin anew after each start.
+            // Programs need a reusable token: they use no browser and authenticate again after
+            // every restart.
             let isProgram = role == .intake || role == .aiAgent
             let token = try await client.issueToken(
                 for: person,
@@ -60,8 +61,8 @@ struct PeopleDesk: Sendable {
         return try await page(given)
     }
 
-    /// Ends an admin token that a node has made. An admin who came by a link gets a token first, since the link was good
-    /// for once.
+    /// Revokes an admin token that a node generated. An admin who signed in through a single-use
+    /// link first gets a token of their own, to keep access.
     private func endToken(_ id: String) async throws -> [Access] {
         let name = session.me.name
         let hasOwn = try await client.tokens(options: options).contains {
@@ -76,7 +77,8 @@ struct PeopleDesk: Sendable {
         return given
     }
 
-    /// Those that nodes have made and keep on their disks, where another admin has come in by now.
+    /// Returns the valid tokens that nodes generated and store on disk, except the current admin's
+    /// own.
     private func tokensOnDisk() async throws -> [TokenEntry] {
         let now = Int64(session.now.timeIntervalSince1970 * 1_000)
         return try await client.tokens(options: options).filter {
@@ -85,7 +87,7 @@ struct PeopleDesk: Sendable {
         }
     }
 
-    /// `Customer Service` as the directory takes it: `customer-service`.
+    /// Converts a title to a directory name: `Customer Service` becomes `customer-service`.
     private static func name(from title: String) -> String {
         title.lowercased().split(separator: " ").joined(separator: "-")
     }
@@ -98,13 +100,14 @@ struct PeopleDesk: Sendable {
             $0.displayName = title
             $0.addresses = address.isEmpty ? [] : [address]
         }
-        // A new cluster has one queue, for what nobody has a place for yet.
+        // A new cluster has only a catch-all queue. The first added queue replaces it as the
+        // default.
         let isFirst = try await client.queues(options: options).count <= 1
         try await client.put(queue, if: .isNew, options: options)
         if isFirst { try await client.setSetting("default-queue", to: name, options: options) }
     }
 
-    /// A queue's way with customers who don't answer.
+    /// Updates how a queue handles customers who do not reply.
     private func changeSilence(_ form: FormValues) async throws {
         let version = try await client.directoryVersion(options: options)
         let queues = try await client.queues(options: options)
@@ -119,7 +122,7 @@ struct PeopleDesk: Sendable {
 
     private func addAgent(_ name: String, _ role: PrincipalRole, title: String = "") async throws {
         try await addTeam()
-        // An AI agent belongs to queues; admins and channels to nothing.
+        // AI agents belong to queues instead of teams. Admins and channels belong to neither.
         let queues = role == .aiAgent ? try await client.queues(options: options) : []
         let agent = Principal.with {
             $0.name = name
@@ -137,7 +140,7 @@ struct PeopleDesk: Sendable {
         try await client.put(TeamEntry.with { $0.name = Self.team }, if: .isNew, options: options)
     }
 
-    /// Two colleagues, and cases as they come in on a morning.
+    /// Adds two sample staff members and some typical cases.
     private func addSamples() async throws -> [String] {
         if try await !client.queues(options: options).contains(where: { $0.name == Self.team }) {
             try await addQueue(Self.team, address: "")
@@ -158,7 +161,8 @@ struct PeopleDesk: Sendable {
                 $0.requester.address = sample.address
                 $0.priority = sample.isUrgent ? .urgent : .normal
             }
-            // Sent again, as by a reload, it makes no second one.
+            // The fixed key prevents duplicate cases if the form is resubmitted, for example by a
+            // reload.
             let key = "sample \(sample.title)"
             let call = CaseCallOptions(idempotencyKey: key, token: supervisor.secret)
             try await client.create(new, options: call)
@@ -225,13 +229,14 @@ struct PeopleDesk: Sendable {
         """
     }
 
-    /// With its year, which the script leaves out of other times.
+    /// Formats a timestamp including the year, which the script omits from other timestamps.
     private static func day(_ milliseconds: Int64) -> String {
         let date = Date(timeIntervalSince1970: Double(milliseconds) / 1_000)
         return date.ISO8601Format().prefix(16).replacing("T", with: " ") + " UTC"
     }
 
-    /// Asks whether the machine's clock is right; once it was called wrong, only says so.
+    /// Asks the admin whether the machine's clock is right. Once the clock is marked as wrong, the
+    /// warning stays but the "wrong" button is hidden.
     private func clock(_ step: ClockStep) -> HTML {
         """
         <section class="links" id="clock" role="alert"><h2>\(phrases.clockAhead)</h2>
@@ -250,7 +255,8 @@ struct PeopleDesk: Sendable {
         """
     }
 
-    /// The queue's name in the form's address gives each form a draft of its own.
+    /// The form for how a queue handles customers who do not reply. Its URL includes the queue
+    /// name, so each queue's form has its own draft.
     private func silence(_ queue: QueueEntry) -> HTML {
         func field(_ name: String, _ title: String, _ value: String) -> HTML {
             #"<label>\#(title)<input name="\#(name)" value="\#(value)"></label>"#
@@ -274,7 +280,7 @@ struct PeopleDesk: Sendable {
     }
 }
 
-/// Something to try the desk with.
+/// A sample case for trying out the desk.
 private struct SampleCase {
     let name: String
     let address: String

@@ -1,21 +1,21 @@
 import CaseClient
 
-/// Everybody whom an answer reaches, above the button that sends it.
+/// Shows all recipients of a reply, above the send button.
 struct Recipients {
     let phrases: Phrases
     let record: CaseDetails
     let view: DeskView
     let client: CaseClient
-    /// The form that was refused: who was left out or added there stays so.
+    /// The values of a rejected form, so that added and removed recipients are preserved.
     var typed: FormValues?
 
-    /// Names of fields: an address that the customer had in copy and that is left out, and one that gets it too. The address
-    /// follows, so that a draft leaves out the same people when others have come in copy since.
+    /// Field name prefixes for removing a Cc recipient and for adding one. The address follows the
+    /// prefix, so a draft still excludes the same people if the Cc list has grown since.
     static let without = "without-"
     static let copy = "cc-"
 
-    /// The customer and those in copy; a click takes one out, and another puts them back. Unticked boxes stand for what happens by
-    /// itself, so that a draft keeps what its writer changed.
+    /// Renders the customer and the Cc recipients. A click toggles a Cc recipient. An unchecked box
+    /// means the default, so a draft stores only the agent's changes.
     func html(id: HTML) -> HTML {
         guard !record.answersTo.isEmpty else {
             return
@@ -43,7 +43,7 @@ struct Recipients {
             """
     }
 
-    /// The person who wrote last, from an address that no answer goes to.
+    /// The address of the last message's sender, if it is not already a recipient of replies.
     private var otherWriter: String? {
         let last = record.lastMessage
         guard record.hasLastMessage, last.customers, last.from.contains("@"),
@@ -53,7 +53,8 @@ struct Recipients {
         return last.from
     }
 
-    /// Stands in the place of an answer that nobody would read: why, and what to do instead.
+    /// The notice shown when no reply can reach the customer. It offers to call them or to add an
+    /// address.
     var missing: HTML {
         let call: HTML =
             record.requester.phone.isEmpty
@@ -71,14 +72,14 @@ struct Recipients {
 }
 
 extension FormValues {
-    /// Addresses that get an answer in copy, or no more, as `Recipients` asks.
+    /// The Cc addresses that the agent added or removed in the `Recipients` fields.
     fileprivate var copies: (added: [String], removed: [String]) {
         (all(Recipients.copy), all(Recipients.without))
     }
 }
 
 extension CaseOperation {
-    /// The same for everybody whom the form names beside the customer.
+    /// Returns this operation with the form's Cc changes applied.
     func inCopy(_ form: FormValues) -> CaseOperation {
         inCopy(to: form.copies.added, without: form.copies.removed)
     }

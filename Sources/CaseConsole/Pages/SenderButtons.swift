@@ -1,6 +1,6 @@
 import CaseClient
 
-/// The buttons below a mail that is not the customer's: staff say which part its sender plays.
+/// The buttons below a third-party mail, with which staff classify its sender.
 struct SenderButtons {
     let phrases: Phrases
     let record: CaseDetails
@@ -15,7 +15,8 @@ struct SenderButtons {
             return
                 #"<small>\#(own): <a class="link" href="\#(link.caseID)">\#(link.caseID)</a></small>"#
         }
-        // Anybody can write under any name: the button that sends copies shows the address.
+        // Show the address on the button that adds a Cc recipient, because display names can be
+        // forged.
         func words(for kind: CaseSenderKind) -> String {
             phrases.words(for: kind, sender: entry.from, customer: phrases.customer(of: record))
         }

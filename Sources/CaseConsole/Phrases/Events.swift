@@ -1,7 +1,8 @@
 import CaseClient
 
 extension Phrases {
-    /// A step of a case in a word or two, before "by Eva Lind". Nil where another line of the history says it better.
+    /// A short label for an action, shown before "by Eva Lind". Nil if another line of the history
+    /// describes the action better.
     func step(_ action: CaseActionName) -> String? {
         let words: (String, String)? =
             switch action {
@@ -23,13 +24,14 @@ extension Phrases {
             case .resume: ("Taken up again", "Återupptaget")
             case .thanks: ("Taken as a thank-you", "Bedömt som ett tack")
             case .withdraw: ("Withdrawn", "Återtaget")
-            // The text itself, the new owner, the queue or the reason stand beside it; and what moves no case.
+            // Other actions either do not change the status or have their own line with the text,
+            // new owner, queue or reason.
             default: nil
             }
         return words.map { isSwedish ? $0.1 : $0.0 }
     }
 
-    /// The part that a sender plays in a case.
+    /// Describes a sender's role in a case.
     func words(for kind: CaseSenderKind?, sender: String, customer: String) -> String {
         switch kind {
         case .customer: isCustomerToo.replacing("{name}", with: customer)
@@ -39,7 +41,7 @@ extension Phrases {
         }
     }
 
-    /// A field of a case as the history names it; its own name for one that the centre has made.
+    /// The label of a case field in the history. A custom field is shown by its own name.
     func title(ofField name: String) -> String {
         switch name {
         case "title": subject
@@ -52,7 +54,7 @@ extension Phrases {
         }
     }
 
-    /// A field of the directory. Rare ones keep the name that `casectl` gives them.
+    /// The label of a directory field. Rare fields keep the name that `casectl` uses.
     func title(ofSetting name: String) -> String {
         switch name {
         case "name", "display_name": self.name

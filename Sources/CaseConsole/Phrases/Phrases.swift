@@ -1,4 +1,4 @@
-/// Everything that the pages say, in one language. A phrase that a language lacks does not compile.
+/// All user interface text in one language. A missing translation is a compile error.
 struct Phrases: Sendable {
     let code: String
     // Signing in
@@ -6,13 +6,13 @@ struct Phrases: Sendable {
     // Views
     let myCases: String, waiting: String, solved: String, queues: String, cases: String
     let noCases: String, chooseCase: String
-    // Looking for cases
+    // Search
     let ended: String, nothingYet: String, lookedAtAll: String, lookedBackTo: String
     let lookedAtOpen: String, otherTeams: String, allOfTheirs: String
     let toAnswer: String, offeredToYou: String, waitsForSomebody: String, parked: String
     let views: String, hide: String, team: String, number: String, late: String, add: String
     let save: String, wayIn: String
-    // News
+    // Notifications
     let new: String, alerts: String, alertTitle: String, alertNotification: String
     let alertSound: String, alertRefused: String
     let cameToYou: String, customerWrote: String, caseWaits: String
@@ -31,13 +31,13 @@ struct Phrases: Sendable {
     let reply: String, note: String, send: String, sendAndWait: String, keepNote: String
     let draftKept: String, clear: String, noAnswer: String, replies: String, looksToo: String
     let program: String, suggestion: String, useSuggestion: String
-    // Moves
+    // Actions
     let more: String
     let reviewMark: String, remarks: String
-    // Beside another sender
+    // Third-party senders
     let isCustomerToo: String, belongsToThis: String, ownMatter: String, aMachine: String
     let unmarked: String, undo: String
-    // More moves
+    // More actions
     let helped: String, sendAndLeave: String
     let needsHelp: String, answerLate: String, solutionLate: String, isUrgent: String
     let bin: String, noWayBack: String
@@ -48,12 +48,12 @@ struct Phrases: Sendable {
     let givenTo: String, byItself: String, noMail: String, goesTo: String
     let leaveOut: String, alsoTo: String, noWay: String, addAddress: String, callBack: String
     let yourCase: String, caseHint: String, openIt: String, centre: String
-    // After an answer, or none
+    // Customer replies and reminders
     let mayBeOver: String, solves: String, automaticMail: String
     let whenSilent: String, remindAfter: String, reminder: String, silenceAfter: String
     let thenSolved: String, silenceMessage: String
     let noReplyCame: String, silenceSolves: String, solveAll: String, nothingMore: String
-    // Faults
+    // Errors and conflicts
     let answeredMeanwhile: String, wroteMeanwhile: String, changedMeanwhile: String
     let sendAnyway: String, doAnyway: String
     let someoneFaster: String, failed: String, gone: String, goOn: String
@@ -90,7 +90,7 @@ struct Phrases: Sendable {
         return first == "sv" ? .swedish : .english
     }
 
-    /// A part of the directory, as the protocol names it.
+    /// Translates the protocol's name for a kind of directory entry.
     func subject(_ name: String) -> String {
         let words = [
             "settings": ("Settings", "Inställningar"), "team": ("Team", "Team"),

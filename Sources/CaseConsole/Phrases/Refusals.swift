@@ -1,7 +1,8 @@
 import CaseClient
 
 extension Phrases {
-    /// Why something was not done, by the cause that the cluster names. Its own message is for programs and logs.
+    /// Returns a message for the user, based on the error's kind. The error's own message is meant
+    /// for programs and logs.
     func refusal(_ error: CaseClientError) -> String {
         guard let kind = CaseErrorKind(rawValue: error.kind) else { return failed }
         let words = Self.words(for: kind)
@@ -11,7 +12,7 @@ extension Phrases {
             ? "\(field): \(text)" : text
     }
 
-    /// English and Swedish.
+    /// Returns the message in English and in Swedish.
     static func words(for kind: CaseErrorKind) -> (String, String) {
         switch kind {
         case .alreadyDone:
@@ -125,7 +126,7 @@ extension Phrases {
         }
     }
 
-    /// A field of a request as forms call it; nil for one that no form has.
+    /// Returns the form label for a request field, or nil if no form has that field.
     private func field(_ path: String) -> String? {
         switch path.split(separator: ".").last?.prefix(while: { $0 != "[" }) {
         case "name", "display_name": name

@@ -1,10 +1,12 @@
 import ClusterPrimitives
 
-/// The secret in an `authorization` header. By bytes: it is read for every call.
+/// Extracts the secret from an `authorization` header. Works on bytes for speed, because it runs
+/// for every call.
 enum BearerToken {
     private static let scheme = Array("bearer ".utf8)
 
-    /// The hash of what follows `Bearer `, in any case of letters; nil where the header has no such form.
+    /// Returns the hash of the text after `Bearer ` (case-insensitive), or nil if the header has no
+    /// bearer token.
     static func hash(in header: String) -> SHA256Digest? {
         var header = header
         return header.withUTF8 { bytes in
@@ -16,7 +18,7 @@ enum BearerToken {
         }
     }
 
-    /// The text after `Bearer `; nil where the header has no such form.
+    /// Returns the text after `Bearer `, or nil if the header has no bearer token.
     static func secret(in header: String) -> TokenSecret? {
         guard hash(in: header) != nil else { return nil }
         let text = String(decoding: header.utf8.dropFirst(scheme.count), as: UTF8.self)

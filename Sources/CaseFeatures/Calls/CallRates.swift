@@ -6,28 +6,32 @@ import RPC
 import ShardRuntime
 import Synchronization
 
-/// How often each principal may call this node: so many calls a second (the settings `staff-rate` and
-/// `requester-rate`), and ten seconds' worth at once.
+/// Limits the rate of each principal's calls to this node. The settings `staff-rate` and
+/// `requester-rate` give the calls per second, with bursts of up to ten seconds' worth.
 ///
-/// Counted by principal, not by token or connection: whoever has several of those shares one rate.
+/// All tokens and connections of a principal share one limit.
 final class CallRates: Sendable {
-    /// Seconds of calls that may come at once: a page that loads, a program that starts.
+    /// The burst size, in seconds' worth of calls. It allows for a page load or a program's
+    /// start-up.
     static let burstSeconds: Int64 = 10
-    /// Principals that are remembered, at most. With one more those are forgotten that have used nothing lately.
+    /// The maximum number of tracked principals. When the table is full, idle principals are
+    /// evicted.
     static let principalsMax = 16_384
-    /// The cost of a call that asks every shard, or signs in: a command of the system group, which has no other limit.
+    /// The cost of an expensive call: a query to all shards, or a sign-in. A sign-in is a command
+    /// to the system group, which has no other limit.
     static let dearCost: Int64 = 10
 
-    /// By principal: until when, by the monotonic clock in nanoseconds, its calls are paid for.
+    /// For each principal, the monotonic time in nanoseconds at which its allowance is fully
+    /// refilled.
     private let paidUntil = Mutex<[PrincipalID: Int64]>([:])
 
-    /// Counts a call.
+    /// Charges a call against the principal's rate limit.
     /// - Parameters:
-    ///   - principal: who calls.
+    ///   - principal: the caller.
     ///   - cost: 1, or `dearCost`.
-    ///   - perSecond: calls of cost 1 that the principal may make each second.
-    ///   - now: the monotonic clock in nanoseconds.
-    /// - Returns: nil where the call may go on; otherwise the milliseconds after which it may come again.
+    ///   - perSecond: the allowed number of calls of cost 1 per second.
+    ///   - now: the monotonic time in nanoseconds.
+    /// - Returns: nil if the call is allowed, otherwise the milliseconds to wait before retrying.
     func take(_ principal: PrincipalID, cost: Int64, perSecond: Int64, now: Int64) -> Int64? {
         let second: Int64 = 1_000_000_000
         return paidUntil.withLock { paidUntil in
@@ -51,8 +55,8 @@ extension ServiceContext {
         CasesMethods.desk.path, DirectoryMethods.signIn.path,
     ]
 
-    /// The gate of everything that clients call: nothing of a request is read before its caller is known, and has
-    /// calls left.
+    /// Admission control for all client calls. Authenticates the caller and checks the rate limit
+    /// before the request is read.
     func admit(_ call: RPCContext) -> RPCRouter.Admission {
         do throws(WireError) {
             let actor = try authenticate(call)
@@ -76,7 +80,7 @@ extension ServiceContext {
     }
 
     private func admit(_ actor: Actor, _ call: RPCContext) throws(WireError) {
-        // A channel hands contacts in and learns what became of them: nothing else is open to it.
+        // An intake channel may only submit contacts and receive the results.
         guard actor.role != .intake || call.path == IntakeMethods.submit.path else {
             throw .forbidden(actor.role, needs: "a token that does not belong to an intake channel")
         }
@@ -92,7 +96,7 @@ extension ServiceContext {
 }
 
 extension WireError {
-    /// The principal has made all the calls that it may for now.
+    /// The principal has exceeded its rate limit.
     static func tooManyCalls(retryAfterMilliseconds wait: Int64) -> WireError {
         WireError(
             code: Code.resourceExhausted,

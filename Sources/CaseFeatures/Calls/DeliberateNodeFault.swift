@@ -1,21 +1,23 @@
 #if CASECLUSTER_FAULTS
 import ClusterPrimitives
 
-/// Faults that only a whole process has: put in on purpose, one at a time, to see whether the chaos harness finds
-/// them. Beside `DeliberateFault`, whose faults sit below, where the simulator finds them too.
+/// Process-level bugs that are injected one at a time, to check that the chaos harness detects
+/// them. `DeliberateFault` has the lower-level bugs, which the simulator can detect too.
 package enum DeliberateNodeFault: String, CaseIterable, Sendable {
-    /// A requester's history has what is for staff alone.
+    /// Leaks staff-only entries into the history that a requester sees.
     case showsNotes
 
-    /// Names a fault of either table to a node that starts.
+    /// The environment variable that selects a `DeliberateNodeFault` or `DeliberateFault` at
+    /// start-up.
     package static let variable = "CASECLUSTER_FAULT"
 
-    /// The one that is on. Set before anything runs.
+    /// The injected bug, if any. It is set before any other code runs.
     package nonisolated(unsafe) static var active: DeliberateNodeFault?
 
     var isOn: Bool { Self.active == self }
 
-    /// Puts in the fault of that name, of either table; false if neither has it.
+    /// Activates the `DeliberateNodeFault` or `DeliberateFault` called `name`. Returns false if
+    /// there is none.
     package static func putIn(_ name: String) -> Bool {
         active = DeliberateNodeFault(rawValue: name)
         DeliberateFault.active = DeliberateFault(rawValue: name)

@@ -1,13 +1,14 @@
 import Synchronization
 
-/// Lets one task at a time in under each key; the others wait in order.
+/// An async lock per key. Waiting tasks acquire it in FIFO order.
 final class KeyedLock: Sendable {
     private let waiting = Mutex<[String: [CheckedContinuation<Bool, Never>]]>([:])
 
-    /// Waits until nobody else is in under the key.
+    /// Acquires the lock for `key`, waiting if necessary.
     func enter(_ key: String) async { _ = await enter(key, waitingMax: .max) }
 
-    /// The same, but false at once where so many wait already.
+    /// Acquires the lock for `key`, or returns false immediately if `waitingMax` tasks are already
+    /// waiting.
     func enter(_ key: String, waitingMax: Int) async -> Bool {
         await withCheckedContinuation { continuation in
             let answer: Bool? = waiting.withLock { waiting in
@@ -23,7 +24,7 @@ final class KeyedLock: Sendable {
         }
     }
 
-    /// Lets the next one in.
+    /// Releases the lock for `key` and resumes the next waiting task.
     func leave(_ key: String) {
         let next = waiting.withLock { waiting -> CheckedContinuation<Bool, Never>? in
             guard var queue = waiting[key], !queue.isEmpty else {

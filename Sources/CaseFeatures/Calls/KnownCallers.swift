@@ -3,18 +3,19 @@ import ClusterPrimitives
 import ShardRuntime
 import Synchronization
 
-/// Who came with which `authorization` header lately: valid as long as the directory stands as it was, and the token
-/// lives.
+/// Caches authenticated callers by `authorization` header, until the token expires or the directory
+/// changes.
 ///
-/// Why: of what a call costs before it is proposed, hashing its token and looking it up was a tenth. A directory that
-/// changes makes all of it new, so that nobody keeps a right that was taken away. The tokens stand in this node's memory
-/// as they came, as those of all calls under way do.
+/// Hashing and looking up the token took a tenth of a call's time before the proposal. Any
+/// directory change invalidates the whole cache, so revoked rights take effect. The cache holds
+/// tokens in memory as plain text, as calls in flight also do.
 final class KnownCallers: Sendable {
-    /// Headers that are kept, at most: as many callers as a node mostly has, where thousands of desks watch. One more, and
-    /// all are looked up again.
+    /// The maximum number of cached headers, enough for a node with thousands of open desks. The
+    /// cache is cleared when it overflows.
     static let callersMax = 8_192
 
-    /// Compared by bytes: texts that look the same are other tokens.
+    /// A header compared by bytes, because strings that are equivalent in Unicode can be different
+    /// tokens.
     private struct Header: Hashable {
         let text: String
 
@@ -32,14 +33,15 @@ final class KnownCallers: Sendable {
     }
 
     private struct Table {
-        /// Of which directory it tells. Kept alive, so that its identity is not given to another one.
+        /// The directory version that the entries belong to. It is retained so that another version
+        /// cannot reuse its object identity.
         var version: SystemMachine.Version?
         var callers: [Header: Known] = [:]
     }
 
     private let table = Mutex(Table())
 
-    /// The caller; nil for who has to be looked up.
+    /// Returns the cached caller, or nil on a cache miss.
     func find(_ header: String, _ version: SystemMachine.Version, at now: Timestamp) -> Actor? {
         table.withLock { table in
             guard table.version === version, let known = table.callers[Header(text: header)],
@@ -49,7 +51,7 @@ final class KnownCallers: Sendable {
         }
     }
 
-    /// Keeps what the directory said.
+    /// Caches the result of a directory lookup.
     func remember(
         _ header: String,
         _ version: SystemMachine.Version,

@@ -1,9 +1,11 @@
 import CaseModel
 import CaseProtocol
 
-/// How much a page may still take: a response must fit a message whatever its items hold.
+/// Tracks the remaining capacity of a page, so that the response fits into one message regardless
+/// of item sizes.
 struct PageBudget {
-    /// Bytes of items on a page, by estimate: a message may have 4 MiB, and a page takes one item in any case.
+    /// The maximum estimated size of a page's items, safely below the 4 MiB message limit. The
+    /// first item is always accepted.
     static let bytesMax = 3 << 20
 
     private let itemsMax: Int
@@ -15,7 +17,7 @@ struct PageBudget {
         self.itemsMax = itemsMax
     }
 
-    /// Whether an item of this size goes on the page; if not, the page ends before it.
+    /// Adds an item of the given size if it fits. Returns false if the page must end before it.
     mutating func take(_ itemBytes: Int) -> Bool {
         guard items < itemsMax, items == 0 || bytes + itemBytes <= Self.bytesMax else {
             return false
@@ -27,7 +29,7 @@ struct PageBudget {
 }
 
 extension PBEntry {
-    /// About what it takes on the wire: its texts, and an allowance for the rest.
+    /// The estimated encoded size: the text fields plus a fixed allowance.
     var pageBytes: Int {
         var bytes = 256 + text.utf8.count + from.utf8.count + to.utf8.count + field.utf8.count
         for file in attachments {
@@ -39,12 +41,12 @@ extension PBEntry {
 }
 
 extension PBNamedValue {
-    /// About what it takes on the wire.
+    /// The estimated encoded size.
     var pageBytes: Int { 16 + name.utf8.count + value.utf8.count }
 }
 
 extension CaseRecord {
-    /// About what it takes on the wire: its texts, and an allowance for the rest.
+    /// The estimated encoded size: the text fields plus a fixed allowance.
     var pageBytes: Int {
         var bytes = 2_048 + title.utf8.count + (parkedReason?.utf8.count ?? 0)
         bytes += requester.name.utf8.count + requester.address.utf8.count

@@ -3,9 +3,10 @@ import CaseProtocol
 import ClusterPrimitives
 import Synchronization
 
-/// Opaque tokens: bytes in the URL-safe base 64 of RFC 4648, without padding.
+/// Encodes opaque tokens as URL-safe base64 (RFC 4648) without padding.
 enum PageToken {
-    /// Longer texts are no tokens: the longest, a feed position of 1,024 shards, has under 12 KiB.
+    /// The maximum token length. The longest real token, a feed position for 1,024 shards, is under
+    /// 12 KiB.
     static let bytesMax = 16 << 10
 
     private static let alphabet = Array(
@@ -25,7 +26,7 @@ enum PageToken {
         return String(decoding: text, as: UTF8.self)
     }
 
-    /// Nil for what `encode` never writes.
+    /// Returns nil if `text` is not a valid token.
     static func decode(_ text: String) -> [UInt8]? {
         let characters = Array(text.utf8)
         guard characters.count <= bytesMax, characters.count % 4 != 1 else { return nil }
@@ -46,14 +47,16 @@ enum PageToken {
     }
 }
 
-/// Seals what callers keep for the cluster: any node can open it, and nobody else can tell anything from it.
+/// Encrypts the tokens that the cluster gives to clients. Any node can decrypt them, but clients
+/// learn nothing from them.
 final class TokenSeal: Sendable {
     private let key: @Sendable () -> [UInt8]
-    /// Of this process alone; with the counter it makes nonces that nobody can tell the counter from.
+    /// A random value per process. It is hashed with `counter`, so that nonces do not reveal the
+    /// counter.
     private let salt = ServiceContext.randomBytes(32)
     private let counter = Atomic<UInt64>(0)
 
-    /// `key` gives the cluster's secret.
+    /// `key` returns the cluster's secret.
     init(key: @escaping @Sendable () -> [UInt8]) { self.key = key }
 
     func seal(_ bytes: [UInt8]) -> [UInt8] {
@@ -64,25 +67,27 @@ final class TokenSeal: Sendable {
         return SealedBytes.seal(bytes, key: key(), nonce: Array(nonce))
     }
 
-    /// Nil for what no node of this cluster has sealed.
+    /// Decrypts `sealed`. Returns nil if no node of this cluster sealed it.
     func open(_ sealed: [UInt8]) -> [UInt8]? { SealedBytes.open(sealed, key: key()) }
 
-    /// The key of what somebody leaves in a browser: the same at every node, and nobody else's.
+    /// Derives the key that encrypts a user's drafts in the browser. It is unique to the user and
+    /// the same on every node.
     func draftKey(of principal: PrincipalID) -> [UInt8] {
         let person = SHA256Digest(hashing: Array("draft \(principal.rawValue)".utf8))
         return SHA256Digest(hashing: key() + person.bytes).bytes
     }
 }
 
-/// Where a consumer stands in the feeds of all shards.
+/// A consumer's position in the feeds of all shards.
 ///
-/// Of fixed length, and sealed in tokens: its numbers tell how busy the centre is.
+/// Its token is encrypted and has a fixed length, because the numbers would reveal how busy the
+/// help desk is.
 struct FeedPosition: Equatable, BinaryCodable {
     private static let formatVersion: UInt8 = 2
 
-    /// The cluster's incarnation: positions from before a restore name other changes.
+    /// The cluster's incarnation. After a restore, old positions would refer to different changes.
     var incarnation: UInt64
-    /// By shard: the last position that was given out.
+    /// The last delivered position, indexed by shard.
     var positions: [UInt64]
 
     init(incarnation: UInt64, positions: [UInt64]) {
@@ -107,7 +112,7 @@ struct FeedPosition: Equatable, BinaryCodable {
 
     func token(_ seal: TokenSeal) -> String { PageToken.encode(seal.seal(encodedBytes)) }
 
-    /// Reads a client's token.
+    /// Decodes a client's resume token.
     init(token: String, shardCount: Int, seal: TokenSeal) throws(WireError) {
         let fault = RequestFault("resume_token", "was not issued by this cluster")
         guard let bytes = PageToken.decode(token).flatMap(seal.open) else {

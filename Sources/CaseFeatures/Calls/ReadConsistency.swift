@@ -1,20 +1,20 @@
 import RPC
 import ShardRuntime
 
-/// What a read may miss.
+/// How up to date a read is.
 enum ReadConsistency: Sendable {
-    /// Nothing that was acknowledged before it came.
+    /// The read sees every write that was acknowledged before it arrived.
     case linearizable
-    /// What was acknowledged in the last milliseconds, so many.
+    /// The read may miss writes that were acknowledged in the last `milliseconds`.
     case stale(milliseconds: Int64)
 
-    /// A caller that does with an older state says so with `1`.
+    /// The request header that a caller sets to `1` to allow a stale read.
     static let header = "casecluster-stale"
-    /// With an answer from an older state: how long ago, in milliseconds, this replica last showed all that the shard's
-    /// leader had committed. What was acknowledged since then may be missing.
+    /// The response trailer of a stale read. It gives the milliseconds since this replica last had
+    /// everything that the leader had committed. Later writes may be missing.
     static let trailer = "casecluster-age-ms"
 
-    /// What goes with the answer.
+    /// The metadata to send with the response.
     var guidance: RPCMetadata {
         switch self {
         case .linearizable: [:]
@@ -24,8 +24,8 @@ enum ReadConsistency: Sendable {
 }
 
 extension ServiceContext {
-    /// What the caller asks for. A replica that was never known to be complete has no age to name: it is read by way of
-    /// the leader.
+    /// Returns the consistency that the caller requested. Falls back to linearizable if a replica's
+    /// staleness is unknown because it has never caught up.
     func consistency(_ call: RPCContext, _ shards: [GroupRoute<ShardMachine>]) -> ReadConsistency {
         guard call.metadata[ReadConsistency.header] == "1" else { return .linearizable }
         var oldest: Int64 = 0
@@ -34,7 +34,7 @@ extension ServiceContext {
                 return .linearizable
             }
             oldest = max(oldest, age)
-            // Whoever asks again finds what was put off until now.
+            // Apply deferred entries now, so that the next read sees them.
             shard.local?.ports.bringStoreUp()
         }
         return .stale(milliseconds: oldest)

@@ -5,19 +5,20 @@ import CoordinatorCore
 import RPC
 import ShardRuntime
 
-/// Who calls, and whether this node is the one to answer.
+/// Authentication of callers, and redirection to the leader.
 extension ServiceContext {
-    /// How long this node may go without a word from the system group's leader and still vouch for rights, in
-    /// milliseconds. Not sooner, or the directory's fail-over would stop the shards.
+    /// How long this node keeps authorising calls without hearing from the system group's leader.
+    /// With a shorter time, a failover of the system group would also stop the shards.
     package static let directoryAgeMillisecondsMax: Int64 = 10_000
-    /// A caller that wants to be told who leads, rather than have its call passed on, says so with `1`.
+    /// The request header that a caller sets to `1` to be redirected to the leader instead of
+    /// having its call forwarded.
     static let followHeader = "casecluster-follow"
-    /// The address of the leader of the case's shard, in the answers of other nodes.
+    /// The response trailer in which a non-leader gives the address of the shard's leader.
     static let leaderTrailer = "casecluster-leader"
 
     // MARK: Who calls
 
-    /// The caller, or the error to answer.
+    /// Returns the authenticated caller, or throws the error to respond with.
     package func authenticate(_ call: RPCContext) throws(WireError) -> Actor {
         guard let header = call.metadata["authorization"] else { throw .unauthenticated }
         var actor = try authenticate(
@@ -46,20 +47,20 @@ extension ServiceContext {
         guard let actor = found, let token = version.state.token(ofHash: hash) else {
             throw .unauthenticated
         }
-        // A token that signs in opens no other call, which would find it here.
+        // Do not cache sign-in tokens: a cache hit would make them valid for other calls.
         if token.kind != .signIn {
             callers.remember(header, version, actor, until: token.expiresAt)
         }
         return actor
     }
 
-    /// This node's directory was complete lately enough to vouch for rights.
+    /// True if this node's copy of the directory is recent enough to authorise calls.
     package var isDirectoryCurrent: Bool {
         guard let age = system.replica.ageMilliseconds else { return false }
         return age <= Self.directoryAgeMillisecondsMax
     }
 
-    /// Runs `body` for the authenticated caller, and turns what it throws into the answer.
+    /// Runs `body` for the authenticated caller, and sends any thrown error as the response.
     package func answering<Response>(
         _ reply: MessageReply<Response>,
         _ body: @escaping @Sendable (Actor) throws(WireError) -> Void
@@ -67,8 +68,8 @@ extension ServiceContext {
         attempt(reply.context, body) { reply.fail(RPCStatus($0)) }
     }
 
-    /// Runs `body` for the authenticated caller. What this node's directory does not know, it may only not
-    /// know yet: before a refusal it catches up with the system group's leader, and tries once more.
+    /// Runs `body` for the authenticated caller. If a failure could be caused by a stale directory,
+    /// catches up with the system group's leader and retries once.
     func attempt(
         _ call: RPCContext,
         _ body: @escaping @Sendable (Actor) throws(WireError) -> Void,
@@ -88,7 +89,7 @@ extension ServiceContext {
         }
     }
 
-    /// The caller, by a directory that has everything that was acknowledged before.
+    /// Waits until the local directory has all acknowledged changes, then authenticates the caller.
     func catchUp(
         _ call: RPCContext,
         _ reply: @escaping @Sendable (Result<Actor, WireError>) -> Void
@@ -101,15 +102,15 @@ extension ServiceContext {
 
     // MARK: Who answers
 
-    /// Where clients reach a node; nil while it has not said so.
+    /// Returns a node's client address, or nil if the node has not reported it yet.
     package func clientAddress(of node: NodeID) -> String? {
         let state = system.machine.state
         guard node == self.node || state.hasTakenPart(node) else { return nil }
         return state.member(node)?.member.clientAddress
     }
 
-    /// Names the leader to a caller that follows it, where that is another node. One that is gone leads no more:
-    /// then this node sees the call through.
+    /// Throws a redirect if the caller asked for redirects and another node is the leader. If that
+    /// leader is down, this node handles the call itself.
     package func follow<Machine>(_ route: GroupRoute<Machine>, _ call: RPCContext) throws(WireError)
     {
         guard call.metadata[Self.followHeader] == "1", let leader = route.leader, leader != node,
@@ -118,14 +119,14 @@ extension ServiceContext {
         throw wireError(.notLeader(leader: leader))
     }
 
-    /// What goes with an answer: the leader's address, where this node is not the leader.
+    /// Returns response metadata with the leader's address, if another node is the leader.
     func guidance<Machine>(_ route: GroupRoute<Machine>) -> RPCMetadata {
         guard let leader = route.leader, leader != node, let address = clientAddress(of: leader)
         else { return [:] }
         return [Self.leaderTrailer: address]
     }
 
-    /// A failure in the protocol's words, with the leader's address where it is known.
+    /// Converts a replica failure to a protocol error, adding the leader's address if known.
     func wireError(_ failure: ReplicaFailure) -> WireError {
         let error = WireError(failure)
         guard case .notLeader(let leader?) = failure, leader != node,
@@ -138,14 +139,14 @@ extension ServiceContext {
 }
 
 extension WireError {
-    /// This node can't vouch for anybody's rights.
+    /// This node's directory is too stale to authorise calls.
     static let directoryTooOld = WireError(
         code: Code.unavailable,
         kind: .directoryOld,
         message: "this node's directory has not been up to date for a while: try another node"
     )
 
-    /// The directory may say otherwise by now.
+    /// True if a stale copy of the directory could have caused this error.
     var mayComeOfAnOldDirectory: Bool {
         switch code {
         case Code.unauthenticated, Code.permissionDenied, Code.invalidArgument, Code.notFound: true

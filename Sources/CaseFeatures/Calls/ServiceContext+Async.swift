@@ -6,7 +6,7 @@ import CoordinatorCore
 import RPC
 import ShardRuntime
 
-// The same calls for callers that wait: intake and start-up, never the hot path.
+// Async versions of the callback methods. Intake and start-up use them; the hot path does not.
 extension ServiceContext {
     /// Proposes to a shard and waits for the result.
     func propose(
@@ -18,14 +18,14 @@ extension ServiceContext {
         }
     }
 
-    /// Proposes to the system group in the cluster's own name, and waits for the result.
+    /// Proposes to the system group on behalf of the cluster itself, and waits for the result.
     func proposeSystem(_ command: SystemCommand) async throws {
         _ = try await withCheckedThrowingContinuation { continuation in
             proposeSystem(command, by: nil, scope: nil) { continuation.resume(with: $0) }
         }
     }
 
-    /// Asks a shard linearizably and waits for the answer.
+    /// Runs a linearizable query on a shard and waits for the result.
     func query<Query: ShardQuery>(
         _ query: Query,
         of shard: GroupRoute<ShardMachine>
@@ -35,14 +35,14 @@ extension ServiceContext {
         }
     }
 
-    /// Asks every shard linearizably and waits for all answers.
+    /// Runs a linearizable query on every shard and waits for all results.
     func queryAll<Query: ShardQuery>(_ query: Query) async throws -> [Query.Answer] {
         try await withCheckedThrowingContinuation { continuation in
             queryAll(query) { continuation.resume(with: $0) }
         }
     }
 
-    /// The caller, by a directory that is new enough to refuse one.
+    /// Authenticates the caller. Brings the directory up to date before rejecting one.
     func authenticated(_ call: RPCContext) async throws -> Actor {
         try await withCheckedThrowingContinuation { continuation in
             attempt(call) { actor in

@@ -6,15 +6,16 @@ import RPC
 import ShardRuntime
 import SwiftProtobuf
 
-/// A command of the system group, and what its caller is told when it is carried out.
+/// A command for the system group, and a function that builds the response once it is applied.
 struct SystemChange<Response> {
     let command: SystemCommand
     let answer: @Sendable (SystemReceipt) -> Response
 }
 
-// The two kinds of methods that the directory and the settings need.
+// Helpers that register write and read methods for the directory and the settings.
 extension ServiceContext {
-    /// A method whose request becomes one command of the system group, carried out once under its key.
+    /// Registers a method that turns its request into one system group command, applied once per
+    /// idempotency key.
     func change<Request: KeyedRequest, Response>(
         _ router: inout RPCRouter,
         _ method: ProtocolMethod<Request, Response>,
@@ -34,7 +35,8 @@ extension ServiceContext {
         }
     }
 
-    /// A method that answers from the directory, which is as new as the call. `read` checks the request first.
+    /// Registers a method that reads the directory linearizably. `read` validates the request
+    /// first.
     func lookUp<Request, Response>(
         _ router: inout RPCRouter,
         _ method: ProtocolMethod<Request, Response>,
@@ -55,7 +57,7 @@ extension ServiceContext {
 }
 
 extension MessageReply {
-    /// Answers with what came of it, or with why nothing did.
+    /// Completes the call with a response built from `result`, or fails it with the error.
     func answer<Value>(
         _ result: Result<Value, WireError>,
         metadata: RPCMetadata = [:],

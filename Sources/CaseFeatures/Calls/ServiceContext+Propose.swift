@@ -5,7 +5,7 @@ import CoordinatorCore
 import ShardRuntime
 
 extension ServiceContext {
-    /// Proposes to a shard; the reply comes on another thread.
+    /// Proposes a command to a shard. `reply` is called on another thread.
     func propose(
         _ command: ShardCommand,
         to shard: GroupRoute<ShardMachine>,
@@ -17,7 +17,7 @@ extension ServiceContext {
         }
     }
 
-    /// Proposes a command on a case, and answers with its receipt or the refusal.
+    /// Proposes a command on a case, and calls `reply` with the receipt or the refusal.
     func proposeCase(
         _ command: CaseCommand,
         scope: IdempotencyScope,
@@ -43,7 +43,8 @@ extension ServiceContext {
         condition: SystemCondition? = nil,
         reply: @escaping @Sendable (Result<SystemReceipt, WireError>) -> Void
     ) {
-        // Elsewhere the leader looks, whose directory is the newest.
+        // Only the leader checks the command before proposing, because its directory is the most
+        // recent.
         if system.isLeader,
             let refusal = system.machine.state.refusal(of: command, by: actor?.id)
         {
@@ -69,8 +70,9 @@ extension ServiceContext {
 }
 
 extension ShardCommand {
-    /// The same without a customer's address or Message-ID: it goes to a shard that the name chooses and not the case, and an
-    /// erasure of the case does not reach that one's log.
+    /// This command with any customer address or Message-ID replaced by its digest. These commands
+    /// are sharded by that value instead of by case, so erasing the case would not remove it from
+    /// their shard's log.
     fileprivate var withoutNames: ShardCommand {
         switch self {
         case .claim(let key, let channel, let hash):
@@ -85,13 +87,14 @@ extension ShardCommand {
         }
     }
 
-    /// The digest that replaces a Message-ID or an address there. An empty text stays empty, which shards refuse.
+    /// Returns the digest that replaces a Message-ID or address in a command. An empty string stays
+    /// empty, so that shards still reject it.
     static func digest(ofName name: String) -> String {
         name.isEmpty ? "" : Hex.encode(SHA256Digest(hashing: Array(name.utf8)).bytes)
     }
 }
 
 extension SystemState {
-    /// Where a contact goes that no queue claims.
+    /// The queue for contacts that match no other queue.
     var defaultQueueFacts: QueueFacts? { queueFacts(settings.defaultQueue) }
 }

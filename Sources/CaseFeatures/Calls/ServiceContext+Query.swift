@@ -6,13 +6,14 @@ import RPC
 import ShardRuntime
 import Synchronization
 
-/// Reads of shards.
+/// Shard queries.
 extension ServiceContext {
-    /// Time for an answer of another node, in milliseconds: what an election takes, and a client's patience.
+    /// The timeout for a query to another node. It allows for an election, and is about as long as
+    /// a client waits.
     static let askMilliseconds: Int64 = 3_000
 
-    /// Asks a shard, here or at a node that has a replica; linearizable unless the caller does with an older state.
-    /// Where `call` is cancelled meanwhile, nothing is read.
+    /// Queries a shard, locally or on a node that has a replica. The read is linearizable unless
+    /// `consistency` allows stale data. It is skipped if `call` is cancelled first.
     func query<Query: ShardQuery>(
         _ query: Query,
         of shard: GroupRoute<ShardMachine>,
@@ -34,7 +35,8 @@ extension ServiceContext {
         }
     }
 
-    /// Asks every shard, and answers once with all values in the shards' order, or with the first error.
+    /// Queries every shard. Calls `reply` once, with all results in shard order or with the first
+    /// error.
     func queryAll<Query: ShardQuery>(
         _ query: Query,
         _ consistency: ReadConsistency = .linearizable,
@@ -47,7 +49,7 @@ extension ServiceContext {
         }
     }
 
-    /// Asks other nodes.
+    /// Sends the query to another node that has a replica of the shard.
     func ask<Query: ShardQuery>(
         _ query: Query,
         _ shard: GroupRoute<ShardMachine>,
@@ -63,15 +65,16 @@ extension ServiceContext {
                 } catch let error as WireError {
                     reply(.failure(error))
                 } catch {
-                    // In a form of a newer program, which this one can't read.
+                    // The response uses a newer version's format, which this node cannot decode.
                     reply(.failure(.storage))
                 }
             }
         }
     }
 
-    /// Answers another node about a shard that this one holds. Never passes on: one hop at most.
-    /// - Throws: for a question that this program does not know.
+    /// Serves another node's query from the local replica. Never forwards it, so a query takes at
+    /// most one hop.
+    /// - Throws: if this version does not know the query.
     package func answer(
         _ question: [UInt8],
         of shard: ShardID,
@@ -84,7 +87,7 @@ extension ServiceContext {
         let route = shards[Int(shard.rawValue)]
         guard route.readsHere else { return reply(.failure(.notLeader(leader: route.leader))) }
         route.read { [self] failure in
-            // Whatever went wrong here, another replica may know.
+            // Report any failure as `notLeader`, so that the sender tries another replica.
             guard failure == nil else { return reply(.failure(.notLeader(leader: nil))) }
             readStore(route, for: nil, query.read) { result in
                 reply(result.mapError { _ in .notLeader(leader: nil) })
@@ -127,7 +130,7 @@ extension ServiceContext {
         }
     }
 
-    /// Keeps an error of the body's own apart from the store's.
+    /// Rethrows store errors, and returns any other error from `body` as a failed result.
     private static func storeErrors<Value>(
         _ body: () throws -> Value
     ) throws(StoreError) -> Result<Value, any Error> {
@@ -141,7 +144,7 @@ extension ServiceContext {
     }
 }
 
-/// Collects one value from each of several places.
+/// Collects one result from each of several concurrent operations.
 private final class Gather<Value: Sendable>: Sendable {
     private struct State {
         var values: [Value?]

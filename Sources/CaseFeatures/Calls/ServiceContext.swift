@@ -10,9 +10,11 @@ import ShardRuntime
 import SwiftProtobuf
 import Synchronization
 
-/// What every service works with: the replicas, the directory, the clock, a pool for reads.
+/// The dependencies that all services share: replicas, directory, clock and a thread pool for
+/// reads.
 package final class ServiceContext: Sendable {
-    /// Jobs that may wait for a reader thread; more are refused as overload.
+    /// The maximum number of reads waiting for a reader thread. Further reads fail with an overload
+    /// error.
     static let readJobsMax = 16_384
 
     package let node: NodeID
@@ -20,13 +22,13 @@ package final class ServiceContext: Sendable {
     package let system: GroupRoute<SystemMachine>
     package let clock: SystemClock
     package let readers: NIOThreadPool
-    /// Whether a node was heard from within the last seconds.
+    /// Whether a node has been heard from in the last few seconds.
     package let isAlive: @Sendable (NodeID) -> Bool
     let readJobs = Atomic(0)
     let callers = KnownCallers()
     let rates = CallRates()
     let seal: TokenSeal
-    /// The people at work here.
+    /// Tracks the staff who are active on this node.
     package let presence: NodePresence
 
     package init(
@@ -53,7 +55,8 @@ package final class ServiceContext: Sendable {
         DirectoryView(version: system.machine.version, presence: presence)
     }
 
-    /// The error for a command or a question that needs a higher version than the cluster's: other nodes may not know it.
+    /// Returns an error if a command or query needs a higher version than the cluster's, because
+    /// other nodes may not support it.
     func versionError(of message: some ProtoMessage) -> WireError? {
         let needed = message.versionNeeded
         guard needed > .first, needed > system.machine.version.state.clusterVersion else {
@@ -68,20 +71,22 @@ package final class ServiceContext: Sendable {
         shards[Int(scope.digest.prefix64 % UInt64(shards.count))]
     }
 
-    /// Nil for an id whose shard this cluster does not have.
+    /// Returns the case's shard, or nil if this cluster has no such shard.
     package func shard(of id: CaseID) -> GroupRoute<ShardMachine>? {
         let position = Int(id.shard.rawValue)
         return position < shards.count ? shards[position] : nil
     }
 
-    /// The scope of a call's key. A call without one gets a random key, and can't be repeated safely.
+    /// Returns the idempotency scope of a call. A call without a key gets a random one, so it
+    /// cannot be retried safely.
     func scope(
         _ actor: Actor,
         _ method: String,
         _ request: some KeyedRequest,
         on id: CaseID? = nil
     ) throws(WireError) -> IdempotencyScope {
-        // Programs are there by what they change; whoever says that they go is not.
+        // Any write marks the caller as present, which is how programs stay online. Presence
+        // changes are excluded, because the caller may be leaving.
         if !(request is PBSetPresenceRequest) { presence.acted(actor, on: id) }
         let key = request.idempotencyKey
         var plain = request
@@ -106,7 +111,7 @@ package final class ServiceContext: Sendable {
         )
     }
 
-    /// A command with what the directory says now.
+    /// Builds a command, adding the current directory data and settings that the shard needs.
     package func command(
         _ actor: Actor,
         target: CaseID?,
@@ -148,7 +153,7 @@ package final class ServiceContext: Sendable {
     }
 }
 
-/// The directory as the protocol's mapping asks for it.
+/// The directory lookups needed to convert protocol requests to commands.
 struct DirectoryView: DirectoryLookup {
     package let version: SystemMachine.Version
     let presence: NodePresence

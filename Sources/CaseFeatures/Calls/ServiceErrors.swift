@@ -5,13 +5,14 @@ import CoordinatorCore
 import RPC
 
 extension RPCStatus {
-    /// An error in the protocol's words, with its detail in the trailer.
+    /// Converts a protocol error to an RPC status, with the error detail in a trailer.
     init(_ error: WireError) {
         var metadata = RPCMetadata()
         do {
             metadata.add(WireError.trailer, bytes: try error.detail.serializedBytes())
         } catch {
-            // A detail of strings and numbers always serialises; without it the status still says what is wrong.
+            // The detail holds only strings and numbers, so this cannot fail. Even without it, the
+            // status describes the error.
             assertionFailure("an error detail does not serialise: \(error)")
         }
         self.init(
@@ -23,7 +24,7 @@ extension RPCStatus {
 }
 
 extension WireError {
-    /// No token, an unknown or an expired one. Which of these is not said.
+    /// The token is missing, unknown or expired. The error does not reveal which.
     static let unauthenticated = WireError(
         code: Code.unauthenticated,
         kind: .unauthenticated,
@@ -32,7 +33,7 @@ extension WireError {
             "authorization: needs \"Bearer <token>\" with a token that is known and not expired"
     )
 
-    /// The caller's role may not do this at all.
+    /// The caller's role does not permit this call.
     static func forbidden(_ role: Role, needs: String) -> WireError {
         WireError(
             code: Code.permissionDenied,
@@ -41,7 +42,8 @@ extension WireError {
         )
     }
 
-    /// A read found nothing. Not a refusal: nothing is committed or remembered, and the answer may change.
+    /// A read found no such case. Unlike a refused command, this result is not recorded, so a retry
+    /// may succeed.
     static let notFound = WireError(
         code: Code.notFound,
         kind: .notFound,
@@ -49,14 +51,14 @@ extension WireError {
         message: "no such case"
     )
 
-    /// This node could not read or write its files; it stops.
+    /// This node failed to read or write its files and is stopping.
     static let storage = WireError(
         code: Code.unavailable,
         kind: .storage,
         message: "the node can't read its store: try another node"
     )
 
-    /// Nobody waits for the answer any more.
+    /// The caller is no longer waiting for the response.
     static let cancelled = WireError(
         code: RPCStatusCode.cancelled.rawValue,
         kind: .cancelled,
@@ -69,7 +71,7 @@ extension WireError {
         message: "the node is starting: try again"
     )
 
-    /// A proposal or read that ended without a result.
+    /// Creates the error for a failed proposal or read.
     init(_ failure: ReplicaFailure) {
         switch failure {
         case .notLeader(let leader):

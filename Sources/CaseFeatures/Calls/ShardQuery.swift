@@ -4,26 +4,28 @@ import ClusterPrimitives
 import RPC
 import SwiftProtobuf
 
-/// A read of one shard: a function over one snapshot, run at a node that has a replica. The question and its answer are
-/// all that travels, in one round trip. `queries.proto` declares and numbers the questions.
+/// A read of one shard, run against one snapshot on a node that has a replica. A remote query takes
+/// one round trip. `queries.proto` declares and numbers the queries.
 ///
-/// The caller's rights are part of the question. A `WireError` that `read` throws is the caller's answer.
+/// A query includes the caller's permissions. A `WireError` thrown by `read` is returned to the
+/// caller.
 protocol ShardQuery: ProtoMessage, Sendable {
     associatedtype Answer: Sendable
 
     /// The query's number in `ShardQuestion`.
     static var fieldNumber: UInt64 { get }
 
-    /// Reads on a thread for readers; must not wait for anything.
+    /// Runs the query on a reader thread. Must not wait for other work.
     func read(_ shard: ShardReader) throws -> Answer
 
-    /// Writes an answer for another node. Provided for single, optional and repeated values.
+    /// Encodes a result for another node. Default implementations exist for single, optional and
+    /// repeated values.
     static func write(_ answer: Answer, to writer: inout ProtoWriter)
-    /// Reads the answer that `write` wrote.
+    /// Decodes a result that `write` encoded.
     static func answer(from reader: inout ProtoReader) throws(DecodingFault) -> Answer
 }
 
-/// The fields of the message that answers a question.
+/// The field numbers of a query's response message.
 private let (failureField, answerField): (UInt64, UInt64) = (1, 2)
 
 extension ShardQuery {
@@ -47,14 +49,14 @@ extension ShardQuery {
         from reader: inout ProtoReader
     ) throws(DecodingFault) -> [Value] { try reader.repeated(answerField) }
 
-    /// The query as another node gets it: a `ShardQuestion`.
+    /// The query encoded as a `ShardQuestion`, for sending to another node.
     var question: [UInt8] {
         var writer = ProtoWriter()
         writer.put(Self.fieldNumber, self)
         return writer.bytes
     }
 
-    /// Reads for another node, and returns the bytes of the answer or of the caller's error.
+    /// Runs the query for another node, and returns the encoded result or `WireError`.
     fileprivate func encodedAnswer(_ shard: ShardReader) throws -> [UInt8] {
         var writer = ProtoWriter()
         do {
@@ -68,7 +70,7 @@ extension ShardQuery {
         return writer.bytes
     }
 
-    /// Reads another node's answer, without the fields that this program does not know.
+    /// Decodes another node's response, skipping unknown fields.
     /// - Throws: the other node's `WireError`, or a `DecodingFault`.
     static func answer(in bytes: [UInt8]) throws -> Answer {
         try ProtoReader.read(bytes, unknownFields: .skip) {
@@ -87,7 +89,7 @@ extension ShardQuery {
 struct ForeignQuery: Sendable {
     private let query: any ShardQuery
 
-    /// - Throws: a fault that names the query or the field that this program does not know.
+    /// - Throws: a `DecodingFault` that names the unknown query or field.
     init(_ question: [UInt8]) throws(DecodingFault) {
         query = try ProtoReader.read(question, unknownFields: .refuse) {
             reader throws(DecodingFault) in
@@ -98,20 +100,20 @@ struct ForeignQuery: Sendable {
         }
     }
 
-    /// The answer's bytes, or the error's.
+    /// Runs the query and returns the encoded result or error.
     func read(_ shard: ShardReader) throws -> [UInt8] { try query.encodedAnswer(shard) }
 }
 
-/// Clients' messages within the nodes' own.
+/// Allows client protocol messages to be embedded in node-to-node messages.
 extension ProtoValue where Self: SwiftProtobuf.Message {
-    /// Length-delimited, as every message.
+    /// Messages are always length-delimited.
     public static var wireType: WireType { .delimited }
-    /// None: the field must be there.
+    /// Always nil, because the field is required.
     public static var protoDefault: Self? { nil }
-    /// Never.
+    /// Always false.
     public var isProtoDefault: Bool { false }
 
-    /// Writes the bytes that SwiftProtobuf makes.
+    /// Writes the message as serialised by SwiftProtobuf.
     public func write(to writer: inout ProtoWriter) {
         do {
             (try serializedBytes() as [UInt8]).write(to: &writer)
@@ -120,7 +122,7 @@ extension ProtoValue where Self: SwiftProtobuf.Message {
         }
     }
 
-    /// Refuses unknown fields if the reader does.
+    /// Decodes the message. Rejects unknown fields if `reader` is configured to reject them.
     public init(from reader: inout ProtoReader) throws(DecodingFault) {
         let bytes = try [UInt8](from: &reader)
         do throws(RPCStatus) {

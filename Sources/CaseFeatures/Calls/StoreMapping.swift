@@ -8,20 +8,22 @@ extension PBEntry {
     /// Whether a part of the mail's text is not shown.
     var isFolded: Bool { interaction.contains { $0.name == "folded" } }
 
-    /// Puts the mail's whole text in the place of the part that is shown.
+    /// Replaces the shortened text with the full text of the raw mail.
     mutating func unfold(_ raw: [UInt8]) {
         do {
             let whole = try MailParser.parse(raw).fullText
-            // Of a large mail the end may be gone.
+            // A large mail may have been truncated for storage, so use the parsed text only if it
+            // is longer.
             guard whole.utf8.count > text.utf8.count else { return }
             text = whole
             interaction.removeAll { $0.name == "folded" }
         } catch {
-            // Kept by a version that read what this one refuses: the part that is shown stays, marked as folded.
+            // Another version stored a mail that this version cannot parse. Keep the shortened
+            // text, still marked as folded.
         }
     }
 
-    /// A stored entry, redacted by the store for who reads.
+    /// Converts a history entry that the store has already redacted for the caller.
     init(_ entry: HistoryEntry) {
         self.init(
             entry.event,
@@ -40,7 +42,7 @@ extension PBEntry {
 }
 
 extension PBVerifyResponse {
-    /// What a check of a case's chain found.
+    /// Converts the result of verifying a case's audit chain.
     init(_ verdict: AuditVerdict, of record: CaseRecord) {
         self.init()
         links = record.version

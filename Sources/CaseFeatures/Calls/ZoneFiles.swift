@@ -1,9 +1,9 @@
 import CoordinatorCore
 import Foundation
 
-/// The machine's zone database.
+/// Reads the machine's time zone database.
 package enum ZoneFiles {
-    /// Where Debian and most others keep it.
+    /// The database's location on Debian and most other systems.
     package static let directory = "/usr/share/zoneinfo"
 
     /// A zone's rules; nil if there is no such zone here, or its file can't be read.

@@ -2,27 +2,28 @@ import CaseModel
 import ClusterPrimitives
 import CoordinatorCore
 
-/// Access that the link in a mail gives to whoever signs in with its code: one case, for the customer whom the mail was sent
-/// to, until it ends.
+/// The access granted by the link in a mail: the holder can open one case as its customer until the
+/// link expires.
 ///
-/// Naming an address gives no access; who has the link has got the mail. It holds all that there is to know, sealed with the
-/// cluster's key, so that nothing is kept of it and any node can read it. Should the case get another requester, the link
-/// opens it no more. A mail that is passed on passes the one case on with it, and no other.
+/// Holding the link proves receipt of the mail, while merely knowing the address grants nothing.
+/// The token is self-contained and encrypted with the cluster's key, so any node can verify it
+/// without stored state. The link stops working if the case's requester changes. Forwarding the
+/// mail shares this case only.
 struct CaseAccess: BinaryCodable {
-    /// Lets secret scanners find it where it should not be.
+    /// The token prefix, which lets secret scanners detect leaked tokens.
     static let prefix = "ccl_"
-    /// For how long a link is good: a case and its end, with room for a late look.
+    /// How long a link is valid. This covers the life of a case and some time afterwards.
     static let lifetime = TimeSpan.days(90)
     private static let formatVersion: UInt8 = 2
 
     let caseID: CaseID
     let requester: PrincipalID
-    /// The mail's address, as `mailto:…`.
+    /// The address that the mail was sent to, as `mailto:…`.
     let sentTo: PrincipalID
     var expiresAt: Timestamp
 
-    /// The link for a mail to the customer; nil where the case has no mail address, and where answers go to another one, as a
-    /// mail's Reply-To asked: whoever reads there is not proved to be the customer.
+    /// Creates the access for a mail to the customer. Returns nil if the case has no mail address,
+    /// or if Reply-To redirected replies to another address, whose owner may not be the customer.
     init?(to record: CaseRecord, from now: Timestamp) {
         guard record.mailAddress == record.requester.address,
             let address = ContactURI.mail(record.requester.address)
@@ -33,7 +34,7 @@ struct CaseAccess: BinaryCodable {
         expiresAt = now + Self.lifetime
     }
 
-    /// Nil for a header with any other token.
+    /// Decodes an `authorization` header. Returns nil if it holds any other kind of token.
     init?(header: String, _ seal: TokenSeal) {
         guard let start = header.firstIndex(of: " ") else { return nil }
         let text = header[header.index(after: start)...]
@@ -44,7 +45,7 @@ struct CaseAccess: BinaryCodable {
         do {
             try self.init(decoding: bytes)
         } catch {
-            // Another of the cluster's tokens, such as a watch's.
+            // The cluster sealed this token for another purpose, such as resuming a watch.
             return nil
         }
     }
@@ -53,8 +54,8 @@ struct CaseAccess: BinaryCodable {
         Self.prefix + PageToken.encode(seal.seal(encodedBytes))
     }
 
-    /// The bearer of the mail, and no entry of the directory: the mail may have been passed on, and a colleague may
-    /// have written from outside.
+    /// The link's holder, identified by mail address instead of by a directory entry. The mail may
+    /// have been forwarded, or the address may belong to a staff member who wrote in as a customer.
     var actor: Actor {
         let aliases = requester == sentTo ? [] : [requester]
         var actor = Actor(id: sentTo, role: .requester, aliases: aliases)

@@ -5,11 +5,11 @@ import ClusterPrimitives
 import CoordinatorCore
 import SwiftProtobuf
 
-/// A client's read of one case: what it asks, and who asks.
+/// A client's query about one case, consisting of the request and the caller.
 protocol CaseRead: ShardQuery where Answer: Message {
     associatedtype Request: CaseRequest
 
-    /// How clients call it.
+    /// The RPC method for this query.
     static var method: ProtocolMethod<Request, Answer> { get }
 
     var caller: Actor { get }
@@ -18,9 +18,9 @@ protocol CaseRead: ShardQuery where Answer: Message {
 
     init(caller: Actor, id: CaseID, request: Request)
 
-    /// Answers about a case that the caller may see.
+    /// Builds the response. The caller's access to `record` has already been checked.
     func answer(about record: CaseRecord, in shard: ShardReader) throws -> Answer
-    /// Adds what the directory says and a shard doesn't know.
+    /// Adds directory data, which shards do not have, to the response.
     static func finish(_ answer: inout Answer, _ state: SystemState)
 }
 
@@ -28,7 +28,7 @@ extension CaseRead {
     static func finish(_ answer: inout Answer, _ state: SystemState) {}
 }
 
-/// Every read of one case that clients may call.
+/// All single-case queries that clients can call.
 let caseReads: [any CaseRead.Type] = [
     GetCase.self, GetHistory.self, VerifyCase.self, GetRawMessage.self,
 ]
@@ -96,7 +96,8 @@ extension GetCase {
 }
 
 extension PBCase {
-    /// The name in the directory of the member of staff who spoke last.
+    /// Fills in the display name of the last message's author from the directory, if the author is
+    /// staff.
     mutating func nameLastSpeaker(_ state: SystemState) {
         guard hasLastMessage, !lastMessage.customers else { return }
         lastMessage.fromName = state.principal(PrincipalID(lastMessage.from))?.title ?? ""
@@ -134,7 +135,7 @@ extension GetHistory: CaseRead {
         var page = PageBudget(itemsMax: size)
         var response = PBHistoryResponse()
         var after = request.afterNumber
-        // The store ends a page where it likes: only an empty one is the end.
+        // The store may return fewer entries than requested. Only an empty page marks the end.
         while !response.more {
             let found = try shard.entries(
                 of: record.id,
@@ -156,7 +157,7 @@ extension GetHistory: CaseRead {
         return response
     }
 
-    /// An entry, with all of its text if that is asked for, and about how many bytes it took.
+    /// Returns the entry, with its full text if requested, and its estimated cost in bytes.
     private func entry(
         _ event: HistoryEntry,
         of id: CaseID,
@@ -214,7 +215,7 @@ extension CountCases: ShardQuery {
 }
 
 extension ListCases: ShardQuery {
-    /// A page of at most `PageBudget.bytesMax`, so that it fits a message.
+    /// Returns a page of at most `PageBudget.bytesMax`, so that it fits into one message.
     func read(_ shard: ShardReader) throws -> CasePage {
         var page = try shard.list(query)
         var budget = PageBudget(itemsMax: max(1, page.records.count))

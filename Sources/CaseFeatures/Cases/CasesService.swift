@@ -8,9 +8,9 @@ import ShardRuntime
 /// `casecluster.v1.Cases`: commands and reads on cases.
 struct CasesService: Sendable {
     static let name = "casecluster.v1.Cases"
-    /// Entries on a page where the caller does not say.
+    /// The default number of history entries per page.
     static let historyPageDefault = 100
-    /// Entries or cases on a page, at most: a page must fit a message.
+    /// The maximum number of entries or cases per page, so that a page fits into one message.
     static let pageMax = 500
 
     let context: ServiceContext
@@ -69,7 +69,7 @@ struct CasesService: Sendable {
                 guard take.from.utf8.count <= SystemLimits.idBytesMax else {
                     throw WireError.invalid("assign_to_me.from", "is too long for a name")
                 }
-                // The coordinator says whether they are.
+                // Assume that the owner is present. The coordinator fills in the real value.
                 let owner = OwnerFacts(id: PrincipalID(take.from), isThere: true)
                 command.assignment = AssignmentFacts(owner: owner)
             }
@@ -108,7 +108,8 @@ struct CasesService: Sendable {
         }
     }
 
-    /// For staff who see the case.
+    /// Records that the caller is viewing a case, and returns the other viewers. Only staff with
+    /// access to the case may call it.
     @Sendable
     private func look(_ request: PBGetRequest, _ reply: MessageReply<PBLookersResponse>) {
         context.answering(reply) { actor throws(WireError) in
@@ -128,7 +129,7 @@ struct CasesService: Sendable {
 
     // MARK: Shared
 
-    /// An id and its shard; an id of a shard that there is not names no case.
+    /// Parses a case ID and finds its shard. Throws `notFound` if the shard does not exist.
     func locate(_ text: String) throws(WireError) -> (CaseID, GroupRoute<ShardMachine>) {
         let id: CaseID
         do throws(RequestFault) {
@@ -138,14 +139,15 @@ struct CasesService: Sendable {
         return (id, shard)
     }
 
-    /// An admin runs the cluster and sees no case: told so, instead of "no such case" or an empty list.
+    /// Rejects admins, who manage the cluster but cannot see cases. An explicit error is clearer
+    /// than "no such case" or an empty list.
     static func requireReader(_ actor: Actor) throws(WireError) {
         guard actor.role != .admin else {
             throw .forbidden(actor.role, needs: "a requester's or staff's token")
         }
     }
 
-    /// A method that reads something of one case.
+    /// Registers the RPC method for a single-case query.
     private func read<Query: CaseRead>(
         _ query: Query.Type,
         in router: inout RPCRouter

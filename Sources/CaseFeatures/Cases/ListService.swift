@@ -6,19 +6,22 @@ import NIOCore
 import RPC
 import ShardRuntime
 
-/// `casecluster.v1.Cases/List` and `Count`: fan out to all shards, and merge by sort key or add up.
+/// Implements `casecluster.v1.Cases/List` and `Count`. Queries all shards, then merges the lists by
+/// sort key or sums the counts.
 struct ListService: Sendable {
-    /// Cases on a page where the caller does not say.
+    /// The default number of cases per page.
     static let pageDefault = 50
-    /// Lists that one call counts: what a screen shows at a time.
+    /// The maximum number of lists per `Count` call, enough for one screen.
     static let countsMax = 50
-    /// Cases that a shard is asked for beyond twice its share of a page.
+    /// Each shard is asked for twice its share of a page, plus this many cases.
     static let shareReserve = 10
-    /// Bytes of words that are looked for.
+    /// The maximum size of the search terms.
     static let wordsBytesMax = 256
-    /// For how long one call looks further where it has found little: whoever waits sees by then what there is, and asks on.
+    /// How long one call keeps searching to fill a page. After that, the caller gets the results so
+    /// far and can request more.
     static let searchMilliseconds: Int64 = 500
-    /// Bytes of cases with which a call looks no further: with another page they still fit a message.
+    /// A call stops searching once its results reach this size. Below it, one more page still fits
+    /// into the message.
     static let searchBytesMax = 1 << 19
 
     let cases: CasesService
@@ -87,8 +90,8 @@ struct ListService: Sendable {
         }
     }
 
-    /// A page, and those behind it while there is time: shards end one early where they have looked through much and found
-    /// little.
+    /// Fetches pages until the limit or the deadline is reached. Shards return a short page when
+    /// they have scanned many cases and found few matches.
     private func pages(
         _ query: CaseQuery,
         _ found: [CaseRecord],
@@ -108,7 +111,8 @@ struct ListService: Sendable {
                 var rest = query
                 rest.after = next
                 rest.limit = room
-                // The caller does not serve this customer: further pages have nothing of them either.
+                // The caller does not serve this customer, so other teams' cases would be filtered
+                // out of later pages too.
                 if records.count < page.records.count, !query.requesters.isEmpty {
                     rest.includesOthers = false
                 }
@@ -117,7 +121,8 @@ struct ListService: Sendable {
         }
     }
 
-    /// Leaves out what the caller may not see, unless it is of a customer whom they serve: that they see a case of.
+    /// Removes the cases that the caller may not see, except those of customers whom the caller
+    /// serves. The caller serves a customer if they can see at least one of that customer's cases.
     private func customers(
         _ query: CaseQuery,
         _ records: [CaseRecord],
@@ -130,7 +135,7 @@ struct ListService: Sendable {
         var names: [PrincipalID: [PrincipalID]] = [:]
         for record in records where !CaseMachine.maySee(caller, record) {
             let principal = record.requester.principal
-            // A bare name may be anybody's.
+            // Skip unverified requesters, because a name alone does not identify a customer.
             guard names[principal] == nil, !principal.rawValue.hasPrefix("unverified:") else {
                 continue
             }
@@ -156,8 +161,9 @@ struct ListService: Sendable {
         }
     }
 
-    /// A page of all shards' lists. Each is asked for its share and some more, since most of whole pages would be read for
-    /// nothing; where that was too little, because the cases lie unevenly, all are asked for whole pages.
+    /// Fetches one merged page from all shards. To avoid wasted reads, each shard is first asked
+    /// only for its share plus a margin. If the cases are spread too unevenly for that, each shard
+    /// is asked again for a full page.
     private func page(
         _ query: CaseQuery,
         isWhole: Bool,
@@ -186,12 +192,12 @@ struct ListService: Sendable {
 
     // MARK: Tokens
 
-    /// A place in a list, with the order that it is a place in.
+    /// Encodes a list position and its sort order as a page token.
     static func token(_ place: CaseSortKey, _ sort: CaseSort) -> String {
         PageToken.encode([sort.rawValue] + place.encodedBytes)
     }
 
-    /// Reads a client's token.
+    /// Decodes a client's page token.
     static func place(_ token: String, _ sort: CaseSort) throws(WireError) -> CaseSortKey {
         let fault = RequestFault("page_token", "was not issued by this cluster")
         guard let bytes = PageToken.decode(token), let order = bytes.first else {
@@ -207,8 +213,8 @@ struct ListService: Sendable {
 
     // MARK: Merging
 
-    /// Takes the first cases of all shards. A shard whose page ended early, with more behind it, bounds how
-    /// far the merge may go: what it has not shown yet may come before the others' rest.
+    /// Merges the shards' pages in sort order. The merge stops at the earliest position where a
+    /// shard has more results, because those may sort before the other shards' remaining cases.
     static func merge(
         _ pages: [CasePage],
         _ sort: CaseSort,
@@ -229,15 +235,16 @@ struct ListService: Sendable {
 }
 
 extension PBListRequest {
-    /// Shows what is to be done, and not what there was.
+    /// True if the request lists current work instead of searching past cases.
     fileprivate var isOfWork: Bool {
         let isNarrowed = !queue.isEmpty || !team.isEmpty || !owner.isEmpty || mayBeOver
         return words.isEmpty && requester.isEmpty
             && (isNarrowed || order == .queue || order == .due)
     }
 
-    /// Looks for a customer, or for a case by its id, and for nothing that other teams' cases must not give away.
-    /// Other words fit too many cases that would have to be left out again.
+    /// True if the request searches only for a customer or a case ID, so that it may include other
+    /// teams' cases. Any other filter could leak their details, and general search terms would
+    /// match too many cases that must then be removed.
     fileprivate var isOfCustomer: Bool {
         var rest = self
         (rest.words, rest.requester, rest.pageToken) = ("", "", "")
@@ -255,7 +262,8 @@ extension PBListReach {
 }
 
 extension ServiceContext {
-    /// A list as somebody asks for it: what names nothing is refused, and no role may ask for what it may not know.
+    /// Converts a list request to a query. Rejects unknown names, and filters that the caller's
+    /// role may not use.
     func query(_ request: PBListRequest, _ actor: Actor) throws(WireError) -> CaseQuery {
         var query = CaseQuery(scope: actor)
         do throws(RequestFault) {
@@ -315,8 +323,8 @@ extension ServiceContext {
         return query
     }
 
-    /// A name that nobody has is a mistake, and not a filter that finds nothing; but who there is, is not the
-    /// requesters' to know.
+    /// Adds the request's filters to `query`. An unknown name is an error, except for requesters,
+    /// who must not learn which names exist.
     private func addFilters(
         _ request: PBListRequest,
         _ actor: Actor,
@@ -370,7 +378,7 @@ extension ServiceContext {
                 throw RequestFault("may_be_over", "is for staff")
             }
             query.mayBeOver = true
-            // Cases in other statuses can't be.
+            // Only cases in these statuses can match `mayBeOver`.
             if request.statuses.isEmpty { query.statuses = [.new, .open, .pending] }
         }
         guard !request.tag.isEmpty else { return }

@@ -5,9 +5,11 @@ import NIOPosix
 import RPC
 import ShardRuntime
 
-/// `casecluster.v1.Cluster/Checksums`: what this node's own replicas hold, without asking anybody else.
+/// Implements `casecluster.v1.Cluster/Checksums` for this node's own replicas, without contacting
+/// other nodes.
 struct ChecksumService: Sendable {
-    /// Readings of one shard, at most, where writes come in between: then the last one stands.
+    /// The maximum number of attempts to checksum a shard without a concurrent write. After that,
+    /// the last result is used.
     static let triesMax = 3
 
     let context: ServiceContext
@@ -30,12 +32,12 @@ struct ChecksumService: Sendable {
             let chosen =
                 request.shards.isEmpty
                 ? context.shards : request.shards.map { context.shards[Int($0)] }
-            // Those that this node holds.
+            // Skip shards that have no replica on this node.
             compute(chosen.compactMap { $0.local?.machine }, reply)
         }
     }
 
-    /// On a reader thread, one shard after the other: every row is read.
+    /// Computes the checksums one shard at a time on a reader thread. This reads every row.
     private func compute(
         _ shards: [ShardMachine],
         _ reply: MessageReply<PBChecksumsResponse>
@@ -44,7 +46,8 @@ struct ChecksumService: Sendable {
             guard state == .active else { return reply.fail(RPCStatus(WireError(.stopping))) }
             do {
                 let found = try shards.map { shard in
-                    // Of one state: nothing was applied while the rows were read, or the next try may have it.
+                    // Retry if an entry was applied during the read, so that the checksum matches
+                    // the applied index.
                     var applied: LogIndex
                     var digest: SHA256Digest
                     var tries = 0

@@ -7,24 +7,23 @@ import RPC
 import ShardRuntime
 import Synchronization
 
-/// `casecluster.v1.Cluster`: state and settings.
+/// Implements the status and settings methods of `casecluster.v1.Cluster`.
 package struct ClusterService: Sendable {
     static let name = "casecluster.v1.Cluster"
-    /// Nights on a page where the caller does not say.
+    /// The default number of nightly sweeps per page.
     static let nightsDefault = 10
-    /// Nights on a page, at most.
+    /// The maximum number of nightly sweeps per page.
     static let nightsMax = 100
 
     let context: ServiceContext
     let log: LogWriter
     let startedAt: Int64
-    /// Asks other nodes; nil on one that can have none.
+    /// The client for calls to other nodes. Nil if this node cannot have peers.
     let calls: RPCPeerClient?
-    /// The figures of this node, as of now; nil until it serves.
+    /// Returns this node's current metrics, or nil until the node is serving.
     let load: @Sendable () async throws -> PBLoadResponse?
     let logger: Logger
 
-    /// Answers about this node, its log and its peers.
     package init(
         context: ServiceContext,
         log: LogWriter,
@@ -154,12 +153,13 @@ package struct ClusterService: Sendable {
         }
     }
 
-    /// The figures that `casectl cluster top` shows.
+    /// Returns the metrics that `casectl cluster top` shows.
     @Sendable
     private func answerLoad(_ request: PBLoadRequest, _ reply: MessageReply<PBLoadResponse>) {
         context.answering(reply) { [load] actor throws(WireError) in
             guard actor.role == .admin else { throw .forbidden(actor.role, needs: "an admin") }
-            // A Task, for it waits for the replicas; asked once a second by whoever looks.
+            // Use a task, because `load` waits for the replicas. Each viewer polls only once a
+            // second.
             Task {
                 do {
                     guard let response = try await load() else {
@@ -232,7 +232,7 @@ package struct ClusterService: Sendable {
 }
 
 extension WireError {
-    /// There is nothing to judge, or something else than what was seen.
+    /// There is no clock jump to confirm, or it differs from the one that the admin saw.
     fileprivate static let noClockStep = WireError(
         code: Code.failedPrecondition,
         kind: .noClockStep,
@@ -253,7 +253,7 @@ extension PBNight {
 }
 
 extension PBGroupStatus {
-    /// A shard that this node has no replica of, as the shard map has it.
+    /// Builds the status from the shard map, for a shard that has no replica on this node.
     init(elsewhere shard: GroupRoute<ShardMachine>, in state: SystemState) {
         self.init()
         group = shard.group.rawValue
@@ -274,7 +274,7 @@ extension PBSetting {
     }
 }
 
-/// Collects the groups' states.
+/// Collects the status of every Raft group.
 private final class StatusGather: Sendable {
     private let state: Mutex<(groups: [PBGroupStatus], missing: Int)>
     private let reply: @Sendable ([PBGroupStatus]) -> Void

@@ -6,13 +6,14 @@ import NIOCore
 import RPC
 import ShardRuntime
 
-/// `casecluster.v1.Cluster`, its half about nodes that come and go.
+/// Implements the membership methods of `casecluster.v1.Cluster`.
 struct NodesService: Sendable {
-    /// Time for another node's word about what it leads, in milliseconds: then the answer does without it.
+    /// The timeout for asking a peer about the groups that it leads. After that, the response omits
+    /// the peer's data.
     static let askMilliseconds: Int64 = 1_000
 
     let context: ServiceContext
-    /// Asks other nodes; nil on one that can have none.
+    /// The client for calls to other nodes. Nil if this node cannot have peers.
     let calls: RPCPeerClient?
 
     func register(in router: inout RPCRouter) {
@@ -49,7 +50,8 @@ struct NodesService: Sendable {
             guard calls != nil else { throw .noPeers }
             let (member, lost) = try read(request)
             let known = context.system.machine.state.member(member.id)
-            // Its client address may have come since: the same node all the same.
+            // Compare only the peer address, because the node may have reported a new client
+            // address since it joined.
             let isKnown =
                 known?.isActive == true && known?.member.peerAddress == member.peerAddress
             if let lost {
@@ -94,7 +96,7 @@ struct NodesService: Sendable {
         return (member, lost)
     }
 
-    /// An address that means the same machine to every node.
+    /// Parses a peer address and checks that it refers to the same machine from every node.
     private func target(_ text: String, of node: NodeID) throws(WireError) -> RPCTarget {
         guard let target = RPCTarget(text) else {
             throw WireError.invalid("peer_address", "is not HOST:PORT")
@@ -183,7 +185,8 @@ struct NodesService: Sendable {
                     "\(address) is already used by node \(other.id)"
                 )
             }
-            // A member that never came has not said where clients reach it.
+            // A member that has never connected has not reported a client address, so use the peer
+            // address.
             if !takesPart { member.clientAddress = address }
             member.peerAddress = address
             try await propose(.updateMember(member), by: actor)
@@ -225,7 +228,8 @@ struct NodesService: Sendable {
         }
     }
 
-    /// What all groups' leaders say, as far as they answer.
+    /// Collects each group's replication status from its leader. Leaders that do not respond are
+    /// skipped.
     private func led() async -> [UInt32: PBLedGroup] {
         var groups: [UInt32: PBLedGroup] = [:]
         var own: [PBLedGroup] = []
@@ -249,7 +253,7 @@ struct NodesService: Sendable {
     }
 }
 
-/// How far one node is, from the map and the leaders' words.
+/// Computes a joining node's progress from the shard map and the leaders' reports.
 private struct NodeProgress {
     let node: NodeID
     let state: SystemState
@@ -307,14 +311,15 @@ private struct NodeProgress {
 }
 
 extension Member {
-    /// Other machines don't reach it at the address on record.
+    /// True if the registered peer address is a loopback or wildcard address, which other machines
+    /// cannot reach.
     fileprivate var isForItsMachineAlone: Bool {
         RPCTarget(peerAddress).map { $0.isEachMachinesOwn || $0.isEverywhere } ?? false
     }
 }
 
 extension WireError {
-    /// Nodes elsewhere would never reach that one.
+    /// Nodes on other machines cannot reach `member` at its registered address.
     fileprivate static func listensForItsMachineAlone(_ member: Member) -> WireError {
         WireError(
             code: Code.failedPrecondition,
@@ -328,7 +333,8 @@ extension WireError {
         )
     }
 
-    /// A node under an old id would be taken for one that has forgotten its votes.
+    /// The ID belongs to a removed node. A new node with that ID would look like a Raft member that
+    /// has lost its votes.
     fileprivate static func wasRemoved(_ node: NodeID, next: NodeID) -> WireError {
         WireError(
             code: Code.failedPrecondition,
@@ -339,7 +345,7 @@ extension WireError {
         )
     }
 
-    /// The id is taken by a join to another address.
+    /// The node ID is already registered with a different address.
     fileprivate static func joinsElsewhere(_ member: Member) -> WireError {
         WireError(
             code: Code.alreadyExists,
@@ -353,7 +359,7 @@ extension WireError {
         )
     }
 
-    /// Without its vote the others could be too few.
+    /// The node is a voter in `shard`, so removing it could lose the quorum.
     fileprivate static func votes(_ node: NodeID, _ shard: ShardID) -> WireError {
         WireError(
             code: Code.failedPrecondition,
@@ -367,7 +373,7 @@ extension WireError {
         )
     }
 
-    /// This node was started so that it can't have peers.
+    /// This node was started without the TLS material that it needs for peers.
     static let noPeers = WireError(
         code: Code.failedPrecondition,
         kind: .noPeers,

@@ -5,9 +5,11 @@ import CoordinatorCore
 import RPC
 import ShardRuntime
 
-/// Raises the cluster's version for an admin, and spreads versions: this node's to the system group, the cluster's to shards.
+/// Raises the cluster version at an admin's request. Also reports this node's version to the system
+/// group, and propagates the cluster version to the shards.
 struct Upgrades: Sendable {
-    /// The pause between two looks. Commands on cases carry the version themselves, so only idle shards wait this long.
+    /// The polling interval. Case commands carry the cluster version themselves, so only idle
+    /// shards wait this long.
     static let look = Duration.seconds(1)
 
     let context: ServiceContext
@@ -20,7 +22,7 @@ struct Upgrades: Sendable {
             let (state, version) = (
                 context.system.machine.state, ClusterVersion(rawValue: request.version)
             )
-            // A node that is down may come back with an older program than it has reported.
+            // A node that is down could restart with an older version than it last reported.
             if version > state.clusterVersion,
                 let down = state.activeMembers.first(where: { !context.isAlive($0.id) })
             {
@@ -46,7 +48,8 @@ struct Upgrades: Sendable {
                     metadata: ["error": "\(error)"]
                 )
             }
-            // Polls, since a failed proposal raises no event. Only cancellation throws here: the node stops.
+            // Poll, because a failed proposal raises no event. The sleep throws only on
+            // cancellation, when the node stops.
             do { try await Task.sleep(for: Self.look) } catch { return }
         }
     }

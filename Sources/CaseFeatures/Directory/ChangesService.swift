@@ -6,9 +6,10 @@ import RPC
 import ShardRuntime
 import SwiftProtobuf
 
-/// `casecluster.v1.Directory/Changes`, `VerifyChanges` and `Restore`: the directory's chain of evidence.
+/// Implements `casecluster.v1.Directory/Changes`, `VerifyChanges` and `Restore` on the directory's
+/// audit chain.
 struct ChangesService: Sendable {
-    /// Changes on a page where the caller does not say, and at most.
+    /// The default and maximum number of changes per page.
     static let pageDefault = 100
     static let pageMax = 500
 
@@ -30,7 +31,7 @@ struct ChangesService: Sendable {
         }
         router.unary(DirectoryMethods.verifyChanges) { _, reply in
             read(reply) { machine in
-                // Changes written meanwhile are left for the next check.
+                // Verify only up to the current head. Later changes are left for the next check.
                 let last = machine.state.lastChange
                 let changes = try machine.changes(
                     below: last.number + 1,
@@ -51,7 +52,7 @@ struct ChangesService: Sendable {
         router.unary(DirectoryMethods.restore, calling: restore)
     }
 
-    /// Reads the store on a reader's thread, for an admin, once this replica has all that was acknowledged before.
+    /// Requires an admin, then reads the store linearizably on a reader thread.
     private func read<Response>(
         _ reply: MessageReply<Response>,
         _ body: @escaping @Sendable (SystemMachine) throws -> Response
@@ -109,7 +110,7 @@ struct ChangesService: Sendable {
         }
     }
 
-    /// The command that puts something back as it was when it was removed last.
+    /// Returns the command that restores an entry to its state before its most recent removal.
     private static func removed(
         _ subject: DirectoryChange.Subject,
         _ name: String,
@@ -180,7 +181,7 @@ extension PBDirectoryChange {
 }
 
 extension DirectoryContent {
-    /// Its values, by the protocol's names.
+    /// The entry's values, keyed by protocol field name.
     fileprivate var values: [String: String] {
         get throws {
             switch self {
@@ -200,7 +201,8 @@ extension DirectoryContent {
 }
 
 extension Message {
-    /// Its fields as texts: whatever a type gets later is in it.
+    /// The message's fields as strings. They are read from its JSON form, so new fields are
+    /// included automatically.
     fileprivate var values: [String: String] {
         get throws {
             var options = JSONEncodingOptions()

@@ -3,7 +3,7 @@ import CaseStore
 import CoordinatorCore
 
 extension KeyedRequest {
-    /// The condition on the directory under which the request is carried out; nil for none.
+    /// The precondition that the directory must meet for this request, if any.
     var condition: SystemCondition? {
         guard let put = self as? any PutRequest else { return nil }
         if put.onlyNew { return .isNew }
@@ -12,7 +12,7 @@ extension KeyedRequest {
 }
 
 extension PBPrincipal {
-    /// With whether they are there, and their switch.
+    /// Converts an entry, adding the principal's presence and whether they accept cases.
     init(_ entry: DirectoryEntry, _ state: SystemState, _ presence: NodePresence) {
         self.init(entry)
         guard state.agentFacts(entry.id) != nil else { return }
@@ -58,7 +58,7 @@ extension PBTeam {
 }
 
 extension PBQueue {
-    /// In place of a time after which customers are reminded.
+    /// The `remind_after` value that turns reminders off.
     static let never = "never"
 
     init(_ queue: WorkQueue) {

@@ -6,14 +6,15 @@ import RPC
 import ShardRuntime
 import SwiftProtobuf
 
-/// `casecluster.v1.Directory`: who exists. Everything is a command of the system group.
+/// Implements `casecluster.v1.Directory`, which manages principals, teams, queues and tokens. Every
+/// change is a system group command.
 struct DirectoryService: Sendable {
     static let name = "casecluster.v1.Directory"
-    /// Names on a page where the caller does not say.
+    /// The default number of entries per page.
     static let pageSizeDefault = 100
-    /// Names on a page, at most.
+    /// The maximum number of entries per page.
     static let pageSizeMax = 500
-    /// How long a token that signs in once waits for that, where the caller does not say.
+    /// The default lifetime of a single-use sign-in token.
     private static let signInLifetime = "7d"
 
     let context: ServiceContext
@@ -75,7 +76,7 @@ struct DirectoryService: Sendable {
                         $0.name = actor.id.rawValue
                         $0.role = .requester
                         $0.onlyCase = only.description
-                        // Apart from what the same customer writes when signed in.
+                        // Use a different draft key than the customer's regular sessions.
                         let reader = PrincipalID("\(actor.id.rawValue) \(only)")
                         $0.draftKey = .init(context.seal.draftKey(of: reader))
                         $0.centre = state.settings.centreName
@@ -122,7 +123,7 @@ struct DirectoryService: Sendable {
         }
     }
 
-    /// A method that turns its request into one system command.
+    /// Registers a method that turns its request into one system command.
     private func unary<Request: KeyedRequest>(
         _ router: inout RPCRouter,
         _ method: ProtocolMethod<Request, PBDirectoryReceipt>,
@@ -217,7 +218,8 @@ struct DirectoryService: Sendable {
         )
     }
 
-    /// What a queue promises, with the clocks of its zone written out.
+    /// Parses a queue's service levels and opening hours, embedding the UTC offsets of its time
+    /// zone.
     private func service(_ queue: PBQueue) throws(WireError) -> QueueService {
         var levels: [ServiceLevel] = []
         for (position, text) in queue.serviceLevels.enumerated() {
@@ -236,7 +238,8 @@ struct DirectoryService: Sendable {
             else { throw WireError.invalid(field, "is given twice") }
             levels.append(level)
         }
-        // Written down: what the cluster's zone is later changes no promise.
+        // Store the zone explicitly, so that a later change of the cluster's zone does not move
+        // deadlines.
         let hasTimes = !queue.hours.isEmpty || !queue.holidays.isEmpty
         let zone =
             hasTimes && queue.zone.isEmpty
@@ -266,7 +269,7 @@ struct DirectoryService: Sendable {
         } catch { throw WireError(error) }
     }
 
-    /// A queue's way with customers who don't answer.
+    /// Parses a queue's rule for customers who do not reply.
     private func silence(_ queue: PBQueue) throws(WireError) -> SilenceRule {
         let usual = SilenceRule()
         func time(_ text: String, _ field: String) throws(WireError) -> TimeSpan {
@@ -291,7 +294,7 @@ struct DirectoryService: Sendable {
         )
     }
 
-    /// How long a queue that is being removed takes nothing in, if whoever removes it is never heard of again.
+    /// How long a queue stays closed to new cases if its removal is never completed.
     private static let removalTime = TimeSpan.seconds(60)
 
     /// Adds or replaces a queue.
@@ -318,8 +321,8 @@ struct DirectoryService: Sendable {
         }
     }
 
-    /// Has the shards go by a queue that was put. One whose name was free may have been removed a moment ago, and takes
-    /// cases again.
+    /// Propagates an added or changed queue to the shards. A new queue is also reopened, because a
+    /// queue with the same name may have just been closed and removed.
     func tellShards(of queue: WorkQueue, before: WorkQueue?) async {
         if before == nil { await reopen(queue.id) }
         if before?.service != queue.service || before?.team != queue.team {
@@ -327,8 +330,8 @@ struct DirectoryService: Sendable {
         }
     }
 
-    /// Closes the queue in all shards, so that none of them gets a case for it any more, and removes it if no case is
-    /// left in it; else opens it again.
+    /// Closes the queue to new cases in all shards. Then removes it if it has no active cases, or
+    /// reopens it otherwise.
     @Sendable
     private func removeQueue(
         _ request: PBNameRequest,
@@ -363,7 +366,8 @@ struct DirectoryService: Sendable {
             } catch let error as WireError
                 where !error.detail.outcomeUnknown && error.code != WireError.Code.notFound
             {
-                // Otherwise it may be gone, and stays closed until its time is over.
+                // Reopen only if the queue certainly still exists. After other errors it stays
+                // closed until `removalTime` expires.
                 await reopen(id)
                 throw error
             }
@@ -372,7 +376,8 @@ struct DirectoryService: Sendable {
         }
     }
 
-    /// Carries a command out for a method that does more than that.
+    /// Proposes a system command and waits for its receipt. Used by methods that have additional
+    /// steps.
     private func carryOut(
         _ command: SystemCommand,
         _ request: some KeyedRequest,
@@ -391,16 +396,16 @@ struct DirectoryService: Sendable {
         return PBDirectoryReceipt(receipt)
     }
 
-    /// Has all shards take cases in again.
+    /// Makes all shards accept cases for the queue again.
     private func reopen(_ queue: QueueID) async {
         do {
             _ = try await close(queue, until: nil)
         } catch {
-            // They do so by themselves, `removalTime` after the closing.
+            // Ignore the error: shards reopen the queue by themselves after `removalTime`.
         }
     }
 
-    /// - Returns: how many cases in the queue have not ended.
+    /// - Returns: the number of cases in the queue that have not ended.
     private func close(_ queue: QueueID, until: Timestamp?) async throws -> UInt64 {
         try await withThrowingTaskGroup(of: UInt64.self) { [context] group in
             for shard in context.shards {
@@ -456,7 +461,8 @@ struct DirectoryService: Sendable {
         return SystemChange(command: .issueToken(token)) { [context] receipt in
             PBIssueTokenResponse.with {
                 $0.tokenID = receipt.subject
-                // A repeated call finds the first one's token, whose secret nobody kept.
+                // A retry returns the first call's token ID without a secret, because secrets are
+                // not stored.
                 $0.secret = receipt.subject == token.id ? secret.text : ""
                 $0.expiresAt = context.expiry(ofToken: receipt.subject)?.rawValue ?? 0
             }
@@ -478,7 +484,8 @@ struct DirectoryService: Sendable {
         _ method: ProtocolMethod<PBListDirectoryRequest, Response>,
         _ build: @escaping @Sendable (SystemState, Page, _ isManager: Bool) -> Response
     ) {
-        // Whom, and where, staff can transfer a case to; and nobody's address or token.
+        // Staff need these lists to choose transfer targets, but may not see tokens or other
+        // people's addresses.
         let isForStaff = method.path != DirectoryMethods.listTokens.path
         context.lookUp(&router, method) { request, actor throws(WireError) in
             let isManager = actor.role == .admin || actor.role == .supervisor
@@ -494,7 +501,7 @@ struct DirectoryService: Sendable {
         }
     }
 
-    /// A page of names.
+    /// The pagination parameters of a directory list.
     struct Page: Sendable {
         let after: String
         let size: Int
@@ -510,7 +517,8 @@ struct DirectoryService: Sendable {
             self.size = size == 0 ? DirectoryService.pageSizeDefault : Int(size)
         }
 
-        /// The page's items as `render` makes them, and whether there are more behind them.
+        /// Builds a response with this page's items, converted by `render`. Sets `more` if further
+        /// items follow.
         func cut<Item, Entry: Message, Response: DirectoryPage>(
             _ items: [Item],
             into entries: WritableKeyPath<Response, [Entry]>,
@@ -539,7 +547,8 @@ struct DirectoryService: Sendable {
                 let bytes: [UInt8] = try message.serializedBytes()
                 return bytes.count
             } catch {
-                // Without extensions or required fields a message serialises; the answer would fail anyway.
+                // This cannot fail without extensions or required fields. If it did, the response
+                // would fail too.
                 assertionFailure("a directory entry does not serialise: \(error)")
                 return PageBudget.bytesMax
             }
@@ -555,7 +564,7 @@ extension PBDirectoryReceipt {
 }
 
 extension DirectoryEntry {
-    /// As staff see each other.
+    /// The entry without its contact details, as shown to other staff.
     fileprivate var asColleague: DirectoryEntry {
         var entry = self
         entry.contacts = []
@@ -564,13 +573,13 @@ extension DirectoryEntry {
 }
 
 extension ServiceContext {
-    /// When a token ends, as the directory has it.
+    /// Looks up a token's expiry time in the directory.
     fileprivate func expiry(ofToken id: String) -> Timestamp? {
         system.machine.state.tokens.first { $0.id == id }?.expiresAt
     }
 }
 
-/// A required name.
+/// Returns `text`, or throws if this required field is empty.
 private func named(_ text: String, _ field: String) throws(WireError) -> String {
     guard !text.isEmpty else { throw WireError.invalid(field, "is required") }
     return text

@@ -4,15 +4,16 @@ import ClusterPrimitives
 import CoordinatorCore
 import RPC
 
-/// Signing in and out: a session is a token of its own kind, so that any node checks it as any other, and its end is the
-/// end of nothing else.
+/// Sign-in and sign-out. A session is a separate token, so any node can verify it, and ending it
+/// does not affect other tokens.
 extension DirectoryService {
-    /// How long a browser may go on with what the link in a mail opened: a day's visits. Nothing is kept of that, so that
-    /// whoever writes to the centre can't fill the directory; the link itself goes on working.
+    /// The lifetime of a session opened by a mail link, enough for one day's visits. The link
+    /// itself stays valid afterwards. These sessions are not stored, so outside senders cannot fill
+    /// the directory.
     static let linkSessionLife = TimeSpan.seconds(12 * 3_600)
 
-    /// Begins the session that follows from the caller's token and the call's key. Sent again it answers the same one,
-    /// also when the token signs in once and is used up.
+    /// Starts a session derived from the caller's token and the idempotency key. A retry returns
+    /// the same session, even if the first attempt used up a single-use token.
     @Sendable
     func signIn(_ request: PBSignInRequest, _ reply: MessageReply<PBSignInResponse>) {
         context.answering(reply) { actor throws(WireError) in
@@ -26,7 +27,7 @@ extension DirectoryService {
             guard let opener = BearerToken.secret(in: header),
                 let token = state.token(ofHash: opener.hash)
             else { throw .unauthenticated }
-            // A session that signs in again stays the same one, and does not last longer.
+            // Signing in with a session token returns that session without extending it.
             guard token.kind != .session else {
                 return reply.complete(PBSignInResponse(opener.text, token.expiresAt))
             }
@@ -66,7 +67,7 @@ extension DirectoryService {
             begunWith: token.id
         )
         context.proposeSystem(.beginSession(new), by: actor, scope: nil) { result in
-            // Another call was faster with a token that signs in once.
+            // `notFound` means that another call used the single-use token first.
             let result = result.mapError {
                 $0.code == WireError.Code.notFound ? .unauthenticated : $0
             }

@@ -1,28 +1,29 @@
 import ClusterPrimitives
 
-/// A bearer token: 256 random bits, of which only the SHA-256 is kept.
+/// A bearer token of 256 random bits. Only its SHA-256 hash is stored.
 package struct TokenSecret {
-    /// What the client sends.
+    /// The secret that the client sends.
     package let text: String
 
-    /// What the directory keeps.
+    /// The hash that the directory stores.
     package var hash: SHA256Digest { SHA256Digest(hashing: Array(text.utf8)) }
 
-    /// A token that somebody has.
+    /// Wraps an existing token.
     package init(text: String) { self.text = text }
 
-    /// A new one. The prefix lets secret scanners find it where it should not be.
+    /// Generates a new token. The prefix lets secret scanners detect leaked tokens.
     package static func make() -> TokenSecret {
         TokenSecret(text: "cct_" + Hex.encode(ServiceContext.randomBytes(32)))
     }
 
-    /// A new token's name for lists and revocations.
+    /// Generates a random token ID, used to list and revoke the token.
     package static func makeID() -> String { "t-" + Hex.encode(ServiceContext.randomBytes(8)) }
 
-    /// A token's name that follows from the token: made again after a crash, it is the same.
+    /// A token ID derived from the secret, so a retry after a crash produces the same ID.
     package var derivedID: String { "t-" + Hex.encode(Array(hash.bytes.prefix(8))) }
 
-    /// The session that a call with this token and idempotency key begins. Repeated, the call begins the same one.
+    /// Derives a session token from this token and an idempotency key, so a retry gets the same
+    /// session.
     func session(key: String) -> TokenSecret {
         let digest = SHA256Digest(hashing: Array((text + key).utf8))
         return TokenSecret(text: "ccs_" + Hex.encode(digest.bytes))

@@ -5,17 +5,19 @@ import CoordinatorCore
 import NIOCore
 import ShardRuntime
 
-/// Commands that give somebody a case: each first gets a place with them from whoever coordinates.
+/// Runs commands that assign a case. Each first asks the coordinator to reserve a slot with the new
+/// owner.
 struct Assignments: Sendable {
-    /// Milliseconds for finding the coordinator: what its fail-over takes.
+    /// The timeout for reaching the coordinator, long enough for a failover.
     static let patienceMilliseconds: Int64 = 5_000
-    /// Milliseconds until it is asked again while there is none.
+    /// The delay between retries while there is no coordinator.
     static let pauseMilliseconds: Int64 = 50
 
     let context: ServiceContext
     let coordinator: CoordinatorHost
 
-    /// Proposes a command on a case, on a place with its next owner where it needs one.
+    /// Proposes a command on a case, first reserving a slot with the new owner if the command needs
+    /// one.
     func propose(
         _ command: CaseCommand,
         scope: IdempotencyScope,
@@ -66,7 +68,7 @@ struct Assignments: Sendable {
                 giveBack(command, wasAccepted: true)
                 reply(.success(receipt))
             case .success(.refused(.staleEpoch)) where deadline > .now():
-                // The coordinator changed, or took the place back.
+                // The coordinator changed or cancelled the reservation, so reserve again.
                 giveBack(command, wasAccepted: false)
                 let pause = TimeAmount.milliseconds(Self.pauseMilliseconds)
                 context.system.replica.eventLoop.scheduleTask(in: pause) {
@@ -78,7 +80,7 @@ struct Assignments: Sendable {
             case .success(.claimed), .success(.swept):
                 preconditionFailure("a command on a case is accepted or refused")
             case .failure(let error):
-                // Nobody knows what became of it: the coordinator finds out by itself.
+                // The outcome is unknown. The coordinator resolves the reservation by itself.
                 reply(.failure(error))
             }
         }
@@ -90,13 +92,13 @@ struct Assignments: Sendable {
         coordinator.ask(question) { _ in }
     }
 
-    /// Who has how many cases, and what waits.
+    /// Fetches the dispatch board: each agent's case count, and the waiting cases.
     func board(_ reply: @escaping @Sendable (Result<DispatchBoard, WireError>) -> Void) {
         let deadline = NIODeadline.now() + .milliseconds(Self.patienceMilliseconds)
         ask(.board, by: deadline, reply)
     }
 
-    /// Tells that somebody looks at a case, and asks who else does.
+    /// Tells the coordinator that `reader` is viewing a case, and returns the other viewers.
     func look(
         _ reader: PrincipalID,
         at id: CaseID,

@@ -7,7 +7,7 @@ extension ReadDispatch: ShardQuery {
 }
 
 extension ServiceContext {
-    /// Reads a page of a shard's cases for whoever coordinates; nil where that can't be had now.
+    /// Reads a page of a shard's cases for the coordinator. Replies with nil if the read fails.
     package func readDispatch(
         _ shard: ShardID,
         from place: DispatchPlace,

@@ -6,11 +6,13 @@ import CoordinatorCore
 import RPC
 import ShardRuntime
 
-/// `casecluster.v1.Cases/Figures`: what was counted, by day in the cluster's zone, added up over all shards.
+/// Implements `casecluster.v1.Cases/Figures`: daily statistics in the cluster's time zone, summed
+/// over all shards.
 struct FiguresService: Sendable {
-    /// Days in one answer.
+    /// The maximum number of days per response.
     static let daysMax: UInt32 = 366
-    /// Rows in one answer: a message holds them, and nobody reads more.
+    /// The maximum number of rows per response. This fits into one message and is more than users
+    /// read.
     static let rowsMax = 10_000
 
     static let tooMany = WireError(
@@ -72,7 +74,8 @@ extension ReadFigures: ShardQuery {
 }
 
 extension [FigureGroup: CaseFigures] {
-    /// Goes back from how large the backlog is now: each period's becomes what it was at the period's end.
+    /// Replaces each period's backlog change with the backlog size at the end of that period,
+    /// working backwards from the current size.
     fileprivate mutating func countBacklog(periods: Int) {
         for (now, figures) in self where now.period == periods {
             self[now] = nil
@@ -109,7 +112,7 @@ extension PBFigures {
         inTime = figures.inTime
         firstAnswer = PBDurations(figures.firstAnswer)
         solution = PBDurations(figures.solution)
-        // Never below 0 but for shards that were read at different moments.
+        // Clamp to zero: the sums can be negative if the shards were read at different times.
         waiting = UInt64(clamping: figures.backlog.waiting)
         open = UInt64(clamping: figures.backlog.open)
         pending = UInt64(clamping: figures.backlog.pending)

@@ -7,7 +7,8 @@ import ClusterPrimitives
 import CoordinatorCore
 import ShardRuntime
 
-/// One question. Its answer is a message with a QueryFailure as field 1, or with the type named beside it as field 2.
+/// One query. Its response is a message with either a QueryFailure in field 1 or the result in field
+/// 2. The comment beside each query names the result type.
 enum ShardQuestion {
     static let members: [UInt64: any ShardQuery.Type] = [
         1: GetCase.self,
@@ -52,7 +53,7 @@ extension ListMails { static let fieldNumber: UInt64 = 17 }
 extension ReadDispatch { static let fieldNumber: UInt64 = 18 }
 extension ReadFigures { static let fieldNumber: UInt64 = 19 }
 
-/// The error that the client gets in place of an answer.
+/// The error that the client receives instead of a result.
 package struct QueryFailure: Hashable, Sendable, ProtoMessage {
     /// gRPC's status code.
     package var code: Int
@@ -201,7 +202,7 @@ package struct GetRawMessage: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// One shard's part of a list.
+/// Reads one shard's part of a case list.
 package struct ListCases: Hashable, Sendable, ProtoMessage {
     package var query: CaseQuery
 
@@ -220,7 +221,7 @@ package struct ListCases: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// One shard's part of some counts.
+/// Counts the cases in one shard that match each query.
 package struct CountCases: Hashable, Sendable, ProtoMessage {
     package var queries: [CaseQuery]
 
@@ -239,7 +240,7 @@ package struct CountCases: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Which of some customers somebody serves: that they see a case of in this shard.
+/// Returns those of the given customers who have a case in this shard that the caller can see.
 package struct ReadServed: Hashable, Sendable, ProtoMessage {
     package var caller: Actor
     package var customers: [PrincipalID]
@@ -281,7 +282,7 @@ package struct ReadRecord: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Reads the result that is remembered under a contact's key.
+/// Reads the result stored under a contact's idempotency key.
 package struct ReadKey: Hashable, Sendable, ProtoMessage {
     package var scope: IdempotencyScope
 
@@ -300,7 +301,7 @@ package struct ReadKey: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The case that a claimed contact went to.
+/// Reads the ID of the case that a claimed contact was added to.
 package struct ReadClaim: Hashable, Sendable, ProtoMessage {
     package var key: String
     package var channel: PrincipalID
@@ -330,10 +331,10 @@ package struct ReadClaim: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The lines that a case has of a contact which came in several parts.
+/// Reads the lines that a case already holds from a contact that arrived in several parts.
 package struct ReadContactLines: Hashable, Sendable, ProtoMessage {
     package var id: CaseID
-    /// The contact's.
+    /// The contact's key.
     package var key: String
 
     package init(
@@ -361,12 +362,12 @@ package struct ReadContactLines: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The latest mail that went out from the cases of some requesters.
+/// Reads the latest mail sent from the cases of the given requesters.
 package struct ReadLatestMail: Hashable, Sendable, ProtoMessage {
-    /// In lower case; empty for all.
+    /// The addresses to match, in lower case. Empty matches all.
     package var addresses: [String]
     package var requesters: [PrincipalID]
-    /// The one case; nil for all.
+    /// Restricts the search to one case. Nil searches all cases.
     package var id: CaseID?
     package var since: Timestamp
 
@@ -405,7 +406,7 @@ package struct ReadLatestMail: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Reads one shard's part of the mails that became no case.
+/// Lists one shard's refused mails, for which no case was created.
 package struct ListRefusedMails: Hashable, Sendable, ProtoMessage {
     package var limit: Int
 
@@ -424,9 +425,9 @@ package struct ListRefusedMails: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A page of a shard's feed.
+/// Reads a page of a shard's feed.
 package struct ReadFeed: Hashable, Sendable, ProtoMessage {
-    /// The last position that the reader has.
+    /// The last position that the reader has received.
     package var after: UInt64
 
     package init(
@@ -444,12 +445,12 @@ package struct ReadFeed: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The part of a shard's feed that is kept.
+/// Reads the range of feed positions that a shard retains.
 package struct ReadFeedBounds: Hashable, Sendable, ProtoMessage {
     package struct Answer: Hashable, Sendable, ProtoMessage {
-        /// The last position that is no longer kept.
+        /// The highest position that is no longer retained.
         package var floor: UInt64
-        /// The last position.
+        /// The newest position in the feed.
         package var last: UInt64
 
         package init(
@@ -483,7 +484,8 @@ package struct ReadFeedBounds: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Reads the text that an entry sends to the customer; nil where it sends none, or was erased.
+/// Reads the text that an entry sends to the customer. Returns nil if the entry sends nothing or was
+/// erased.
 package struct ReadLetter: Hashable, Sendable, ProtoMessage {
     package var id: CaseID
     package var entry: UInt64
@@ -512,27 +514,29 @@ package struct ReadLetter: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A text to a customer, with what its mail needs of the case.
+/// A message to a customer, with the case data needed to compose the mail.
 package struct Letter: Hashable, Sendable, ProtoMessage {
     package var record: CaseRecord
     package var text: String
     /// Message-ID, time and addresses.
     package var mail: Interaction
-    /// As `SentMail.copy`: whose mail this is.
+    /// Identifies the recipient: 0 for the customer, otherwise a CC address. See `SentMail.copy`.
     package var copy: UInt32
-    /// Where the mail that it answers was sent to: the queue may have several addresses.
+    /// The recipients of the mail being replied to. They are needed because a queue may have several
+    /// addresses.
     package var writtenTo: [String]
-    /// The mails of the case before it that the customer knows, the oldest first.
+    /// The Message-IDs of the case's earlier mails that the customer knows, oldest first.
     package var references: [String]
-    /// It belongs to the talk with the customer: staff wrote it, or a timer in their name. An acknowledgement does not.
+    /// True if the message is part of the conversation: staff wrote it, or a timer sent it on their
+    /// behalf. False for an acknowledgement.
     package var isAnswer: Bool
-    /// No person sent it.
+    /// True if the message was not sent by a human.
     package var isAutomatic: Bool
-    /// The notice that an AI agent wrote the mail; nil where a person did.
+    /// The notice that an AI agent wrote the mail. Nil if a human wrote it.
     package var notice: String?
-    /// It brings the solution of a case that waits for the customer's word.
+    /// True if the message carries a solution that awaits the customer's response.
     package var solves: Bool
-    /// The customer's, as far as their first contact says.
+    /// The customer's language, if their first contact indicates it.
     package var language: String?
 
     package init(
@@ -611,7 +615,7 @@ package struct Letter: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// One shard's part of the mails that wait.
+/// Lists one shard's mails that await delivery.
 package struct ListMails: Hashable, Sendable, ProtoMessage {
     package var limit: Int
 
@@ -630,7 +634,7 @@ package struct ListMails: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A shard's cases as the dispatcher needs them.
+/// Reads a shard's cases for the dispatcher.
 package struct ReadDispatch: Hashable, Sendable, ProtoMessage {
     package var place: DispatchPlace
 
@@ -649,7 +653,7 @@ package struct ReadDispatch: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// One shard's part of the figures.
+/// Reads one shard's part of the statistics.
 package struct ReadFigures: Hashable, Sendable, ProtoMessage {
     package var query: FigureQuery
 
@@ -668,7 +672,7 @@ package struct ReadFigures: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The figures of one group.
+/// The statistics of one group.
 package struct FigureRow: Hashable, Sendable, ProtoMessage {
     package var group: FigureGroup
     package var figures: CaseFigures

@@ -3,7 +3,7 @@ import CaseProtocol
 import CaseStore
 import ClusterPrimitives
 
-// What a contact on its way to its case asks of shards.
+// The shard queries that intake uses to route a contact to its case.
 
 extension ReadRecord: ShardQuery {
     func read(_ shard: ShardReader) throws -> CaseRecord? { try shard.record(id) }
@@ -22,7 +22,8 @@ extension ReadClaim: ShardQuery {
 }
 
 extension ReadContactLines: ShardQuery {
-    /// Pages of a history that are searched. What stands behind them is not found, and comes a second time.
+    /// The maximum number of history pages to search. Lines on later pages are not found, so they
+    /// are added again.
     private static let pagesMax = 20
 
     func read(_ shard: ShardReader) throws -> [String] {
@@ -63,10 +64,10 @@ extension ListRefusedMails: ShardQuery {
 }
 
 extension ReadLatestMail: ShardQuery {
-    /// Cases that are looked at, those that changed last.
+    /// The number of most recently changed cases to search.
     private static let casesMax = 20
 
-    /// Entries of each that are looked at: more than five days bring.
+    /// The number of latest entries to search per case. This is more than a case gets in five days.
     private static let entriesMax: UInt64 = 400
 
     func read(_ shard: ShardReader) throws -> Interaction? {
@@ -82,7 +83,7 @@ extension ReadLatestMail: ShardQuery {
             cases = try shard.list(query).records
         }
         var latest: Interaction?
-        // Case by case: the texts of all may be too much for the memory.
+        // Read one case at a time, because the texts of all cases may not fit in memory.
         for record in cases {
             let entries = try shard.entries(
                 of: record.id,
@@ -105,7 +106,7 @@ extension ReadLatestMail: ShardQuery {
 }
 
 extension CaseEvent {
-    /// What somebody said or wrote in it; empty for any other event.
+    /// The event's message text, or an empty string if it has none.
     fileprivate var message: String {
         switch self {
         case .created(let new): new.firstMessage.text

@@ -6,16 +6,17 @@ import ClusterPrimitives
 import CoordinatorCore
 import ShardRuntime
 
-/// Brings the reports of mail systems to the case whose mail they are about.
+/// Routes delivery reports to the case that sent the original mail.
 extension IntakeJob {
-    /// For how long a report that names an address alone is taken for one about the last mail to it: mail systems give up
-    /// after four or five days.
+    /// A report that names only an address is matched to the last mail sent to that address within
+    /// this time. Mail systems give up after four or five days.
     static let addressTime = TimeSpan.days(5)
-    /// Characters of the other side's reason that go with a failure; the report itself is a note.
+    /// The maximum length of the reason recorded with a failure. The full report is stored as a
+    /// note.
     static let reasonCharactersMax = 300
 
-    /// A mail of ours was given up: the case hears of it as if the relay had refused it. Anybody can write a report, but only
-    /// the mail itself has the part of its Message-ID that can't be guessed.
+    /// Records a bounce on the case, as if the relay had rejected the mail. Reports can be forged,
+    /// so the report must quote the unguessable part of our Message-ID.
     func reportFailure(on id: CaseID) async throws {
         guard let report = contact.report, report.outcome == .failed,
             let shard = context.shard(of: id), let sent = try await mail(of: report, on: id),
@@ -23,9 +24,10 @@ extension IntakeJob {
                 ReadLetter(id: id, entry: sent.entry, copy: sent.copy),
                 of: shard
             ),
-            // An out-of-office notice may read like a report. Who writes from the address has a mailbox there.
+            // An out-of-office reply can look like a bounce, but mail from the recipient shows that
+            // the mailbox exists.
             contact.writtenFrom != letter.recipient.lowercased(),
-            // After a restore another text may have the same number.
+            // After a restore, the same entry number may belong to a different message.
             SentMail(messageID: letter.mail.externalKey)?.incarnation == sent.incarnation
         else { return }
         let failure = DeliveryReport(
@@ -42,7 +44,8 @@ extension IntakeJob {
         _ = try await context.propose(.onCase(command, bounced), to: shard)
     }
 
-    /// The mail of ours that a report is about. Some relays leave only the thread's ids: then it is the latest one.
+    /// Returns the sent mail that a report refers to. Some relays keep only the thread's IDs, in
+    /// which case the latest mail is assumed.
     private func mail(of report: MailReport, on id: CaseID) async throws -> SentMail? {
         let sent = answered(on: id)
         guard !sent.isEmpty, let shard = context.shard(of: id) else { return nil }
@@ -52,14 +55,15 @@ extension IntakeJob {
         guard let latest = try await context.query(ReadLatestMail(id: id), of: shard),
             var mail = SentMail(messageID: latest.externalKey)
         else { return nil }
-        // The copy's own address is named before those that stand in the mail's header.
+        // Use the first match: the report lists the failed recipient before the addresses from the
+        // mail's headers.
         let addresses = ([latest.sentTo] + latest.copies).map { $0.lowercased() }
         let place = report.recipients.compactMap { addresses.firstIndex(of: $0) }.first
         mail.copy = UInt32(place ?? 0)
         return mail
     }
 
-    /// The case from which one of the addresses was written to last.
+    /// Returns the case that most recently sent mail to any of `recipients`.
     func caseWritten(to recipients: [String]) async throws -> CaseID? {
         let state = context.system.machine.state
         let addresses = recipients.filter { !state.isOwn(address: $0) }
@@ -76,7 +80,8 @@ extension IntakeJob {
             .flatMap { SentMail(messageID: $0.externalKey)?.caseID }
     }
 
-    /// Lists a report about no mail of ours: somebody writes in our name elsewhere.
+    /// Adds the report to the list of rejected mails. It matches no mail that we sent, so another
+    /// sender is using our address.
     func refuseReport() async throws -> PBSubmitResponse {
         let mail = RefusedMail(from: contact.writtenFrom, reason: "about no mail of ours")
         let result = try await context.propose(.refuseMail(key: key, mail), to: home)

@@ -6,7 +6,7 @@ import ClusterPrimitives
 import CoordinatorCore
 import ShardRuntime
 
-/// One contact on its way to its case.
+/// Routes one incoming contact to a new or existing case.
 struct IntakeJob: Sendable {
     let context: ServiceContext
     let contact: IncomingContact
@@ -14,9 +14,10 @@ struct IntakeJob: Sendable {
     let queue: QueueFacts
     let alsoFor: [QueueFacts]
     let origin: String
-    /// The contact's key; with a part of the content's hash behind it if the key alone was taken by another.
+    /// The contact's key. If a different contact already uses it, part of the content hash is
+    /// appended.
     var key: String
-    /// The case of a call or chat that came before under the same id, and has gone on.
+    /// The case of an earlier call or chat record with the same ID, which this contact continues.
     private var begun: CaseID?
 
     init(
@@ -42,7 +43,7 @@ struct IntakeJob: Sendable {
         _ key: String,
         _ method: String = IntakeMethods.submit.path
     ) -> IdempotencyScope {
-        // The claim has compared the contents: the key alone names the request from here on.
+        // The claim has already compared the contents, so the key alone identifies the request.
         IdempotencyScope(
             principal: channel,
             method: method,
@@ -53,7 +54,7 @@ struct IntakeJob: Sendable {
 
     var home: GroupRoute<ShardMachine> { context.shard(of: scope(key)) }
 
-    /// Takes the contact, or finds out what became of it.
+    /// Processes the contact, or returns the earlier result if it is a duplicate.
     mutating func run() async throws -> PBSubmitResponse {
         if let response = try await createInOneCommand() { return response }
         let known = try await claim()
@@ -110,7 +111,7 @@ struct IntakeJob: Sendable {
 
     // MARK: The claim
 
-    /// - Returns: the case that the contact went to, if it was taken before.
+    /// - Returns: the contact's case, if the contact was already processed.
     private mutating func claim() async throws -> CaseID? {
         let content = contact.contentHash
         for attempt in 0..<2 {
@@ -121,7 +122,8 @@ struct IntakeJob: Sendable {
             switch result {
             case .claimed(let caseID): return caseID
             case .refused(.keyReused) where attempt == 0:
-                // Mail programs use a Message-ID twice; a call or chat with a known id is the same one.
+                // Mail programs may reuse a Message-ID for a different mail, but a reused call or
+                // chat ID means a continuation.
                 if contact.channel != .email { begun = try await caseOfFirstPart() }
                 key = "\(contact.externalKey)#\(Hex.encode(content.bytes.prefix(8)))"
             case .refused(let refusal): throw WireError(refusal)
@@ -140,7 +142,7 @@ struct IntakeJob: Sendable {
         return receipt.id
     }
 
-    /// The lines of this contact that its cases don't have yet.
+    /// Returns the lines of this contact that are not yet stored in `cases`.
     private func added(to cases: [CaseRecord]) async throws -> String {
         var known: [String: Int] = [:]
         for record in cases {
@@ -148,7 +150,7 @@ struct IntakeJob: Sendable {
             let query = ReadContactLines(id: record.id, key: contact.externalKey)
             for line in try await context.query(query, of: shard) { known[line, default: 0] += 1 }
         }
-        // A line may be said twice: each one known stands for one.
+        // The same line can occur twice, so each stored line cancels only one occurrence.
         return contact.text.split(separator: "\n").map(String.init).filter { line in
             guard let count = known[line], count > 0 else { return true }
             known[line] = count - 1
@@ -157,8 +159,8 @@ struct IntakeJob: Sendable {
         .joined(separator: "\n")
     }
 
-    /// What is left to do for a new case. The record comes last: a retry looks for what is missing only
-    /// while there is none.
+    /// Completes the setup of a new case. The case ID is recorded in the claim last, because a
+    /// retry repeats these steps only while it is missing.
     private func settle(_ id: CaseID, linkedTo old: CaseLink?) async throws {
         if let old { try await linkBack(from: old, to: id) }
         try await recordThread(id)
@@ -170,7 +172,8 @@ struct IntakeJob: Sendable {
             .recordClaim(key: key, channel: channel, caseID: id),
             to: home
         )
-        // The first part of a call or chat may never have got a case: further parts must find this one.
+        // The first part of a call or chat may never have reached a case. Record this case under
+        // the original key too, so that later parts find it.
         guard contact.channel != .email, begun == nil, key != contact.externalKey else { return }
         let first = contact.externalKey
         _ = try await context.propose(
@@ -179,8 +182,8 @@ struct IntakeJob: Sendable {
         )
     }
 
-    /// People discuss by mail, and have the centre in copy of the second mail on: the first, which never came, leads the others
-    /// to one case.
+    /// Maps the thread's first Message-ID to this case. If the help desk was added to a thread
+    /// late, it never received that mail, but the ID still routes later replies to one case.
     private func recordThread(_ id: CaseID) async throws {
         guard let root = contact.references.first, SentMail(messageID: root) == nil else { return }
         let shard = context.shard(of: scope(root))
@@ -192,13 +195,14 @@ struct IntakeJob: Sendable {
         )
     }
 
-    /// Claims first mails of threads, beside the mails that have come.
+    /// The principal for claims on thread roots, which keeps them separate from claims on received
+    /// mail.
     private static let threads = PrincipalID(IdempotencyScope.channelPrefix + "threads")
 
     // MARK: Where it belongs
 
-    /// The case that the contact answers: the latest message that it refers to and that is known here, else
-    /// the case named in it. That gives nobody a say there: see `Speaker`.
+    /// Finds the case that the contact replies to: by the latest known message that it references,
+    /// or otherwise by the case ID in it. A match grants the sender no rights; see `Speaker`.
     private func target() async throws -> CaseRecord? {
         for reference in contact.references.reversed() {
             let sent = SentMail(messageID: reference)
@@ -208,7 +212,8 @@ struct IntakeJob: Sendable {
             let claim = ReadClaim(key: reference, channel: channel)
             let found = try await context.query(claim, of: context.shard(of: scope(reference)))
             if let found, let record = try await read(found) { return record }
-            // Without its mark an id of ours says no more than a case's number does.
+            // Without a valid signature, one of our Message-IDs is only a hint, like a case ID in
+            // the subject.
             if let sent, let record = try await read(sent.caseID) { return record }
         }
         if let hint = contact.caseIDHint { return try await read(hint) }
@@ -222,7 +227,8 @@ struct IntakeJob: Sendable {
         return try await read(id)
     }
 
-    /// The mails of ours about a case that the contact names, with the part that only their readers know.
+    /// Returns our mails on the case that the contact references with a valid signature, which only
+    /// their recipients know.
     func answered(on id: CaseID) -> [SentMail] {
         let secret = self.secret
         return contact.references.compactMap { SentMail(messageID: $0) }
@@ -236,8 +242,8 @@ struct IntakeJob: Sendable {
         return try await context.query(ReadRecord(id), of: shard)
     }
 
-    /// The case and those that followed it up, one after the other: an answer belongs to the last of them. A delivery report
-    /// belongs to the mail that it names.
+    /// Returns the case and its chain of follow-ups. A reply belongs to the last case in the chain.
+    /// A delivery report stays with the case that sent the mail.
     private func withFollowUps(_ first: CaseRecord) async throws -> [CaseRecord] {
         var cases = [first]
         guard contact.automatic != .bounce else { return cases }
@@ -249,14 +255,15 @@ struct IntakeJob: Sendable {
         return cases
     }
 
-    /// The sender's. Others may have answered the same case, and have cases of their own; a machine's word goes where the
-    /// customer's conversation went on.
+    /// Returns the sender's own follow-up of `record`, since other senders may have separate
+    /// follow-ups. Automatic mail uses the customer's follow-up.
     private func followUp(of record: CaseRecord) async throws -> CaseRecord? {
         var names = senderNames
         var links = record.links.filter { $0.kind != .followUpOf }
         let speaker = speaker(on: record, saying: contact.text)
         if record.status != .closed, record.status != .archived {
-            // A sender whose message was split off goes on in their own case, unless they answer our latest word here.
+            // A sender whose message was split off continues in their own case, unless they reply
+            // directly to our mail on this case.
             let answersHere =
                 contact.references.last.flatMap { SentMail(messageID: $0) }?.caseID == record.id
             guard speaker == .stranger || speaker == .correspondent && !answersHere else {
@@ -277,13 +284,13 @@ struct IntakeJob: Sendable {
         return nil
     }
 
-    /// Follow-ups of follow-ups that are walked through: beyond them a new case begins.
+    /// The maximum length of a follow-up chain to traverse. Beyond it, a new case is created.
     private static let followUpsMax = 32
 
     // MARK: Joining a case
 
-    /// A method of its own: the case's shard may be the key's home, where a create of the same contact, after
-    /// this was refused, must not find the refusal under its name.
+    /// A separate method name for the idempotency scope of joins. Otherwise, creating a case on the
+    /// same shard after a refused join would find the stored refusal under its own key.
     private static let joinMethod = "/\(IntakeService.name)/Join"
 
     private func join(
@@ -291,7 +298,8 @@ struct IntakeJob: Sendable {
         saying text: String
     ) async throws -> PBSubmitResponse {
         let joined = scope(key, Self.joinMethod)
-        // An attempt that was cut short may have joined; the case may have ended, and have been followed up, since.
+        // An interrupted attempt may already have added the contact to any of these cases, even one
+        // that has since closed.
         for record in cases {
             guard let shard = context.shard(of: record.id) else { throw WireError.notFound }
             let earlier = try await context.query(ReadKey(joined), of: shard)
@@ -308,7 +316,7 @@ struct IntakeJob: Sendable {
         }
         let speaker = self.speaker(on: record, saying: text)
         switch (record.status, speaker) {
-        // What a machine says of a case that was erased would only bring back what was erased.
+        // Discard automatic mail about a deleted case, because it could bring back erased content.
         case (.deleted, .nobody):
             try await self.record(record.id)
             return try await respond(record.id, .attached, duplicate: false)
@@ -328,19 +336,20 @@ struct IntakeJob: Sendable {
             try await self.record(receipt.id)
             return try await respond(receipt.id, outcome, duplicate: false)
         case .refused(.wrongStatus), .refused(.notFound):
-            // It ended between the look and the command.
+            // The case ended between the read and the command.
             return try await create(after: record, by: speaker)
         case .refused(let refusal): throw WireError(refusal)
         case .claimed, .swept: preconditionFailure("a command on a case is accepted or refused")
         }
     }
 
-    /// How a case that a contact makes belongs to the ended one that it answers.
+    /// Returns the link from a new case to the ended case that the contact replied to, if there
+    /// should be one.
     private static func link(to record: CaseRecord, by speaker: Speaker) -> CaseLink? {
         switch speaker {
         case _ where record.status == .deleted: nil
         case .customer, .otherAddress, .nobody: CaseLink(kind: .followUpOf, other: record.id)
-        // For staff alone: neither customer learns of the other.
+        // Only staff see this link, so neither customer learns of the other.
         case .correspondent: CaseLink(kind: .relatedTo, other: record.id)
         case .stranger: nil
         }
@@ -394,12 +403,13 @@ struct IntakeJob: Sendable {
         return [sender.id] + sender.aliases
     }
 
-    /// Who the sender is, as far as the directory can tell.
+    /// The sender as an actor, resolved through the directory.
     private var senderActor: Actor {
         let state = context.system.machine.state
         let id = senderPrincipal(state)
         var actor = state.actor(id) ?? Actor(id: id, role: .requester)
-        // A colleague who writes from outside speaks as a requester, not with an agent's rights.
+        // A staff member who writes in through a channel acts as a requester, without an agent's
+        // rights.
         if actor.role != .requester { actor = Actor(id: id, role: .requester) }
         actor.origin = origin
         return actor
@@ -418,13 +428,13 @@ struct IntakeJob: Sendable {
                 state.requester(forPhone: address.value)
             default: state.requester(forVisitor: contact.externalKey)
             }
-        // An address outside the grammar still names somebody, whom nobody can prove to be.
+        // A malformed address becomes an unverified principal, which no caller can authenticate as.
         return found ?? .unverified(address.value)
     }
 
     // MARK: A new case
 
-    /// `ended` is the case that the contact answers, if it answers one.
+    /// Creates a case from the contact. `ended` is the case that the contact replies to, if any.
     private func creation(
         after ended: CaseRecord? = nil,
         by speaker: Speaker = .stranger
@@ -432,17 +442,17 @@ struct IntakeJob: Sendable {
         let old = ended.flatMap { Self.link(to: $0, by: speaker) }
         let address = contact.sender.address
         let isFollowUp = old?.kind == .followUpOf
-        // The case that it follows has the mail that it quotes.
+        // A follow-up omits the quoted history, because the previous case already has it.
         let text = isFollowUp || contact.fullText.isEmpty ? contact.text : contact.fullText
         let sender = senderActor.id
-        // A caller whom the directory knows by the number has a name there, and an address for answers.
+        // If the directory knows a caller's phone number, it supplies their name and mail address.
         let known = context.directory.details(of: sender)
         let isNamed = contact.sender.displayName != address.value || known.name.isEmpty
         let name = isNamed ? contact.sender.displayName : known.name
         let title = isFollowUp ? contact.topic : contact.title
         let customer = isFollowUp && speaker == .otherAddress ? ended?.requester : nil
         var interaction = contact.interaction(raw: raw, beside: text)
-        // Only the customer's own address says who else gets the customer's answers.
+        // Only mail from the customer's main address may add Cc recipients.
         if customer != nil { interaction.info.removeAll { $0.name == Interaction.copy } }
         let new = NewCase(
             title: title == contact.sender.displayName ? name : title,
@@ -485,7 +495,8 @@ struct IntakeJob: Sendable {
         }
     }
 
-    /// Where the sender wants answers, if that is another address, and none of ours.
+    /// The sender's Reply-To address, unless it equals the sender's address or belongs to the help
+    /// desk.
     private var answersTo: [NamedValue] {
         guard let address = contact.origin?.answersTo, !address.isEmpty,
             !context.system.machine.state.isOwn(address: address)
@@ -519,8 +530,8 @@ struct IntakeJob: Sendable {
         return Acknowledgement.text(in: contact.language)
     }
 
-    /// Counted by the shard that the name chooses, so that there is one count for the cluster: two machines that answer each
-    /// other stop there.
+    /// Counts an acknowledgement against the hourly limit, which stops loops between
+    /// autoresponders. `name` selects the shard, so the cluster has one counter per name.
     private func mayAcknowledge(_ name: String, perHour limit: Int64) async -> Bool {
         let counted = IdempotencyScope(
             principal: PrincipalID(name),
@@ -534,17 +545,19 @@ struct IntakeJob: Sendable {
             guard case .swept(1, _, _) = answer else { return false }
             return true
         } catch {
-            // A courtesy must not hold up the case: without the count none is sent.
+            // If the counter is unavailable, skip the acknowledgement instead of delaying the case.
             return false
         }
     }
 
-    /// The ended case learns of the later one. It may have been erased meanwhile, which ends the link.
+    /// Adds a link from the ended case to the new case. No link is added if the ended case has been
+    /// erased.
     private func linkBack(from old: CaseLink, to new: CaseID) async throws {
         guard let shard = context.shard(of: old.other) else { return }
         let kind: LinkKind = old.kind == .followUpOf ? .followedUpBy : .relatedTo
         let link = CaseAction.link(CaseLink(kind: kind, other: new))
-        // Nothing there may name the contact: an erasure of the new case does not reach the old one.
+        // Store nothing that identifies the contact, because erasing the new case does not affect
+        // the old case.
         let actor = Actor(id: channel, role: .intake)
         let name = ShardCommand.digest(ofName: key)
         _ = try await context.propose(
@@ -575,9 +588,10 @@ struct IntakeJob: Sendable {
 }
 
 extension IntakeJob {
-    /// Notes that an agent who speaks with the customer is at work: the one whom the record of a call names, else the case's owner.
+    /// Marks the agent in a call or chat as present. This is the agent named in the record, or
+    /// otherwise the case's owner.
     func noteTalk(on caseID: String) async {
-        // Not what is taken over from an old system.
+        // Ignore old records, such as imports from another system.
         let time = PresenceLog.contactTime
         guard let sentAt = contact.sentAt, sentAt + time > context.clock.now() else { return }
         var agent = contact.details.first { $0.name == "agent" }.map { PrincipalID($0.value) }
@@ -585,7 +599,7 @@ extension IntakeJob {
             do {
                 agent = try await read(CaseID(field: "case_id", caseID))?.owner
             } catch {
-                return  // The next record says it again.
+                return  // The next record updates the presence again.
             }
         }
         let facts = agent.flatMap { context.system.machine.state.agentFacts($0) }

@@ -8,11 +8,12 @@ import Foundation
 import RPC
 import ShardRuntime
 
-/// `casecluster.v1.Intake`: a contact claims its key, becomes a case or joins one, and is recorded there.
+/// Implements `casecluster.v1.Intake` in three steps: claim the contact's key, create or join a
+/// case, and record the case in the claim.
 ///
-/// Each step is idempotent under the contact's own key, so that a retry resumes wherever the last attempt
-/// stopped: the claim answers with the case once that is recorded; before, the create or comment answers
-/// what it answered the first time. Contacts with one key are taken one after the other on a node.
+/// Each step is idempotent under the contact's key, so a retry resumes where the last attempt
+/// stopped. Once the case is recorded, the claim returns it. Before that, the create or comment
+/// returns its original result. A node processes contacts with the same key one at a time.
 struct IntakeService: Sendable {
     static let name = "casecluster.v1.Intake"
 
@@ -30,7 +31,7 @@ struct IntakeService: Sendable {
         router.unary(IntakeMethods.refused, calling: refused)
     }
 
-    /// Mails in an answer where the caller does not say, and at most.
+    /// The default and maximum number of rejected mails per response.
     private static let refusedDefault = 100
     private static let refusedMax = 500
 
@@ -79,12 +80,14 @@ struct IntakeService: Sendable {
         return response
     }
 
-    /// No contact's key has a space.
+    /// The lock key for parsing large mails. It cannot collide with a contact's key, which never
+    /// contains a space.
     private static let largeOnes = "large mails"
-    /// Large mails that wait for their turn: one is taken apart at a time, in ten times its size.
+    /// The maximum number of large mails waiting to be parsed. They are parsed one at a time,
+    /// because parsing needs ten times a mail's size in memory.
     private static let largeOnesWaitingMax = 3
 
-    /// The contact, and the bytes of it that its case keeps.
+    /// Returns the parsed contact and the raw bytes to store with its case.
     private func parse(
         _ request: PBSubmitRequest
     ) async throws -> (contact: IncomingContact, kept: [UInt8]) {
@@ -139,7 +142,7 @@ struct IntakeService: Sendable {
         }
     }
 
-    /// Where a contact waits, and the queues of other teams that it was sent to as well.
+    /// Returns the contact's queue, and any other teams' queues that it was also addressed to.
     private func queues(
         _ name: String,
         _ contact: IncomingContact
@@ -163,7 +166,7 @@ struct IntakeService: Sendable {
 }
 
 extension PBSubmitRequest.OneOf_Contact {
-    /// The contact as it came.
+    /// The contact's raw bytes.
     fileprivate var bytes: [UInt8] { [UInt8](data) }
     fileprivate var byteCount: Int { data.count }
 
@@ -175,7 +178,7 @@ extension PBSubmitRequest.OneOf_Contact {
 }
 
 extension IncomingContact {
-    /// The channel in the model's words.
+    /// The channel as a `CaseModel` value.
     var modelChannel: Channel {
         switch channel {
         case .email: .email
@@ -184,13 +187,15 @@ extension IncomingContact {
         }
     }
 
-    /// The channel as the principal that a contact's key belongs to, whichever way it came in.
+    /// The principal that scopes the contact's key. It depends only on the channel, not on the
+    /// submitting client.
     var channelPrincipal: PrincipalID {
         PrincipalID(IdempotencyScope.channelPrefix + channel.rawValue)
     }
 
-    /// What makes two deliveries the same contact: not the raw bytes, since each way adds its own header
-    /// lines, and not the key alone, since broken programs use one Message-ID for different mails.
+    /// The hash that detects duplicate deliveries. Raw bytes would not work, because each delivery
+    /// path adds its own headers. The key alone is not enough, because buggy programs reuse
+    /// Message-IDs.
     var contentHash: SHA256Digest {
         var writer = ByteWriter(reserving: fullText.utf8.count + 512)
         writer.write(writtenFrom)
@@ -198,12 +203,14 @@ extension IncomingContact {
         writer.write(fullText)
         writer.write(sentAt?.rawValue ?? 0)
         writer.write(array: attachments) { $0.write(raw: $1.digest.bytes) }
-        // A call's record is completed by its details alone: the recording, how long it took.
+        // An updated call record may differ only in its details, such as the recording or the
+        // duration.
         if channel == .call { writer.write(array: details) { $0.write($1.name + "=" + $1.value) } }
         return SHA256Digest(hashing: writer.bytes)
     }
 
-    /// The contact as it is kept with a case, beside `text`: lines that this leaves out are counted as `folded`.
+    /// Builds the metadata that a case stores with `text`. The number of lines that `text` omits is
+    /// recorded as `folded`.
     func interaction(raw: [UInt8], beside text: String) -> Interaction {
         var info = [NamedValue("from", sender.address.value)]
         if sender.displayName != sender.address.value {

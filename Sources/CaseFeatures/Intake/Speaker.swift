@@ -1,31 +1,36 @@
 import CaseDelivery
 import CaseModel
 
-/// The party whose word a contact is, on a case that exists.
+/// The role of a contact's sender in an existing case.
 ///
-/// A mail's From is a claim, and a case's number is on every mail: neither proves that somebody belongs to a case. An answer to
-/// a mail of ours does, since its Message-ID can't be guessed.
+/// From can be forged and the case ID appears on every mail, so neither proves that the sender
+/// belongs to the case. A reply to one of our mails does, because its Message-ID cannot be guessed.
 enum Speaker: Equatable {
-    /// The case's customer: their address is in From, and the centre's mail server does not call it forged.
+    /// The case's customer: From has their address, and our mail server does not report it as
+    /// forged.
     case customer
-    /// Another person, who answers a mail of ours or is marked as a participant: moves the case as the customer does.
+    /// A third party who replies to one of our mails or is marked as a participant. Their message
+    /// changes the case's status as a customer's would.
     case correspondent
-    /// The customer at an address that staff have marked as theirs: moves the case, and gives no access.
+    /// The customer, writing from another address that staff have marked as theirs. The message can
+    /// change the status, but the address gains no access.
     case otherAddress
-    /// Another person, who only names the case: its owner sees it, and nothing moves.
+    /// A third party who only mentions the case. The owner sees the message, but the status does
+    /// not change.
     case stranger
-    /// A machine, or the centre itself: a note.
+    /// A machine or the help desk itself. The message is stored as a note.
     case nobody
 
-    /// Decides it for one contact and one case.
+    /// Classifies the sender of a contact for one case.
     /// - Parameters:
-    ///   - contact: as it was read.
-    ///   - text: the part of it that is new to the case.
+    ///   - contact: the parsed contact.
+    ///   - text: the part of the contact's text that is new to the case.
     ///   - record: the case.
-    ///   - names: those that the directory knows the sender by.
-    ///   - answersOurs: the contact names a mail of ours about the case, with the part that can't be guessed.
-    ///   - isOurs: it comes from the address of a queue.
-    ///   - isContinued: a call or chat that the case has begun with, and that has gone on.
+    ///   - names: the sender's principal ID and aliases in the directory.
+    ///   - answersOurs: true if the contact references the unguessable Message-ID of one of our
+    ///     mails on this case.
+    ///   - isOurs: true if the contact comes from a queue's address.
+    ///   - isContinued: true if the contact continues the call or chat that started the case.
     init(
         of contact: IncomingContact,
         saying text: String,
@@ -36,17 +41,19 @@ enum Speaker: Equatable {
         isContinued: Bool
     ) {
         let isRelayed = contact.writtenFrom != contact.sender.address.value
-        // A call's record may be completed long after the hang-up: nobody has called again.
+        // A call record may be updated long after the call ended. That does not count as a new
+        // call.
         let isRecord = isContinued && contact.channel == .call
         if isRecord || isOurs && !isRelayed || !contact.hasCustomersWord(in: text) {
             self = .nobody
         } else if isContinued {
-            // A chat that goes on is still its requester's, whatever staff have learned of the visitor meanwhile.
+            // A continued chat still belongs to the requester, even if staff have since changed the
+            // visitor's details.
             self = .customer
         } else if contact.isOwnWord, names.contains(record.requester.principal) {
             self = .customer
         } else {
-            // A chat's visitor can type any address.
+            // A chat visitor can type any address, so it counts only if verified.
             let isTheirs =
                 contact.isOwnWord && (contact.channel == .email || contact.sender.isVerified)
             self =
@@ -61,14 +68,16 @@ enum Speaker: Equatable {
 }
 
 extension IncomingContact {
-    /// True for a mail whose sender can't be who it says: the centre's mail server calls From forged, or From names nobody
-    /// or several.
+    /// True if the sender cannot be trusted: our mail server reports From as forged, or From does
+    /// not have exactly one address.
     var isForged: Bool { origin.map { $0.proof == .forged || $0.from.isEmpty } ?? false }
 
-    /// Whether the sender speaks for themselves: not in a mail that is forged, or that a form or a group has sent.
+    /// True if the sender sent the contact directly. False for forged mail and for mail relayed by
+    /// a form or group.
     var isOwnWord: Bool { !isForged && writtenFrom == sender.address.value }
 
-    /// The address that a contact came from: of a form's mail the form's, and not the person's whom it names.
+    /// The address that actually sent the contact. For mail from a web form, this is the form's
+    /// address, not the person's.
     var writtenFrom: String {
         guard let origin, !origin.from.isEmpty else { return sender.address.value }
         return origin.from

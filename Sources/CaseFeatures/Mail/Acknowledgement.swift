@@ -1,11 +1,12 @@
-/// What whoever makes a case by mail is told at once.
+/// The automatic reply to a mail that creates a case.
 enum Acknowledgement {
-    /// In the language of the mail, else in English.
+    /// Returns the text in `language`, falling back to English.
     static func text(in language: String?) -> String {
         texts[language ?? "en"] ?? texts["en", default: ""]
     }
 
-    /// The subject for a text: its own, since the mail's could be anybody's words.
+    /// Returns the fixed subject for `text`. The incoming subject is not reused, because a forger
+    /// could choose it.
     static func subject(of text: String) -> String {
         let language = texts.first { $0.value == text }?.key ?? "en"
         return subjects[language] ?? subjects["en", default: ""]

@@ -5,26 +5,28 @@ import ClusterPrimitives
 import CoordinatorCore
 
 extension Letter {
-    /// Where it goes; empty where the entry has no such copy.
+    /// The address that this copy is sent to. Empty if the entry has no such copy.
     var recipient: String {
         guard copy > 0 else { return mail.sentTo }
         return copy <= mail.copies.count ? mail.copies[Int(copy) - 1] : ""
     }
 
-    /// In the customer's thread, with the case's id in the subject, in the name of the case's queue.
+    /// Builds the outgoing mail. It is sent from the case's queue, in the customer's thread, with
+    /// the case ID in the subject.
     /// - Parameters:
-    ///   - state: queues and settings.
-    ///   - link: to the case's page; empty for none.
-    ///   - lastDay: the last whole day on which an answer still reopens a solved case; nil if there is none.
-    /// - Returns: nil where no queue has a mail address any more.
+    ///   - state: provides the queues and settings.
+    ///   - link: the URL of the case's page, or an empty string.
+    ///   - lastDay: the last full day on which a reply still reopens a solved case, if any.
+    /// - Returns: the mail, or nil if no queue has a mail address.
     func composed(_ state: SystemState, link: String, lastDay: String?) -> OutgoingMail? {
         guard let (queue, address) = state.mailSender(for: record.queue, writtenTo: writtenTo),
             let cluster = state.cluster
         else { return nil }
-        // A solution, and what a machine wrote, ask whether it works; other mails lead to the case alone.
+        // Solutions and AI replies ask whether the problem is solved. Other mails only link to the
+        // case.
         let asks = solves || notice != nil
         let question = SolutionNotice(in: language)
-        // Behind the mark that mail programs know (RFC 3676, 4.3).
+        // The signature follows the standard `-- ` separator (RFC 3676, 4.3).
         let signature = [isAnswer ? queue.signature : "", asks ? "" : link].filter { !$0.isEmpty }
         let parts = [
             text, notice ?? "", solves ? question.solved : "", asks ? question.links(to: link) : "",
@@ -46,7 +48,8 @@ extension Letter {
             isAutomatic: isAutomatic
         )
         if !isAnswer {
-            // Anybody can write in a stranger's name: nothing that they chose goes to the stranger, not even an id.
+            // The original sender may be forged, so an acknowledgement repeats nothing that they
+            // chose, not even a Message-ID.
             composed.recipient.name = ""
             composed.subject = "\(Acknowledgement.subject(of: text)) [Case \(record.id)]"
             composed.references = []
@@ -54,7 +57,7 @@ extension Letter {
         return composed
     }
 
-    /// An id of ours as it leaves; another one as it is.
+    /// Adds the unguessable signature to one of our Message-IDs. Returns other IDs unchanged.
     private static func marked(_ id: String, _ secret: [UInt8], copy: UInt32 = 0) -> String {
         guard var sent = SentMail(messageID: id) else { return id }
         sent.copy = copy
@@ -67,10 +70,11 @@ extension Letter {
 }
 
 extension ReadLetter: ShardQuery {
-    /// Entries before it in which mails are looked for: more than a thread has.
+    /// The number of preceding entries to search for mails. Real threads are shorter.
     private static let entriesMax: UInt64 = 400
 
-    /// Mails that it names: the first one, which began the thread, and the latest.
+    /// The maximum number of IDs in References. The thread's first mail and the latest mails are
+    /// kept.
     private static let referencesMax = 20
 
     func read(_ shard: ShardReader) throws -> Letter? {
@@ -83,7 +87,7 @@ extension ReadLetter: ShardQuery {
         if start < entry { keys += try mails(shard, after: start, limit: Int(entry - start)) }
         keys = Array(keys.prefix(1) + keys.dropFirst().suffix(Self.referencesMax - 1))
         let language = try shard.language(of: id)
-        // The first public word after which the case was solved.
+        // Find the public entry that contains the solution.
         let solution =
             record.status == .resolved
             ? try shard.entries(
@@ -107,7 +111,7 @@ extension ReadLetter: ShardQuery {
         )
     }
 
-    /// The addresses that the customer's last mail before it went to.
+    /// Returns the recipients of the customer's last mail before this entry.
     private func writtenTo(_ shard: ShardReader) throws -> [String] {
         let start = entry - min(entry, Self.entriesMax)
         let before = try shard.entries(
@@ -123,8 +127,9 @@ extension ReadLetter: ShardQuery {
         return mail?.event.interaction?.info.filter { $0.name == "to" }.map(\.value) ?? []
     }
 
-    /// The Message-IDs among some entries before it. Mails without one have a digest in its place. An id that came in and
-    /// looks like ours is left out: it would leave with a mark that its sender must not learn.
+    /// Returns the Message-IDs in a range of earlier entries, skipping mails that have only a
+    /// digest. Incoming IDs that imitate ours are skipped too: we would sign them when sending, and
+    /// so reveal the signature to their sender.
     private func mails(
         _ shard: ShardReader,
         after number: UInt64,

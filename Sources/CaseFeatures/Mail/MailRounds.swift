@@ -5,17 +5,18 @@ import NIOCore
 import ShardRuntime
 import Synchronization
 
-/// The way of mails out of the cluster. The server's ends at a relay, the simulator's in its book.
+/// The transport for outgoing mail. The server sends to an SMTP relay, while the simulator only
+/// records the mail.
 package protocol MailCarrier<Machine>: Sendable {
     associatedtype Machine: RoutedMachine
 
-    /// Time between two mails, where the centre has set a rate; else zero.
+    /// The minimum time between two mails, or zero if no rate limit is set.
     var interval: TimeAmount { get }
 
-    /// Whether a mail of a shard that is held here has been due since `now` or earlier. Must not wait.
+    /// Whether the shard's local replica has a mail due at or before `now`. Must not block.
     func isAnyDue(_ shard: GroupRoute<Machine>, at now: Timestamp) -> Bool
 
-    /// Reads the mails that are due in a shard, the oldest first; nothing where that can't be had now.
+    /// Reads the shard's due mails, oldest first. Replies with an empty list if the read fails.
     func due(
         _ shard: GroupRoute<Machine>,
         at now: Timestamp,
@@ -23,9 +24,11 @@ package protocol MailCarrier<Machine>: Sendable {
         _ reply: @escaping @Sendable ([Delivery]) -> Void
     )
 
-    /// Brings one mail to where it goes, and says what became of it; nil where it was erased. `begunAt` is from before
-    /// the try was proposed: one that was held up for long counts as given up, and another node may be at it. `isClosed`:
-    /// nothing gets out now, whichever mail it is.
+    /// Sends one mail and replies with the result, or with nil if the mail was erased. `isClosed`
+    /// is true if the transport is down for all mail.
+    ///
+    /// `begunAt` is the time just before the attempt was proposed. An attempt that is delayed too
+    /// long expires, and another node may then send the mail.
     func carry(
         _ delivery: Delivery,
         of shard: GroupRoute<Machine>,
@@ -35,33 +38,37 @@ package protocol MailCarrier<Machine>: Sendable {
     )
 }
 
-/// Has the mails carried of the shards that this node leads, a few at a time.
+/// Schedules outgoing mail for the shards that this node leads, a few mails at a time.
 ///
-/// The mails to be sent stand in the shards (`Delivery`); this object only knows which of them are carried now. A try is applied before the mail
-/// leaves, which a deposed leader can't do, and its outcome after. A node that dies between the two leaves a mail that is
-/// sent again, under the same Message-ID, when the try counts as given up.
+/// The shards store the pending mails (`Delivery`); this object tracks only those in flight. Each
+/// attempt is committed before the mail is sent, which stops a deposed leader from sending. The
+/// outcome is committed afterwards. If the node crashes in between, the attempt expires and the
+/// mail is resent with the same Message-ID.
 ///
-/// After `failuresMax` failures in a row the way out counts as closed: then one mail is tried every `probeTime`, and the
-/// others wait untouched. The first one that gets through has all of them follow.
+/// After `failuresMax` consecutive failures, the transport is considered down. One mail is then
+/// tried every `probeTime` while the others wait. The first success resumes normal sending.
 package final class MailRounds<Carrier: MailCarrier>: Sendable
 where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardResult {
     package typealias Shard = GroupRoute<Carrier.Machine>
 
-    /// Mails that are carried at a time.
+    /// The maximum number of mails in flight.
     package static var mailsMax: Int { 4 }
-    /// Between two looks for mails whose time has come, in milliseconds; a new one is seen when
-    /// its shard's transaction ends.
+    /// The interval between polls for due mail. A new mail is noticed as soon as its shard's
+    /// transaction ends.
     private static var lookMilliseconds: Int64 { 1_000 }
-    /// Tries to record an outcome: several elections. After them the mail is sent again.
+    /// The maximum number of attempts to record an outcome, enough to span several elections. If
+    /// all fail, the mail is sent again.
     private static var reportsMax: Int { 20 }
-    /// Between two of them, in milliseconds.
+    /// The delay between attempts to record an outcome.
     private static var reportMilliseconds: Int64 { 1_000 }
-    /// Tries in a row that found nobody, after which the way out counts as closed: as many as are under way when it closes. A
-    /// mail that the relay will not take yet is no such try, or a few bad addresses would hold up all others.
+    /// The number of consecutive transport failures after which the transport is considered down.
+    /// It equals the number of mails in flight. Mails that the relay defers do not count, or a few
+    /// bad addresses would block all others.
     private static var failuresMax: Int { mailsMax }
-    /// Between two tries while it is closed.
+    /// The interval between attempts while the transport is down.
     package static var probeTime: TimeAmount { .seconds(5) }
-    /// Mails of so much time may follow at once after a pause: looks come once a second.
+    /// The rate limit's burst size: after a pause, this much time's worth of mail may be sent
+    /// together. It matches the polling interval.
     private static var burstTime: TimeAmount { .seconds(1) }
 
     private struct Mail: Hashable {
@@ -76,16 +83,16 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
 
     private struct State {
         var carried: Set<Mail> = []
-        /// Mails whose try could not begin: they are left alone until the next second.
+        /// Mails whose attempt failed to start. They are skipped until the next periodic poll.
         var held: Set<Mail> = []
         /// The shard whose turn is next.
         var next = 0
-        /// Tries in a row that did not get through.
+        /// The number of consecutive transport failures.
         var failures = 0
-        /// Nothing begins before.
+        /// The earliest time at which the next attempt may start.
         var opensAt = NIODeadline.uptimeNanoseconds(0)
         var isLooking = false
-        /// Something came while it looked.
+        /// True if `wake()` was called during the current poll, so another poll must follow.
         var looksAgain = false
         var isStopped = false
         var whenIdle: (@Sendable () -> Void)?
@@ -95,16 +102,17 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
     private let clock: SystemClock
     private let eventLoop: any EventLoop
     private let carrier: Carrier
-    /// For how long a try counts as under way.
+    /// The time after which an unfinished attempt expires.
     private let tryTime: TimeSpan
     private let state = Mutex(State())
 
     /// - Parameters:
-    ///   - shards: all, by number.
-    ///   - clock: the node's.
-    ///   - eventLoop: counts the time between looks.
-    ///   - carrier: the way out.
-    ///   - tryTime: what a try takes at most, with all that comes before and after.
+    ///   - shards: all shards, indexed by shard number.
+    ///   - clock: the node's clock.
+    ///   - eventLoop: runs the polling timer.
+    ///   - carrier: the transport that sends the mail.
+    ///   - tryTime: the maximum duration of an attempt, including the work before and after
+    ///     sending.
     package init(
         _ shards: [Shard],
         clock: SystemClock,
@@ -119,7 +127,7 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
         self.tryTime = tryTime
     }
 
-    /// Looks from now on.
+    /// Starts polling for due mail.
     package func start() {
         eventLoop.execute { [self] in
             _ = eventLoop.scheduleRepeatedTask(
@@ -133,7 +141,7 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
         }
     }
 
-    /// Begins nothing new; returns when every mail is through that was begun.
+    /// Stops starting new attempts, and waits for the mails in flight.
     package func stop() async {
         await withCheckedContinuation { waiter in
             let isIdle = state.withLock { state in
@@ -148,7 +156,7 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
 
     // MARK: Looking
 
-    /// There may be something to carry. Any thread.
+    /// Triggers a poll for due mail. Safe to call from any thread.
     package func wake() {
         let begins = state.withLock { state in
             defer { (state.looksAgain, state.isLooking) = (state.isLooking, true) }
@@ -159,7 +167,8 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
 
     private func look() { look(from: state.withLock { $0.next }, at: 0, hasBegun: false) }
 
-    /// Gives each shard its turn, one mail at a time: where one has many waiting, the others' don't wait for all of them.
+    /// Takes one mail from each shard in turn, so that a shard with a large backlog does not starve
+    /// the others.
     private func look(from first: Int, at step: Int, hasBegun: Bool) {
         let now = clock.now()
         for step in step..<shards.count {
@@ -167,7 +176,7 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
             let shard = shards[place]
             guard shard.isLeader, carrier.isAnyDue(shard, at: now) else { continue }
             guard state.withLock({ mayBegin($0) }) else { return rest() }
-            // One more than can be under way.
+            // Read one more mail than can be in flight, to find one that is not.
             return carrier.due(shard, at: now, limit: Self.mailsMax + 1) { [self] due in
                 let delivery = state.withLock { state in
                     let delivery = due.first {
@@ -195,7 +204,8 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
         return !state.isStopped && state.carried.count < atOnce && state.opensAt <= eventLoop.now
     }
 
-    /// Learns from a try whether the way out is open.
+    /// Records whether an attempt found the transport down, and starts or stops probing
+    /// accordingly.
     private func note(isClosed: Bool) {
         state.withLock { state in
             if isClosed {
@@ -230,8 +240,8 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
         )
         let begunAt = eventLoop.now
         shard.propose(begin) { [self] outcome in
-            // Another node is at it, or it is through. Where nobody knows, whoever leads the shard then does it when the
-            // try counts as given up.
+            // Skip the mail if another node is sending it or it was already sent. If the proposal's
+            // outcome is unknown, the shard's leader retries after the attempt expires.
             guard case .success(.swept(1, _, _)) = outcome else {
                 state.withLock { _ = $0.held.insert(Mail(delivery)) }
                 return end(delivery)
@@ -245,7 +255,7 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
         }
     }
 
-    /// Records what became of it, with whoever leads the shard by now. Twice does no harm.
+    /// Records the delivery result through the shard's current leader. The command is idempotent.
     private func report(
         _ result: DeliveryResult,
         of delivery: Delivery,

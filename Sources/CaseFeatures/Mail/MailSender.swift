@@ -10,11 +10,12 @@ import NIOPosix
 import ShardRuntime
 import Synchronization
 
-/// Takes the mails of the shards that this node leads to the relay.
+/// Sends the mail of the shards that this node leads to the SMTP relay.
 final class MailSender: ShardListener, MailCarrier {
-    /// From before a try is proposed until its mail is given to the relay, at most.
+    /// The maximum time from proposing an attempt to passing its mail to the relay.
     static let patience = TimeAmount.seconds(8)
-    /// For how long a try counts as under way: what the relay gets, and some more for what comes before and after.
+    /// The time after which an attempt expires: the relay timeout plus a margin for the work before
+    /// and after.
     static let tryTime = TimeSpan.seconds(Int64(MailRelay.secondsMax) + 20)
 
     private let context: ServiceContext
@@ -33,7 +34,7 @@ final class MailSender: ShardListener, MailCarrier {
 
     var isWatching: Bool { false }
 
-    /// Each node has its share of the centre's rate.
+    /// The configured mail rate is divided equally among the active nodes.
     var interval: TimeAmount {
         let state = context.system.machine.state
         guard state.settings.mailRate > 0 else { return .zero }
@@ -46,7 +47,6 @@ final class MailSender: ShardListener, MailCarrier {
         if isAnyDue(route, at: context.clock.now()) { rounds.withLock { $0 }?.wake() }
     }
 
-    /// Begins to send.
     func start() {
         senders.start()
         let rounds = MailRounds(
@@ -60,7 +60,7 @@ final class MailSender: ShardListener, MailCarrier {
         rounds.start()
     }
 
-    /// Begins nothing new; returns when every mail is through that was begun.
+    /// Stops starting new attempts, and waits for the mails in flight.
     func stop() async {
         let rounds = self.rounds.withLock { rounds in
             defer { rounds = nil }
@@ -86,7 +86,7 @@ final class MailSender: ShardListener, MailCarrier {
         limit: Int,
         _ reply: @escaping @Sendable ([Delivery]) -> Void
     ) {
-        // Linearizably: else what has just been sent may look due again.
+        // Read linearizably, or a mail that was just sent could still appear to be due.
         shard.read { [readers = context.readers] failure in
             guard failure == nil else { return reply([]) }
             readers.submit { state in
@@ -98,7 +98,7 @@ final class MailSender: ShardListener, MailCarrier {
                         }
                     )
                 } catch {
-                    reply([])  // The node has just said that its disk fails.
+                    reply([])  // The node has already reported the disk failure.
                 }
             }
         }
@@ -159,7 +159,7 @@ final class MailSender: ShardListener, MailCarrier {
             return (.refused("the case has another address for its customer by now"), false)
         }
         let desk = state.settings.deskAddress
-        // A copy opens nothing: only the customer's own mail has links.
+        // Only the customer's mail includes the access link. Cc recipients get no access.
         let access = CaseAccess(to: letter.record, from: letter.mail.sentAt)
         let link =
             desk.isEmpty || letter.copy > 0
@@ -174,7 +174,8 @@ final class MailSender: ShardListener, MailCarrier {
         let outcome: MailRelay.Outcome
         do {
             outcome = try await senders.runIfActive { [secretPath] in
-                // Held up for so long, the try may count as given up before it ends.
+                // Do not send after a long delay, because the attempt could expire before it
+                // finishes.
                 guard NIODeadline.now() < deadline else {
                     return .unavailable("this node was too busy")
                 }
@@ -182,8 +183,8 @@ final class MailSender: ShardListener, MailCarrier {
                     url: state.settings.mailRelay,
                     secret: try Self.secret(secretPath)
                 )
-                // An automatic mail has no return address: two machines could answer each other for ever. An AI agent's
-                // answer has one, since the case has to learn that it did not arrive.
+                // Acknowledgements have no return address, to prevent loops between autoresponders.
+                // An AI agent's reply has one, because a bounce must reach the case.
                 let address = OutgoingMail.ascii(mail.sender.address)
                 let comesBackTo =
                     state.settings.mailReturnTags
@@ -216,8 +217,8 @@ final class MailSender: ShardListener, MailCarrier {
         }
     }
 
-    /// The day before the one on which a case that is solved now closes, in the centre's zone. A case that closes within a
-    /// day has none.
+    /// Returns the last full day, in the cluster's time zone, before a case solved now would close.
+    /// Nil if the case closes within a day.
     private func lastDay(of record: CaseRecord) -> String? {
         let zone = context.system.machine.state.settings.zone
         guard let window = record.reopenWindow, window > .days(1) else { return nil }
@@ -231,12 +232,13 @@ final class MailSender: ShardListener, MailCarrier {
             .trimmingCharacters(in: .whitespacesAndNewlines)
     }
 
-    /// No mail gets out now. This one is due again soon: `MailRounds` sees to it that few are tried meanwhile.
+    /// The outcome when the transport is down. The mail is due again soon, but `MailRounds` limits
+    /// attempts during the outage.
     private static func closed(_ reason: String) -> (DeliveryResult.Outcome, isClosed: Bool) {
         (.postponed(reason, pause: .seconds(5)), true)
     }
 
-    /// Until a mail is tried again that the relay did not take: relays answer so for what passes in seconds, and for what
-    /// passes in hours. 8 s for a quarter of an hour, then ten minutes.
+    /// The delay before retrying a mail that the relay deferred: 8 seconds for the first 15
+    /// minutes, then 10 minutes. A temporary error can last seconds or hours.
     static func pause(after attempt: UInt32) -> TimeSpan { .seconds(attempt <= 110 ? 8 : 600) }
 }

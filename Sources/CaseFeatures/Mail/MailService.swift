@@ -5,12 +5,13 @@ import ClusterPrimitives
 import RPC
 import ShardRuntime
 
-/// `casecluster.v1.Cases/Mails` and `RetryMails`: the mails to customers that wait.
+/// Implements `casecluster.v1.Cases/Mails` and `RetryMails`, which list and retry undelivered mail
+/// to customers.
 struct MailService: Sendable {
-    /// Mails in an answer where the caller does not say, and at most.
+    /// The default and maximum number of mails per response.
     static let pageDefault = 100
     static let pageMax = 500
-    /// Mails that one command has tried again.
+    /// The maximum number of mails that one command retries.
     static let retriesMax = UInt32(StoreLimits.sweepPageMax)
 
     let cases: CasesService
@@ -62,7 +63,7 @@ struct MailService: Sendable {
         }
     }
 
-    /// One shard after the other, a page at a time: the relay takes them no faster.
+    /// Retries mails one shard and one page at a time. The relay could not accept them any faster.
     private func retry(
         _ id: CaseID?,
         in shards: ArraySlice<GroupRoute<ShardMachine>>,

@@ -1,6 +1,6 @@
-/// Stands below an answer that no person has written or read before it was sent.
+/// The notice appended to an AI reply that no person reviewed before it was sent.
 enum ProgramNotice {
-    /// In the customer's language, else in English.
+    /// Returns the notice in `language`, falling back to English.
     static func text(in language: String?) -> String {
         texts[language ?? "en"] ?? texts["en", default: ""]
     }

@@ -2,14 +2,14 @@ import CaseModel
 import CaseStore
 import ClusterPrimitives
 
-/// The usual words to customers who don't answer, where their queue has none of its own.
+/// Default messages to customers who do not reply, used if the queue does not define its own.
 enum SilenceNotice {
-    /// Once, while the case waits for them. In their language, else in English.
+    /// The reminder that is sent once while the case waits for the customer. Falls back to English.
     static func reminder(in language: String?) -> String {
         (texts[language ?? "en"] ?? texts["en"])?.reminder ?? ""
     }
 
-    /// When it waits no longer, and is solved.
+    /// The message that is sent when the case is solved because the customer never replied.
     static func farewell(in language: String?) -> String {
         (texts[language ?? "en"] ?? texts["en"])?.farewell ?? ""
     }
@@ -69,7 +69,8 @@ enum SilenceNotice {
 }
 
 extension ShardReader {
-    /// The usual words that an entry stands for: what a timer sent where the queue has none of its own. Nil for every other entry.
+    /// Returns the default text for a reminder or farewell that a timer stored without text.
+    /// Returns nil for any other entry.
     func usualWords(of entry: HistoryEntry, in id: CaseID) throws -> String? {
         guard entry.role == .system, let (text, _) = entry.event.outgoingMail, text.isEmpty else {
             return nil
@@ -82,7 +83,7 @@ extension ShardReader {
         return SilenceNotice.farewell(in: language)
     }
 
-    /// The customer's, as far as their first contact says.
+    /// Returns the customer's language, as detected in the case's first contact.
     func language(of id: CaseID) throws -> String? {
         try entries(of: id, after: 0, limit: 1, includeStaff: false).first?
             .event.interaction?.info.first { $0.name == "language" }?.value

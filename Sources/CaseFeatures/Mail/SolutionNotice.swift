@@ -1,16 +1,18 @@
-/// Stands below a solution, and below what a machine wrote: a link for each answer, and until when the case can go on.
+/// The footer of a solution or an AI reply: links to accept or reject it, and the last day to
+/// reopen the case.
 struct SolutionNotice {
     private typealias Words = (solved: String, yes: String, no: String, until: String)
 
     private let words: Words
 
-    /// In the customer's language as two letters, else in English.
+    /// `language` is a two-letter code. Falls back to English.
     init(in language: String?) { words = Self.texts[language ?? "en"] ?? Self.english }
 
-    /// Says that the mail brings the solution.
+    /// The sentence that asks the customer whether the problem is solved.
     var solved: String { words.solved }
 
-    /// A link to each answer. `link` leads to the case's page, as `…/case#…`; none where it is empty: customers reach no desk.
+    /// Builds the accept and reject links from the case's URL (`…/case#…`). Returns an empty string
+    /// if `link` is empty, as when customers cannot reach the desk.
     func links(to link: String) -> String {
         guard !link.isEmpty else { return "" }
         return """
@@ -19,7 +21,8 @@ struct SolutionNotice {
             """
     }
 
-    /// Names the last whole day on which an answer still reopens the case, as 2026-12-31.
+    /// The sentence that gives the last full day on which a reply reopens the case. `day` has the
+    /// form 2026-12-31.
     func until(_ day: String) -> String { words.until.replacing("{day}", with: day) }
 
     private static let english: Words = (

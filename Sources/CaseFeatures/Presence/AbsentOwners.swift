@@ -6,22 +6,23 @@ import NIOCore
 import ShardRuntime
 import Synchronization
 
-/// Tells the coordinator who works at this node, and puts cases back into their queues whose owners are not there while the
-/// customer waits.
+/// Reports this node's active staff to the coordinator. Also returns a case to its queue if its
+/// owner is absent while the customer waits.
 ///
-/// A shard's leader looks at its cases. Each is released only as it was when it was looked at: an owner who answers at the
-/// same moment keeps it. An AI agent says that it is there, also when its program has died since: only an answer proves it.
+/// Each shard's leader checks its own cases. The release requires an unchanged case version, so an
+/// owner who replies at the same moment keeps the case. AI agents always count as absent, because a
+/// crashed one still appears online; only a reply keeps the case.
 package final class AbsentOwners<Machine: RoutedMachine>: Sendable
 where Machine.Command == ShardCommand, Machine.Answer == ShardResult {
     package typealias Shard = GroupRoute<Machine>
-    /// Asks whoever coordinates.
+    /// Sends a query to the current coordinator.
     package typealias Asking =
         @Sendable (
             _ question: CoordinatorQuestion,
             _ reply: @escaping @Sendable (Result<[UInt8], ReplicaFailure>) -> Void
         ) -> Void
 
-    /// Reads a shard that is held here; nothing where that can't be had now.
+    /// Reads overdue cases from a local replica. Replies with an empty list if the read fails.
     package typealias Reading =
         @Sendable (
             _ shard: Shard,
@@ -41,15 +42,15 @@ where Machine.Command == ShardCommand, Machine.Answer == ShardResult {
     private let isStopped = Mutex(false)
 
     /// - Parameters:
-    ///   - shards: all, by number.
-    ///   - presence: who works here.
-    ///   - times: how often the coordinator is told.
-    ///   - clock: the node's.
-    ///   - eventLoop: counts the time between two reports.
-    ///   - ask: the way to whoever coordinates.
-    ///   - directory: the newest one that is known here.
-    ///   - read: reads a shard's cases.
-    ///   - salt: random bytes for a command.
+    ///   - shards: all shards, indexed by shard number.
+    ///   - presence: tracks the staff who are active on this node.
+    ///   - times: sets the interval between reports to the coordinator.
+    ///   - clock: the node's clock.
+    ///   - eventLoop: runs the report timer.
+    ///   - ask: sends a query to the coordinator.
+    ///   - directory: returns this node's latest copy of the directory.
+    ///   - read: reads a shard's overdue cases.
+    ///   - salt: generates random bytes for a command.
     package init(
         _ shards: [Shard],
         presence: NodePresence,
@@ -72,7 +73,7 @@ where Machine.Command == ShardCommand, Machine.Answer == ShardResult {
         self.salt = salt
     }
 
-    /// Tells and looks from now on.
+    /// Starts the periodic presence reports and checks for overdue cases.
     package func start() {
         presence.begin { [weak self] report in self?.ask(.presence(report)) { _ in } }
         eventLoop.execute { [self] in
@@ -95,7 +96,8 @@ where Machine.Command == ShardCommand, Machine.Answer == ShardResult {
             do {
                 absences = try Absences(decoding: bytes, unknownFields: .skip)
             } catch {
-                // A newer program answers: it is understood once this node is as new.
+                // The coordinator runs a newer version. Ignore its responses until this node is
+                // upgraded.
                 return
             }
             presence.hear(absences)
@@ -124,7 +126,7 @@ where Machine.Command == ShardCommand, Machine.Answer == ShardResult {
             key: "\(record.id) \(record.version)",
             requestHash: .zero
         )
-        // Without an answer the next look finds it again.
+        // Ignore the result. If the release fails, the next check finds the case again.
         let time = TimeAmount.milliseconds(PlannerLimits.tellMillisecondsMax)
         shard.propose(.onCase(command, scope), within: time) { _ in }
     }
@@ -132,9 +134,9 @@ where Machine.Command == ShardCommand, Machine.Answer == ShardResult {
 
 /// The cases that absent owners have had for longer than their queues allow.
 package struct OverdueCases: Sendable {
-    /// Cases of one owner that are read at a time.
+    /// The page size for reading one owner's cases.
     static let pageMax = 100
-    /// Stands in each case.
+    /// The note added to each released case.
     static let note = "Its owner is not there, and the customer waits."
 
     package let owners: [Absence]
@@ -171,8 +173,9 @@ package struct OverdueCases: Sendable {
         return found
     }
 
-    /// Whether the customer's wait, or the return from parking, the absence and the owner's having the case are all older than
-    /// the queue allows.
+    /// Whether the queue's `absentTime` has passed since the latest of three events: the customer
+    /// began waiting (or the case returned from parking), the owner got the case, and the owner
+    /// became absent.
     private func waitsTooLong(_ record: CaseRecord, _ owner: Absence) -> Bool {
         guard let waitsSince = record.waitsSince ?? record.backSince,
             let ownedSince = record.ownedSince, let queue = directory.queue(record.queue),
@@ -184,7 +187,7 @@ package struct OverdueCases: Sendable {
 }
 
 extension ServiceContext {
-    /// On a reader's thread.
+    /// Reads a shard's overdue cases on a reader thread.
     func read(
         _ overdue: OverdueCases,
         of shard: GroupRoute<ShardMachine>,
@@ -195,7 +198,7 @@ extension ServiceContext {
             do throws(StoreError) {
                 reply(try machine.read { reader throws(StoreError) in try overdue.read(reader) })
             } catch {
-                reply([])  // The node has just said that its disk fails.
+                reply([])  // The node has already reported the disk failure.
             }
         }
     }

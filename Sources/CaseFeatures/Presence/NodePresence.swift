@@ -4,13 +4,14 @@ import CoordinatorCore
 import ShardRuntime
 import Synchronization
 
-/// People at work at this node, and those who are not there anywhere. Any thread.
+/// Tracks which staff are active on this node, and which are absent from the whole cluster.
+/// Thread-safe.
 package final class NodePresence: Sendable {
     private struct State {
         var log: PresenceLog
-        /// As the coordinator said last.
+        /// The absent staff and the start of each absence, as last reported by the coordinator.
         var absences: [PrincipalID: Timestamp] = [:]
-        /// Tells the coordinator what can't wait for the next report.
+        /// Sends the coordinator an update that cannot wait for the next periodic report.
         var tell: (@Sendable (PresenceReport) -> Void)?
     }
 
@@ -28,7 +29,7 @@ package final class NodePresence: Sendable {
 
     // MARK: What happens here
 
-    /// Notes that a person has typed or clicked, or that a program of theirs has changed something.
+    /// Records activity: the person typed or clicked, or a program made a change on their behalf.
     package func acted(_ actor: Actor, on caseID: CaseID? = nil) {
         guard actor.role == .agent || actor.role == .supervisor else { return }
         let now = clock.now()
@@ -44,7 +45,7 @@ package final class NodePresence: Sendable {
         news?()
     }
 
-    /// Forgets what a person did before they said that they go.
+    /// Marks a person who went offline as absent, and discards their earlier activity.
     func left(_ id: PrincipalID) {
         let now = clock.now()
         state.withLock { state in
@@ -53,16 +54,16 @@ package final class NodePresence: Sendable {
         }
     }
 
-    /// A desk of theirs was opened.
+    /// Records that the person opened a desk in a browser.
     func opened(_ id: PrincipalID) { state.withLock { $0.log.opened(id) } }
 
-    /// It was closed.
+    /// Records that the person closed a desk.
     func closed(_ id: PrincipalID) {
         let now = clock.now()
         state.withLock { $0.log.closed(id, at: now) }
     }
 
-    /// Notes that a person is in a call or chat, or was until just now.
+    /// Records that a person is in a call or chat, or has just finished one.
     func talked(_ id: PrincipalID, in contact: String, hasEnded: Bool) {
         let now = clock.now()
         state.withLock { $0.log.talked(id, in: contact, hasEnded: hasEnded, at: now) }
@@ -74,7 +75,7 @@ package final class NodePresence: Sendable {
         state.withLock { $0.tell = tell }
     }
 
-    /// Everybody here.
+    /// Builds a full report of all people on this node.
     func report() -> PresenceReport {
         let now = clock.now()
         let people = state.withLock { $0.log.report(at: now) }
@@ -94,7 +95,8 @@ package final class NodePresence: Sendable {
         state.withLock { $0.absences = Dictionary(people) { first, _ in first } }
     }
 
-    /// Whether somebody takes cases and is there, a few seconds ago.
+    /// Returns whether a principal is available, away or offline. The result may be a few seconds
+    /// old.
     func presence(of id: PrincipalID, _ directory: SystemState) -> Presence {
         let said = directory.presenceRecord(of: id)?.presence
         if directory.principal(id)?.role == .aiAgent { return said ?? .offline }

@@ -1,16 +1,17 @@
 import CaseModel
 import ShardRuntime
 
-/// Gives the shards that this node leads their copy of whose queues are, and what they promise customers: apply reads nothing of
-/// the node.
+/// Copies each queue's team and service levels to the shards that this node leads. Shards need
+/// their own copy, because applying a command must not read node-local state.
 struct ServiceRules: Sendable {
-    /// From a change of the directory, or of who leads, until a shard knows.
+    /// The polling interval. A shard is updated at most this long after a directory or leader
+    /// change.
     static let look = Duration.seconds(1)
 
     let context: ServiceContext
     let log: SparseLog
 
-    /// Until its task is cancelled.
+    /// Runs until its task is cancelled.
     func run() async {
         var version: UInt64 = 0
         var service: [QueueID: QueueService] = [:]
@@ -26,7 +27,7 @@ struct ServiceRules: Sendable {
                 do {
                     try await Self.tell(shard, version, service, context)
                 } catch {
-                    // The next look tries again, at the node that leads the shard then.
+                    // The shard's leader retries at the next poll.
                     log.notice(
                         "a shard was not told what queues promise",
                         metadata: ["error": "\(error)"]
@@ -37,7 +38,8 @@ struct ServiceRules: Sendable {
         }
     }
 
-    /// Until all cases have followed queues that went to another team.
+    /// Sends the rules to a shard. Repeats the command until all cases in queues that changed team
+    /// are updated.
     private static func tell(
         _ shard: GroupRoute<ShardMachine>,
         _ version: UInt64,
@@ -48,7 +50,8 @@ struct ServiceRules: Sendable {
         while case .swept(_, true, _) = try await context.propose(command, to: shard) {}
     }
 
-    /// Tells all shards at once, whoever leads them: the next case has what its queue promises now.
+    /// Updates all shards immediately, including those led by other nodes, so that the next case
+    /// gets the current service levels.
     static func tellAll(_ context: ServiceContext) async {
         let failure = await withCheckedContinuation { waiter in
             context.system.read { waiter.resume(returning: $0) }
@@ -60,7 +63,8 @@ struct ServiceRules: Sendable {
             for shard in context.shards {
                 group.addTask {
                     do { try await tell(shard, version, service, context) } catch {
-                        // Its leader finds out by itself, a second later.
+                        // Ignore the error: the shard's leader catches up at its next poll, a
+                        // second later.
                     }
                 }
             }

@@ -2,19 +2,20 @@ import CaseStore
 import ClusterPrimitives
 import Synchronization
 
-/// The newest items of each shard's feed, read once for all who watch.
+/// Caches the newest items of each shard's feed, so that all watchers share one read.
 ///
-/// Whoever is further behind than a window reaches reads the store by themselves.
+/// A watcher that is behind the cached window reads from the store directly.
 final class FeedWindows: Sendable {
-    /// Items of one shard that are kept: what a burst of commands makes while a slow watcher is served.
+    /// The maximum number of cached items per shard, enough for a burst of commands while a slow
+    /// watcher is served.
     static let itemsMax = 1_024
 
     private struct Window {
-        /// In order, without gaps.
+        /// The cached items, in order and without gaps.
         var items: [FeedItem] = []
         /// The last position that was read; nil before the first read.
         var end: UInt64?
-        /// Which of the shard's changes it has seen.
+        /// The value of `Shard.changes` when the window was last up to date.
         var seen: UInt64 = 0
     }
 
@@ -27,13 +28,13 @@ final class FeedWindows: Sendable {
 
     init(shardCount: Int) { shards = (0..<shardCount).map { _ in Shard() } }
 
-    /// The shard's feed has grown, or was replaced.
+    /// Records that the shard's feed has grown or was replaced.
     func changed(_ shard: Int) { shards[shard].changes.add(1, ordering: .relaxed) }
 
-    /// Drops items read before: they may name an erased customer.
+    /// Clears the shard's cached items, because they may name an erased customer.
     func forget(_ shard: Int) { shards[shard].window.withLock { $0 = Window() } }
 
-    /// Items after a position; `read` asks the store for a page of them.
+    /// Returns the items after `position`. `read` fetches a page from the store when needed.
     func page(
         of shard: Int,
         after position: UInt64,
@@ -41,7 +42,7 @@ final class FeedWindows: Sendable {
     ) throws -> FeedPage {
         let changes = shards[shard].changes.load(ordering: .relaxed)
         let known: FeedPage? = try shards[shard].window.withLock { window in
-            // Nobody has read for a while: it begins anew with whoever is furthest.
+            // The window is behind this watcher, so restart it at the watcher's position.
             if position > window.end ?? 0 { window = Window(end: position) }
             let end = window.end ?? position
             func reaches(_ window: Window) -> Bool {
@@ -50,17 +51,18 @@ final class FeedWindows: Sendable {
             guard reaches(window) else { return nil }
             if window.seen != changes {
                 guard case .items(let items) = try read(end) else {
-                    // Too old, or from another replica's future: the next one begins anew.
+                    // The window's position has expired or is ahead of this replica. Reset it for
+                    // the next reader.
                     window = Window()
                     return nil
                 }
                 window.items += items
                 window.end = items.last?.position ?? end
-                // A full page may have more behind it.
+                // After a full page, the store may have more items.
                 if items.count < WatchService.batchMax { window.seen = changes }
                 let excess = window.items.count - Self.itemsMax
                 if excess > 0 { window.items.removeFirst(excess) }
-                // The window may have moved past who asks.
+                // Trimming may have moved the window past the caller's position.
                 guard reaches(window) else { return nil }
             }
             let rest = window.items.drop { $0.position <= position }

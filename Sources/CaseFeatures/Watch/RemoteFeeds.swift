@@ -5,12 +5,12 @@ import NIOCore
 import ShardRuntime
 import Synchronization
 
-/// The feeds of shards that this node does not hold, while somebody here watches.
+/// Polls the feeds of shards that have no replica on this node, while the node has watchers.
 ///
-/// Why asking and not being told: a node that is told would have to be told again after every change of
-/// leaders, members and links. One small question a shard, however many watch.
+/// A push subscription would have to be renewed after every change of leader, membership or
+/// connection. Polling costs one small query per shard, regardless of the number of watchers.
 final class RemoteFeeds: Sendable {
-    /// Between two looks at each shard, in milliseconds: what a person does not notice.
+    /// The polling interval, short enough that users notice no delay.
     static let milliseconds: Int64 = 200
 
     typealias PageReply = @Sendable (Result<FeedPage, WireError>) -> Void
@@ -22,9 +22,10 @@ final class RemoteFeeds: Sendable {
 
     private struct State {
         var isLooking = false
-        /// Where each feed ended when it was last asked.
+        /// The end position of each feed at the last poll.
         var ends: [ShardID: UInt64] = [:]
-        /// Who waits for the page behind a place, which is asked for once.
+        /// The callbacks waiting for each page. Concurrent requests for the same page share one
+        /// query.
         var waiting: [Place: [PageReply]] = [:]
     }
 
@@ -33,7 +34,7 @@ final class RemoteFeeds: Sendable {
 
     init(context: ServiceContext) { self.context = context }
 
-    /// Reads the page behind a position at a node that has the shard.
+    /// Reads the page after `position` from a node that has the shard.
     func page(
         of shard: GroupRoute<ShardMachine>,
         after position: UInt64,
@@ -51,7 +52,7 @@ final class RemoteFeeds: Sendable {
         }
     }
 
-    /// Looks from now on, for as long as `isWatched` says so; `changed` hears of feeds that grew.
+    /// Polls for as long as `isWatched` returns true, and calls `changed` for each feed that grew.
     func look(
         while isWatched: @escaping @Sendable () -> Bool,
         changed: @escaping @Sendable (ShardID) -> Void
@@ -84,7 +85,7 @@ final class RemoteFeeds: Sendable {
         _ changed: @escaping @Sendable (ShardID) -> Void
     ) {
         context.ask(ReadFeedBounds(), shard, within: Self.milliseconds) { [self] result in
-            // The next look may find somebody.
+            // Ignore failures, because the next poll retries.
             guard case .success(let bounds) = result else { return }
             let hasGrown = state.withLock { state in
                 defer { state.ends[shard.shard] = bounds.last }

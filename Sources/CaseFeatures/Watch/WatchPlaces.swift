@@ -1,14 +1,16 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Counts a node's watches by person: a value that is told of those that begin and end.
+/// Counts a node's watches per caller, and decides which watch to evict at a limit.
 ///
-/// The newest watch is the one that somebody looks at, so the oldest one gives way. Customers give way first: they can't take
-/// what staff need, nor one customer what others have.
+/// The oldest watch is evicted, because users are most likely looking at the newest. Customers'
+/// watches are evicted first, so they cannot crowd out staff. The limit per caller keeps one
+/// customer from crowding out others.
 struct WatchPlaces {
-    /// Watches of one caller: more browsers than a person has, and as many shifts as a program watches for.
+    /// The maximum number of watches per caller, enough for a person's browsers or for a program
+    /// that watches for many shifts.
     static let callerMax = 64
-    /// Watches of a node: each holds a position in the feed of every shard.
+    /// The maximum number of watches per node. Each watch stores a position for every shard.
     static let nodeMax = 10_000
 
     private struct Place {
@@ -18,12 +20,13 @@ struct WatchPlaces {
 
     private var last: UInt64 = 0
     private var places: [UInt64: Place] = [:]
-    /// The oldest first.
+    /// Each caller's watch IDs, oldest first.
     private var callers: [PrincipalID: [UInt64]] = [:]
 
     var count: Int { places.count }
 
-    /// Takes a watch in. Returns its number, and that of the one that has to end for it: its own, if none of the others may.
+    /// Registers a watch. Returns its ID, and the ID of a watch to evict if a limit is exceeded.
+    /// The new watch itself is evicted if it may not displace any other.
     mutating func begin(
         _ caller: PrincipalID,
         isCustomer: Bool

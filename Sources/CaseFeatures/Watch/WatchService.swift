@@ -8,24 +8,25 @@ import ShardRuntime
 import SwiftProtobuf
 import Synchronization
 
-/// `casecluster.v1.Cases/Watch`: the shards' feeds as one stream, from a position, resumable.
+/// Implements `casecluster.v1.Cases/Watch`, which merges the shards' feeds into one resumable
+/// stream.
 ///
-/// A stream is driven by two things: a shard says that its feed grew, and the writer says that it drained.
-/// Rights are looked up anew for each batch, and twice a second, so that a token that was revoked or has expired ends
-/// its streams within a second.
+/// A stream advances when a shard's feed grows or when the writer has drained. Permissions are
+/// rechecked for each batch and twice a second, so the streams of a revoked or expired token end
+/// within a second.
 final class WatchService: ShardListener {
-    /// Feed items read at once from one shard.
+    /// The maximum number of feed items per read from one shard.
     static let batchMax = 256
-    /// Seconds between signs of life, which also move the token on.
+    /// The interval between heartbeats, which also carry the latest resume token.
     static let heartbeatSeconds: Int64 = 15
-    /// Milliseconds between two looks at whether the watchers may still watch.
+    /// The interval between checks that all watchers are still authorised.
     static let rightsMilliseconds: Int64 = 500
-    /// Milliseconds for which changes may be gathered: people notice more.
+    /// The maximum delay for batching changes. Users would notice a longer one.
     static let gatherMillisecondsMax: UInt32 = 1_000
 
     private let context: ServiceContext
     private let streams = Mutex<[UInt64: WatchStream]>([:])
-    /// Streams that serve a desk, with its owner.
+    /// The user of each stream that serves a desk, keyed by stream ID.
     private let desks = Mutex<[UInt64: PrincipalID]>([:])
     private let places = Mutex(WatchPlaces())
     private let isStopped = Mutex(false)
@@ -52,10 +53,10 @@ final class WatchService: ShardListener {
 
     var isWatching: Bool { count > 0 }
 
-    /// Streams that are open.
+    /// The number of open streams.
     var count: Int { streams.withLock { $0.count } }
 
-    /// The node stops: ends the streams, whose clients go on elsewhere from their last token.
+    /// Ends all streams at shutdown. Clients resume on another node from their last token.
     func stop() {
         isStopped.withLock { $0 = true }
         for stream in streams.withLock({ Array($0.values) }) { stream.stop() }
@@ -113,7 +114,7 @@ final class WatchService: ShardListener {
         places.withLock { $0.end(id) }
     }
 
-    /// For as long as somebody watches.
+    /// Rechecks the watchers' permissions periodically, for as long as any stream is open.
     private func scheduleLookAtRights() {
         let time = TimeAmount.milliseconds(Self.rightsMilliseconds)
         context.system.replica.eventLoop.scheduleTask(in: time) { [weak self] in
@@ -197,7 +198,7 @@ final class WatchService: ShardListener {
 }
 
 extension WireError {
-    /// A stream that gave way.
+    /// The stream was evicted in favour of a newer one.
     static let watchReplaced = WireError(
         code: Code.resourceExhausted,
         kind: .watchReplaced,
@@ -208,7 +209,7 @@ extension WireError {
             """
     )
 
-    /// The changes behind a position are no longer kept.
+    /// The changes after the resume token's position are no longer stored.
     static let feedTooOld = WireError(
         code: Code.outOfRange,
         kind: .feedTooOld,
@@ -218,10 +219,11 @@ extension WireError {
 }
 
 extension FeedPage {
-    /// What can be sent now.
+    /// Returns the items that can be sent now.
     ///
-    /// A position that this replica has not come to was given out by another one: the incarnation is the same, so
-    /// the history is, and this replica lags. It will come there, and says so; until then there is nothing to send.
+    /// A position ahead of this replica was issued by another replica. The incarnation matches, so
+    /// the history is the same and this replica is only lagging. The stream is notified when the
+    /// replica catches up.
     func deliverable() throws(WireError) -> [FeedItem] {
         switch self {
         case .items(let items): items

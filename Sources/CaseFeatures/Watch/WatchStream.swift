@@ -8,16 +8,17 @@ import RPC
 import ShardRuntime
 import Synchronization
 
-/// A watch's filter and manner.
+/// A watch's filter and options.
 struct WatchWish {
     let only: CaseID?
     let list: CaseQuery?
-    /// 0 for each change at once.
+    /// How long to batch changes. Zero sends each change immediately.
     let gatherMilliseconds: Int64
-    /// A person sits before it.
+    /// True if the stream serves an agent's or supervisor's desk.
     let isDesk: Bool
 
-    /// The event that an actor gets for a change. A case that leaves the list is gone, as one that leaves their sight.
+    /// Decides how `actor` sees a change. A case that leaves the watched list is reported as gone,
+    /// like a case that the actor may no longer see.
     func view(of item: FeedItem, for actor: Actor) -> FeedView {
         guard only == nil || item.caseID == only else { return .hidden }
         let view = item.view(for: actor)
@@ -26,32 +27,34 @@ struct WatchWish {
     }
 }
 
-/// One consumer.
+/// One client's watch stream.
 final class WatchStream: Sendable {
     private struct State {
         var position: FeedPosition
         var dirty: Set<Int>
-        /// The shard that is looked at next, so that a busy one does not starve the others.
+        /// The next shard to read. Shards take turns, so that a busy one does not starve the
+        /// others.
         var cursor = 0
         var isPumping = false
-        /// The writer says when there is room again.
+        /// True while waiting for the writer to drain.
         var isWaiting = false
-        /// A timer says when what was gathered is sent.
+        /// True while the batching timer is running.
         var isGathering = false
-        /// Changes were sent without their token.
+        /// True if events were sent without a resume token, so a token must follow.
         var owesToken = false
         var isOver = false
         var onEnd: (@Sendable () -> Void)?
 
-        /// Begins a pump if there is something to do and none runs.
+        /// Marks the send loop as running and returns true, if there is work and the loop is idle.
         mutating func mayPump() -> Bool {
-            // A writer that had no room may have cut a pump off before its last word, the token.
+            // Check `owesToken` too: backpressure may have stopped the last run before it sent the
+            // resume token.
             guard !isPumping, !isWaiting, !isOver, !dirty.isEmpty || owesToken else { return false }
             isPumping = true
             return true
         }
 
-        /// The next shard that has something new.
+        /// Removes and returns the next shard with new items.
         mutating func takeDirty() -> Int? {
             guard let shard = dirty.filter({ $0 >= cursor }).min() ?? dirty.min() else {
                 return nil
@@ -87,7 +90,7 @@ final class WatchStream: Sendable {
         )
     }
 
-    /// Says where the stream begins, catches up, and follows.
+    /// Sends the starting position, then the backlog, then new changes as they occur.
     func begin(onEnd: @escaping @Sendable () -> Void) {
         let isOver = state.withLock { state in
             if !state.isOver { state.onEnd = onEnd }
@@ -106,7 +109,7 @@ final class WatchStream: Sendable {
         }
     }
 
-    /// Ends the stream unless its caller may still watch, as far as this node can tell.
+    /// Ends the stream if this node can no longer authenticate the caller.
     func requireRights() {
         do throws(WireError) {
             _ = try context.authenticate(call.context)
@@ -115,10 +118,10 @@ final class WatchStream: Sendable {
         }
     }
 
-    /// Ends the stream after all events sent; the last token says where to go on.
+    /// Ends the stream after the events already sent. The client resumes from its last token.
     func stop() { finish(RPCStatus(WireError(.stopping))) }
 
-    /// Ends for a newer one.
+    /// Ends the stream because a newer watch has evicted it.
     func giveWay() { finish(RPCStatus(WireError.watchReplaced)) }
 
     func shardChanged(_ shard: ShardID) {
@@ -143,7 +146,7 @@ final class WatchStream: Sendable {
         call.writer.finish(status)
     }
 
-    /// The call is over: nothing is sent any more, and the service forgets the stream.
+    /// Stops sending and removes the stream from the service, once the call has ended.
     private func retire() {
         let onEnd = state.withLock { state in
             defer { state.onEnd = nil }
@@ -162,7 +165,8 @@ final class WatchStream: Sendable {
         }
     }
 
-    /// The position covers what was sent and nothing else, also while the pump is at work.
+    /// Sends a heartbeat with the resume token. The token covers only events already sent, even
+    /// while the send loop is running.
     private func heartbeat() {
         let token = state.withLock { $0.position }.token(context.seal)
         send(
@@ -173,7 +177,8 @@ final class WatchStream: Sendable {
         )
     }
 
-    /// One pump runs at a time, on a reader thread; after each full page it makes way for other reads.
+    /// Starts the send loop on a reader thread, unless it is already running. The loop yields to
+    /// other reads after each full page.
     private func pump() {
         guard state.withLock({ $0.mayPump() }) else { return }
         submit()
@@ -205,7 +210,7 @@ final class WatchStream: Sendable {
         waitForRoom()
     }
 
-    /// The next shard with something new; nil where all was sent, and the pump ends.
+    /// Returns the next shard with new items. If there is none, ends the send loop and returns nil.
     private func takeNext() -> (shard: Int, after: FeedPosition)? {
         var owesToken = false
         let next: (shard: Int, after: FeedPosition)? = state.withLock { state in
@@ -239,7 +244,7 @@ final class WatchStream: Sendable {
         }
     }
 
-    /// The rest of a shard's feed after a page.
+    /// Whether a shard's feed may have more items after a page.
     private enum Rest {
         case none, more
         /// The stream has ended.
@@ -269,7 +274,7 @@ final class WatchStream: Sendable {
         call.writer.onDrained { [weak self] in
             guard let self else { return }
             self.state.withLock { $0.isWaiting = false }
-            // Drained and not writable: the call is over.
+            // If the writer has drained but is still not writable, the call has ended.
             guard self.call.writer.isWritable else { return self.retire() }
             self.pump()
         }
@@ -292,7 +297,8 @@ final class WatchStream: Sendable {
                 if !gathers { event.resumeToken = position.token(context.seal) }
                 send(event)
             }
-            // Behind the event: a heartbeat between the two must not promise what was not sent.
+            // Advance the position only after sending, so that a concurrent heartbeat's token
+            // cannot skip the event.
             let isOver = state.withLock { state in
                 state.position = position
                 state.owesToken = state.owesToken || gathers && view != .hidden
@@ -307,7 +313,8 @@ final class WatchStream: Sendable {
 
     private func send(_ event: PBWatchEvent) {
         do {
-            // A consumer that is too slow is ended by the writer's own limit, with a typed status.
+            // If the client is too slow, the writer reaches its limit and ends the call with a
+            // specific status.
             if case .closed = call.writer.write(try event.serializedBytes()) { retire() }
         } catch {
             finish(RPCStatus(.internalError, "an event can't be encoded"))
@@ -316,7 +323,7 @@ final class WatchStream: Sendable {
 }
 
 extension PBWatchEvent {
-    /// The event that a caller gets for a change, without the token.
+    /// Builds the event that `actor` receives for a change, without the resume token.
     fileprivate init(_ item: FeedItem, _ view: FeedView, for actor: Actor) {
         self.init()
         caseID = item.caseID.description
@@ -337,7 +344,7 @@ extension PBWatchEvent {
         team = item.after.team.rawValue
     }
 
-    /// Whether the case calls this supervisor for help, and did before.
+    /// Sets whether the case needs this supervisor's help, both before and after the change.
     fileprivate mutating func noteHelp(
         _ item: FeedItem,
         for actor: Actor,
@@ -352,7 +359,8 @@ extension PBWatchEvent {
         if hasBefore { before.needsYourHelp = calls[1] }
     }
 
-    /// An empty one for a case that is new, or new to the caller.
+    /// Sets the case's previous status, owner, queue and team. They are empty if the case is new or
+    /// was not visible to the caller.
     private mutating func setPlaceBefore(_ item: FeedItem, for actor: Actor) {
         guard item.before != nil || item.version == 1 else { return }
         before = PBWatchPlace()

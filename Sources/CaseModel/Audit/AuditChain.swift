@@ -1,43 +1,49 @@
 import ClusterPrimitives
 
-/// What is wrong with a case's audit chain. Never repaired: report it, and compare replicas and backups.
+/// A defect in a case's audit chain. Defects are never repaired: report them, and compare replicas
+/// and backups.
 package enum AuditFault: Hashable, Sendable {
-    /// An entry is of another case.
+    /// An entry belongs to another case.
     case foreignEntry
-    /// The versions don't run 1, 2, 3, ...: an entry is missing, doubled or changed.
+    /// The versions are not 1, 2, 3, ...: an entry is missing, duplicated or modified.
     case wrongVersion(found: UInt64)
-    /// It was changed, as the hashes around it tell.
+    /// The neighbouring hashes show that the entry was modified.
     case brokenLink
-    /// Its status doesn't go on from where the entry before it ended.
+    /// The entry's starting status differs from the previous entry's final status.
     case brokenStatus
-    /// Its time is before the last one's.
+    /// The entry's timestamp is earlier than the previous entry's.
     case timeRunsBack
-    /// The contents are not those that were hashed.
+    /// The contents do not match their digest.
     case changedContent
-    /// The chain doesn't end in the case's head: entries are missing, or the last one was changed.
+    /// The chain's last hash differs from the case's `auditHead`: entries are missing, or the last
+    /// entry was modified.
     case wrongHead
 }
 
-/// What a check of a chain found.
+/// The result of verifying an audit chain.
 package enum AuditVerdict: Hashable, Sendable {
-    /// Every link holds; `checkedContents` of the entries still had their contents, and those match.
+    /// All links are valid. `checkedContents` is the number of entries whose contents were not
+    /// erased; all of those match.
     case intact(head: SHA256Digest, checkedContents: Int)
-    /// The first entry that doesn't hold.
+    /// The chain is invalid, starting at the entry with this version.
     case broken(version: UInt64, fault: AuditFault)
 }
 
 /// Checks chains of audit entries.
 package enum AuditChain {
-    /// Checks all entries of one case in order, and names the first that doesn't hold.
+    /// Verifies all audit entries of one case in order, and reports the first invalid entry.
     ///
-    /// Where an entry doesn't follow the one before it, either may have been changed: it is the later one if
-    /// that isn't what its own follower (or the head) recorded either, otherwise the earlier one.
+    /// If the link between two entries is broken, either could have been modified. The earlier
+    /// entry is blamed if the later entry's hash matches its successor (or `head`). Otherwise the
+    /// later entry is blamed.
     /// - Parameters:
-    ///   - heads: the whole chain from version 1, as the bytes that are stored.
-    ///   - head: the case's `auditHead`; without it a cut end or a change of the last entry goes unnoticed.
-    ///   - row: reads the rest of an entry's row; nil where it was erased.
-    /// - Returns: intact, with the last link; or the first entry that doesn't hold, and why.
-    /// - Throws: the error of `row`.
+    ///   - heads: the stored bytes of all entries, starting at version 1.
+    ///   - head: the case's `auditHead`. Without it, a truncated chain or a modified last entry is
+    ///     not detected.
+    ///   - row: reads the rest of an entry's row, or returns nil if it was erased.
+    /// - Returns: `.intact` with the last hash, or `.broken` with the first invalid entry and the
+    ///   reason.
+    /// - Throws: any error that `row` throws.
     package static func verify<Failure>(
         _ heads: [[UInt8]],
         head: SHA256Digest? = nil,
@@ -80,12 +86,13 @@ package enum AuditChain {
         return .intact(head: link, checkedContents: checked)
     }
 
-    /// Nil for damaged bytes, which the verdict reports.
+    /// Returns nil for corrupt bytes, which `verify` reports as a broken link.
     private static func decoded(_ head: [UInt8]) -> AuditEntry? {
         do { return try AuditEntry(decoding: head) } catch { return nil }
     }
 
-    /// Finds contradictions that a forger who recomputed the links may have missed.
+    /// Checks consecutive entries for contradictions. This can expose a forger who recomputed the
+    /// hashes.
     private static func fault(in entry: AuditEntry, after last: AuditEntry) -> AuditFault? {
         guard entry.caseID == last.caseID else { return .foreignEntry }
         guard entry.from == last.to else { return .brokenStatus }

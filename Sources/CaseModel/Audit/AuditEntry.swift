@@ -5,7 +5,8 @@ extension SaltedActor {
         self.init(salt: command.salt, id: command.actor.id, origin: command.actor.origin)
     }
 
-    /// The name for the audit entry: staff, programs and channels have their own, a customer a salted digest.
+    /// The actor's name in the audit entry. Customers appear as a salted digest; staff, programs
+    /// and channels use their ID.
     package func name(as role: Role) -> PrincipalID {
         guard role == .requester else { return id }
         var writer = ByteWriter(reserving: 64)
@@ -15,19 +16,19 @@ extension SaltedActor {
         return PrincipalID("customer:" + Hex.encode(digest))
     }
 
-    /// Bytes of a customer's digest: nobody finds two customers with the same.
+    /// The length of a customer's digest, long enough to rule out collisions in practice.
     private static let digestBytes = 16
 }
 
 extension AuditEntry {
-    /// The status before; nil for a creation.
+    /// The status before the change, or nil for the entry that created the case.
     package var from: CaseStatus? { version == 1 ? nil : before?.status ?? after.status }
-    /// The status after.
+    /// The status after the change.
     package var to: CaseStatus { after.status }
 }
 
 extension CaseOutline {
-    /// The outline for a head: without the requester.
+    /// Creates the outline for an audit entry. It omits the requester.
     init(_ record: borrowing CaseRecord) {
         self.init(
             status: record.status,

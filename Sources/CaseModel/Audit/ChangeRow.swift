@@ -1,29 +1,30 @@
 import ClusterPrimitives
 
-/// The one row that a command leaves for a case that it changed, as the bytes that are stored and hashed.
+/// The row that a command writes for each case that it changes, as the exact bytes that are stored
+/// and hashed.
 ///
-/// History, audit and feed are read from it by functions that decide nothing, so a changed rule leaves the past as it was. An
-/// erasure empties every part but the head.
+/// History, audit and feed are decoded from it without business logic, so changing a rule does not
+/// change past records. Erasing a case clears every part except `head`.
 package struct ChangeRow: Hashable, Sendable {
-    /// An `AuditEntry`.
+    /// The encoded `AuditEntry`.
     package var head: [UInt8] = []
-    /// `CustomerNames`.
+    /// The encoded `CustomerNames`.
     package var names: [UInt8] = []
-    /// A `SaltedActor`.
+    /// The encoded `SaltedActor`.
     package var salt: [UInt8] = []
-    /// `ChangeContents` that the customer may read.
+    /// The encoded `ChangeContents` that the customer may read.
     package var publicContents: [UInt8] = []
-    /// `ChangeContents` for staff; no customer's query selects them.
+    /// The encoded `ChangeContents` for staff only. Customer queries never select it.
     package var staffContents: [UInt8] = []
 
     package init() {}
 
-    /// The salted digest of one of the contents; nil for empty ones.
+    /// Returns the salted digest of `contents`, or nil if `contents` is empty.
     func digest(of contents: [UInt8]) -> SHA256Digest? {
         contents.isEmpty ? nil : SHA256Digest(hashing: salt + contents)
     }
 
-    /// True if the other parts are those that the head was made from.
+    /// Whether the row's other parts match the digests and the actor recorded in `head`.
     func fits(_ head: AuditEntry) -> Bool {
         guard head.publicDigest == digest(of: publicContents),
             head.staffDigest == digest(of: staffContents)
@@ -39,13 +40,14 @@ package struct ChangeRow: Hashable, Sendable {
     }
 }
 
-/// A raw message. It may have megabytes and is seldom read, so it is stored apart from the row that names it.
+/// A raw message. It can be several megabytes and is rarely read, so it is stored separately from
+/// the row that refers to it.
 package struct RawMessage: Hashable, Sendable {
     package let digest: SHA256Digest
     package let bytes: [UInt8]
 }
 
-/// A command's events, sorted by audience.
+/// A command's events, split into those for the customer and those for staff.
 struct SortedEvents {
     private(set) var forCustomer = ChangeContents()
     private(set) var forStaff = ChangeContents()

@@ -2,33 +2,34 @@
 
 import ClusterPrimitives
 
-/// Where a case stands.
+/// The lifecycle status of a case.
 package enum CaseStatus: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
 
-    /// Waits in a queue for an owner.
+    /// The case waits in a queue for an owner.
     case new = 1
-    /// Handed up to a human who has not yet taken it; no owner.
+    /// The case was escalated and has no owner until a human takes it.
     case escalated = 2
-    /// Has an owner who has not started.
+    /// The case has an owner who has not started work yet.
     case assigned = 3
-    /// Its owner works on it.
+    /// The owner is working on the case.
     case open = 4
     /// On hold for internal input.
     case parked = 5
     /// Waits for the customer or an external party.
     case pending = 6
-    /// Solution sent; waits for the customer until due_at.
+    /// A solution was sent. The case waits for the customer until due_at.
     case resolved = 7
     /// Finished.
     case closed = 8
     /// Moved to the archive in the night after closing.
     case archived = 9
-    /// In the bin until due_at, for supervisors alone; then its content is erased, and the audit chain stays.
+    /// The case is in the bin, visible only to supervisors. At due_at its content is erased, but the
+    /// audit chain is kept.
     case deleted = 10
 }
 
-/// In which capacity somebody acts.
+/// The role in which a principal acts.
 package enum Role: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
 
@@ -40,31 +41,31 @@ package enum Role: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case supervisor = 3
     /// Reads everything in its teams, changes nothing.
     case reviewer = 4
-    /// A program that handles incoming cases; never has the final say.
+    /// A program that handles incoming cases. It never makes the final decision.
     case aiAgent = 5
     /// Manages the cluster and its directory; no rights on cases.
     case admin = 6
-    /// The coordinator; never given to a token.
+    /// The coordinator's role. No token ever has it.
     case system = 7
-    /// A channel that takes contacts in.
+    /// A channel that submits incoming contacts.
     case intake = 8
 }
 
-/// How urgent.
+/// The urgency of a case.
 package enum Priority: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
 
-    /// Can wait.
+    /// Served after normal cases.
     case low = 1
     /// The default.
     case normal = 2
-    /// Before normal.
+    /// Served before normal cases.
     case high = 3
-    /// Before all.
+    /// Served before all other cases.
     case urgent = 4
 }
 
-/// The way a contact came in.
+/// The channel through which a contact arrived.
 package enum Channel: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
 
@@ -74,33 +75,36 @@ package enum Channel: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case chat = 2
     /// Telephone.
     case call = 3
-    /// A program through this protocol, or a form in front of it.
+    /// A program or web form that uses this protocol.
     case api = 4
 }
 
-/// How a case points at another.
+/// The relation between two linked cases.
 package enum LinkKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
 
     /// This case continues the other, which had ended.
     case followUpOf = 1
-    /// Something to do with each other.
+    /// The two cases are related.
     case relatedTo = 2
     /// The other case continues this one.
     case followedUpBy = 3
 }
 
-/// The part that a sender other than the customer plays in one case. None of them gives access to anything.
+/// The role that a sender other than the customer has in one case. No such role grants any access.
 package enum SenderKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
 
-    /// Unmarked: their mails move the case only if they answer one of ours.
+    /// An unclassified sender. Their mails change the case's status only if they reply to one of our
+    /// mails.
     case other = 1
-    /// The customer at another address: their mails move the case, and follow it up under the customer's name.
+    /// The customer, writing from another address. Their mails change the case's status, and create
+    /// follow-up cases in the customer's name.
     case customer = 2
-    /// A person who belongs to the matter: their mails move the case, and they get answers in copy.
+    /// A person involved in the case. Their mails change the case's status, and they are copied on
+    /// replies.
     case participant = 3
-    /// A machine: its mails are kept as notes and move nothing.
+    /// An automated sender. Its mails are stored as notes and never change the status.
     case machine = 4
 }
 
@@ -108,11 +112,11 @@ package enum SenderKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
 package enum HelpReason: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
 
-    /// The customer was promised an answer by now.
+    /// The deadline for a reply has passed.
     case answerLate = 1
-    /// They were promised a solution by now.
+    /// The deadline for a solution has passed.
     case solutionLate = 2
-    /// It is urgent.
+    /// The case is urgent.
     case urgent = 3
 }
 
@@ -152,11 +156,11 @@ package struct NamedValue: Hashable, Sendable, ProtoMessage {
 package struct Requester: Hashable, Sendable, ProtoMessage {
     /// A directory entry's name, or mailto:…, tel:…, visitor:…
     package var principal: PrincipalID
-    /// As the person calls themselves; may be empty.
+    /// The name that the customer gave. May be empty.
     package var name: String
-    /// Where to answer by mail; may be empty.
+    /// The mail address for replies. May be empty.
     package var address: String
-    /// E.164; may be empty.
+    /// The phone number in E.164 format. May be empty.
     package var phone: String
 
     package init(
@@ -194,13 +198,13 @@ package struct Requester: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// By whom, why and to whom a case was handed up. Shown to staff only.
+/// The author, reason and target of an escalation. Shown to staff only.
 package struct Escalation: Hashable, Sendable, ProtoMessage {
-    /// The principal who handed the case up.
+    /// The principal who escalated the case.
     package var by: PrincipalID
-    /// Why.
+    /// The reason for the escalation.
     package var reason: String
-    /// To whom.
+    /// The target of the escalation.
     package var target: EscalationTarget
 
     package init(
@@ -233,7 +237,7 @@ package struct Escalation: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// To whom a case is handed up.
+/// The target of an escalation.
 package enum EscalationTarget: Hashable, Sendable, ProtoMessage {
     /// Any human of this queue's team.
     case queue(QueueID)
@@ -276,11 +280,11 @@ package enum EscalationTarget: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The requester's word after the end.
+/// The requester's feedback after the case has ended.
 package struct Survey: Hashable, Sendable, ProtoMessage {
-    /// 1 to 5.
+    /// The rating, from 1 to 5.
     package var rating: UInt8
-    /// May be empty.
+    /// An optional comment.
     package var text: String
 
     package init(
@@ -308,11 +312,11 @@ package struct Survey: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A mail address that staff have marked on a case.
+/// A mail address that staff have classified on a case.
 package struct Sender: Hashable, Sendable, ProtoMessage {
-    /// The bare address.
+    /// The address, without a display name.
     package var address: String
-    /// Its part.
+    /// The sender's role in the case.
     package var kind: SenderKind
 
     package init(
@@ -340,7 +344,8 @@ package struct Sender: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A reviewer's judgement of a conversation. Customers never see it, and nobody's work depends on it.
+/// A reviewer's assessment of a conversation. Customers never see it, and it does not affect the
+/// workflow.
 package struct Review: Hashable, Sendable, ProtoMessage {
     /// 1 (poor) to 5 (excellent).
     package var mark: UInt32
@@ -376,164 +381,183 @@ package struct Review: Hashable, Sendable, ProtoMessage {
 package enum ServiceGoal: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
 
-    /// The next word of staff.
+    /// The next staff reply.
     case answer = 1
-    /// The end of their trouble.
+    /// A solution to the customer's problem.
     case solution = 2
 }
 
-/// A promise that a queue can make to its customers.
+/// A kind of service-level target that a queue can promise its customers.
 package enum ServicePromise: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
 
-    /// The first word of staff.
+    /// The first staff reply.
     case firstAnswer = 1
-    /// Each later one, from the customer's word on.
+    /// Each later reply, measured from the customer's message.
     case nextAnswer = 2
     /// A solution. The time in which a case is parked or pending does not count.
     case solution = 3
 }
 
-/// One case as the state machine holds it. Messages and notes are entries of its history, not in here.
+/// A case as the state machine stores it. Messages and notes are stored separately, as history
+/// entries.
 ///
-/// Invariants: an owner where `status.hasOwner`, none in new and escalated (after the end the last one stays named, for
-/// the figures); `dueAt` exactly while resolved or waiting for the customer with nothing undelivered (close, no answer),
-/// parked (resume, no answer), or ringing at its owner (decline); `version` counts accepted commands. In the bin
-/// everything stays as it was.
+/// Invariants:
+/// - The case has an owner if `status.hasOwner`, and none while it is new or escalated. An ended
+///   case keeps its last owner for the statistics.
+/// - `dueAt` is set exactly while the case is resolved or waits for the customer with no undelivered
+///   mail (timers: close, no answer), is parked (resume, no answer), or is ringing at its owner
+///   (decline).
+/// - `version` counts accepted commands.
+/// - Moving the case to the bin preserves its state.
 package struct CaseRecord: Hashable, Sendable, ProtoMessage {
-    /// Its name; says its shard.
+    /// The case ID, which also identifies the shard.
     package var id: CaseID
-    /// One more with every accepted command; the creation is 1.
+    /// Starts at 1 and increases by one with every accepted command.
     package var version: UInt64
-    /// The version after the last change that somebody may have to know of: all but deliveries.
+    /// The version after the last change that matters to a caller's version check. Mail deliveries do
+    /// not count.
     package var changeVersion: UInt64
     package var status: CaseStatus
     package var title: String
     package var requester: Requester
-    /// How the first contact came in.
+    /// The channel of the first contact.
     package var channel: Channel
-    /// The address, number, widget and the like of the first contact.
+    /// Details of the first contact, such as the address, phone number or chat widget.
     package var channelInfo: [NamedValue]
-    /// When it was made.
+    /// The creation time.
     package var createdAt: Timestamp
-    /// When it last changed.
+    /// The time of the last change.
     package var updatedAt: Timestamp
-    /// Responsible, or last responsible where the case has ended; nil in new and escalated.
+    /// The current owner, or the last owner if the case has ended. Nil while the case is new or
+    /// escalated.
     package var owner: PrincipalID?
-    /// The owner's role when it became owner: a human's or an AI agent's.
+    /// The owner's role at the time of assignment. It distinguishes humans from AI agents.
     package var ownerRole: Role?
-    /// Grows with every change of owner, also to none.
+    /// Increases whenever the owner changes or is removed.
     package var ownershipVersion: UInt64
-    /// Where it waits, or waited.
+    /// The queue that the case belongs to.
     package var queue: QueueID
-    /// The queue's team; decides which agents see it.
+    /// The queue's team, which determines the agents who can see the case.
     package var team: TeamID
     package var priority: Priority
     /// Sorted by Unicode scalars, no duplicates.
     package var tags: [String]
     /// Sorted by name, no duplicates.
     package var fields: [NamedValue]
-    /// In the order made.
+    /// Links to other cases, in creation order.
     package var links: [CaseLink]
-    /// Set while escalated, and while assigned from escalated (a decline goes back there).
+    /// Set while the case is escalated. It stays set while the case is then assigned, because a
+    /// decline makes it escalated again.
     package var escalation: Escalation?
-    /// While assigned: the status it was assigned from, where a decline brings it back to.
+    /// The status before the assignment, which a decline restores. Set only while the case is
+    /// assigned.
     package var assignedFrom: CaseStatus?
-    /// The agent who declined last, and is not offered the case next.
+    /// The last agent who declined the case. The next offer skips this agent.
     package var declinedBy: PrincipalID?
-    /// Since when it waits in its queue: its place. Kept by a decline.
+    /// The time at which the case entered its queue, which determines its position. A decline does not
+    /// reset it.
     package var queuedAt: Timestamp
-    /// The role of an owner who was not there, from whom it came back: it goes first in its queue, and after an AI agent
-    /// it is for people. Until somebody starts on it.
+    /// The role of the absent owner from whom the case returned to its queue. Such a case is served
+    /// first, and only by humans if the owner was an AI agent. Cleared when an agent starts work on
+    /// the case.
     package var returnedFrom: Role?
-    /// Since when it is before its owner again by itself, as after parking; nil once they have done something about it.
+    /// The time at which the case automatically returned to its owner, for example after parking. Nil
+    /// once the owner has acted on it.
     package var backSince: Timestamp?
-    /// Why it is parked.
+    /// The reason for parking the case.
     package var parkedReason: String?
     /// Set while the case is pending.
     package var pendingReason: PendingReason?
-    /// The instant of the resolve that still stands.
+    /// The time at which the current solution was proposed.
     package var resolvedAt: Timestamp?
-    /// How long that resolve waits for the customer, from the last word that reached them.
+    /// How long the resolved case waits for the customer, counted from the last message delivered to
+    /// them.
     package var reopenWindow: TimeSpan?
-    /// When a public word of staff last reached the customer.
+    /// The time at which a public staff message last reached the customer.
     package var lastWordAt: Timestamp?
-    /// Answers of staff that are on their way by mail.
+    /// The number of staff replies whose mail has not been delivered yet.
     package var undelivered: UInt32
-    /// The last entry before the solution that stands: what was written later starts the wait for the customer anew when
-    /// it arrives. 0 without one.
+    /// The number of the last entry before the current solution, or 0 without a solution. Delivery of
+    /// any later entry restarts the wait for the customer.
     package var solutionAfter: UInt64
-    /// The solution that stood until the customer wrote; nil once staff have answered that.
+    /// The solution that the customer has replied to. Nil once staff have answered that reply.
     package var answeredSolution: AnsweredSolution?
-    /// The customer's last word was that the solution does not help.
+    /// True if the customer's last message rejected the solution.
     package var isRejected: Bool
-    /// After a thank-you a resolved case stays so until then at least.
+    /// The earliest time at which a resolved case may close after the customer's thank-you.
     package var closesNotBefore: Timestamp?
     /// The last public message. Staff only.
     package var lastMessage: LastMessage?
-    /// The wait that may never end; nil in every other status than pending, and parked without a time.
+    /// Tracks an open-ended wait. Set only while the case is pending, or parked without an end time.
     package var silence: Silence?
-    /// The mail server called the last mail in the customer's name forged: nothing is sent there by itself.
+    /// True if the mail server flagged the last mail from the customer's address as forged. No
+    /// automatic mail is then sent to that address.
     package var isForged: Bool
-    /// It came back since no answer came, and nobody has said anything since.
+    /// True if the case became active again because no answer arrived, and there has been no message
+    /// since.
     package var isUnanswered: Bool
-    /// When the coordinator has something to do here.
+    /// The time at which the coordinator must next act on the case.
     package var dueAt: Timestamp?
-    /// When it closed.
+    /// The time at which the case was closed.
     package var closedAt: Timestamp?
-    /// When it was archived.
+    /// The time at which the case was archived.
     package var archivedAt: Timestamp?
-    /// How often it came back from resolved.
+    /// The number of times that the case was reopened after being resolved.
     package var reopenCount: UInt32
-    /// The customer wrote again before anybody had answered.
+    /// True if the customer wrote again before receiving a reply.
     package var hasAskedTwice: Bool
-    /// Texts of people of staff to the customer.
+    /// The number of messages that human staff have sent to the customer.
     package var answers: UInt32
     /// Staff have spoken with the customer, in a call or chat.
     package var hasSpoken: Bool
-    /// The first human who worked on it as its owner.
+    /// The first human owner who worked on the case.
     package var firstWorker: PrincipalID?
-    /// Others did so after them, or it was transferred.
+    /// True if the case was transferred, or another human owner worked on it after the first one.
     package var wasHandedOn: Bool
     /// When staff first wrote to the requester.
     package var firstResponseAt: Timestamp?
-    /// Entries of the history so far.
+    /// The number of history entries.
     package var entryCount: UInt64
-    /// The last link of the audit chain.
+    /// The hash of the last entry in the audit chain.
     package var auditHead: SHA256Digest
-    /// The requester's word after the end.
+    /// The requester's feedback after the case ended.
     package var survey: Survey?
-    /// While new: queues of other teams that the first contact was sent to as well. Their agents may read it, and take it
-    /// into their own.
+    /// Other teams' queues that the first contact was also sent to. While the case is new, their
+    /// agents may read it and take it into their own queue.
     package var alsoFor: [QueueFacts]
-    /// Since when its owner has it.
+    /// The time at which the current owner got the case.
     package var ownedSince: Timestamp?
-    /// Since when the customer waits for a word of staff; nil while it is theirs to say something.
+    /// The time at which the customer began waiting for a staff reply. Nil while it is the customer's
+    /// turn.
     package var waitsSince: Timestamp?
-    /// Since when it is neither parked, pending nor solved; nil while it is one of them.
+    /// The start of the current period of work. Nil while the case is parked, pending or resolved.
     package var workedOnSince: Timestamp?
-    /// How long that was before, in opening time of its queues.
+    /// The total length of earlier periods of work. Only the opening hours of the case's queues count.
     package var workTime: TimeSpan
-    /// The answer that was promised.
+    /// The service-level clock for the next reply.
     package var answerClock: ServiceClock?
-    /// The solution that was promised.
+    /// The service-level clock for the solution.
     package var solutionClock: ServiceClock?
-    /// The entry with what an AI agent suggests to answer, until the next suggestion or an answer; 0 for none.
+    /// The number of the entry that holds an AI agent's draft reply, or 0. The next draft replaces it,
+    /// and a reply clears it.
     package var draftEntry: UInt64
-    /// While it is in the bin. A deleted case without it was erased.
+    /// Set while the case is in the bin. A deleted case without this field has been erased.
     package var deletion: Deletion?
-    /// Its requester took it off their page.
+    /// True if the requester withdrew the case, which hides it from their page.
     package var isWithdrawn: Bool
-    /// Mail addresses that get answers in copy: those that the customer's last mail went to as well, as staff have changed
-    /// them since.
+    /// The CC addresses for replies: the other recipients of the customer's last mail, with any later
+    /// changes by staff.
     package var copies: [String]
-    /// Its customer wrote something beside "It works", which closed it, and nobody of staff has read that.
+    /// True if the customer added a comment when closing the case with "It works", and staff have not
+    /// read it yet.
     package var isUnread: Bool
-    /// Calls for help whose reason still holds.
+    /// The calls for a supervisor's help whose reason still applies.
     package var helpCalls: [HelpCall]
-    /// While nobody has begun on it where somebody moved it: how to take that back.
+    /// The state needed to undo a move to another queue. Kept until an agent starts work on the case
+    /// there.
     package var moved: QueueMove?
-    /// The senders that staff have marked, each address once.
+    /// The senders that staff have classified, one entry per address.
     package var senders: [Sender]
     /// The latest review.
     package var review: Review?
@@ -930,11 +954,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A pointer to another case.
+/// A link to another case.
 package struct CaseLink: Hashable, Sendable, ProtoMessage {
     package var kind: LinkKind
     package var other: CaseID
-    /// The entry that was split off as the other case; else 0.
+    /// The number of the entry that was split off to create the other case, or 0.
     package var entry: UInt64
 
     package init(
@@ -966,7 +990,7 @@ package struct CaseLink: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A queue as the directory had it when the command was checked.
+/// A queue's directory data at the time the command was validated.
 package struct QueueFacts: Hashable, Sendable, ProtoMessage {
     package var id: QueueID
     package var team: TeamID
@@ -992,9 +1016,9 @@ package struct QueueFacts: Hashable, Sendable, ProtoMessage {
 
 /// The party that a pending case waits for.
 package enum PendingReason: Hashable, Sendable, ProtoMessage {
-    /// The requester's answer.
+    /// The case waits for the requester's reply.
     case requester
-    /// An external party: who (an address where known), and why.
+    /// The case waits for an external party. Holds the party (an address, if known) and the reason.
     case external(party: String, reason: String)
 
     /// The number of the member that is set.
@@ -1043,9 +1067,9 @@ package enum PendingReason: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// How a case came into the bin.
+/// Records the move of a case to the bin.
 package struct Deletion: Hashable, Sendable, ProtoMessage {
-    /// The status that a restore brings it back to.
+    /// The status that the case gets back when it is restored.
     package var from: CaseStatus
     package var at: Timestamp
 
@@ -1068,14 +1092,14 @@ package struct Deletion: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The last public word on a case, for lists: who waits for whom is seen at a glance.
+/// The last public message of a case. Lists display it to show whose turn it is.
 package struct LastMessage: Hashable, Sendable, ProtoMessage {
-    /// Its first words, in one line.
+    /// The start of the message, as one line.
     package var text: String
-    /// The speaker; of somebody else's mail the bare address, of staff in a chat their name there. Empty for what staff
-    /// have written down of the customer's words.
+    /// The author: a principal, the bare address for a third party's mail, or the chat name for staff
+    /// in a chat. Empty if staff wrote down the customer's words.
     package var from: PrincipalID
-    /// It counts as the customer's, and is not staff's.
+    /// True if the message counts as coming from the customer rather than from staff.
     package var isCustomers: Bool
     package var at: Timestamp
 
@@ -1114,13 +1138,14 @@ package struct LastMessage: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A solution that the customer has answered, while staff have said nothing since: it may have been thanks.
+/// A solution that the customer has replied to. It is kept until staff respond, because the reply
+/// may be just a thank-you.
 package struct AnsweredSolution: Hashable, Sendable, ProtoMessage {
-    /// When it was proposed.
+    /// The time at which the solution was proposed.
     package var at: Timestamp
-    /// How long it waits for the customer.
+    /// How long the resolved case waits for the customer.
     package var reopenWindow: TimeSpan
-    /// The last entry before it.
+    /// The number of the last entry before the solution.
     package var after: UInt64
 
     package init(
@@ -1146,17 +1171,19 @@ package struct AnsweredSolution: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A wait that may never end: for an answer, or after parking without a time.
+/// An open-ended wait: the case waits for a reply, or is parked without an end time.
 package struct Silence: Hashable, Sendable, ProtoMessage {
-    /// Since when.
+    /// The start of the wait.
     package var since: Timestamp
-    /// If the customer doesn't answer it is solved, and waits so long for them then; nil where it comes back to work.
+    /// If set, the case is resolved with this reopen window when the customer does not reply. If nil,
+    /// the case becomes active again instead.
     package var solvedFor: TimeSpan?
     /// The customer has been reminded.
     package var isReminded: Bool
-    /// When that is due.
+    /// The time at which the reminder is due.
     package var remindAt: Timestamp?
-    /// The domain of the Message-ID that the last word to the customer left under; empty where it went by no mail.
+    /// The Message-ID domain of the last message to the customer. Empty if that message was not sent
+    /// by mail.
     package var mailDomain: String
 
     package init(
@@ -1199,12 +1226,13 @@ package struct Silence: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A rule's call for help. Nobody loses the case by it: supervisors hear of it, and it comes first among its priority.
+/// A call for help, raised by a rule. Supervisors are notified, and the case is served first within
+/// its priority. The owner keeps the case.
 package struct HelpCall: Hashable, Sendable, ProtoMessage {
     package var reason: HelpReason
     package var since: Timestamp
-    /// A supervisor has said so, or an urgent case has its answer. It stays here for as long as the reason does: a case
-    /// calls once for each.
+    /// True once a supervisor has ended the call, or an urgent case has been answered. The call stays
+    /// stored while its reason applies, so that each reason raises only one call.
     package var isOver: Bool
 
     package init(
@@ -1230,8 +1258,9 @@ package struct HelpCall: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// How a case stood before somebody moved it to another queue. Until somebody has begun on it there, and for
-/// `CaseLimits.takeBackTime`, whoever moved it sees it and can take it back, as it was.
+/// The state of a case before it was moved to another queue. The agent who moved the case can still
+/// see it and undo the move for `CaseLimits.takeBackTime`, unless work on it has started in the new
+/// queue.
 package struct QueueMove: Hashable, Sendable, ProtoMessage {
     package var by: PrincipalID
     package var at: Timestamp
@@ -1239,7 +1268,7 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage {
     package var owner: PrincipalID?
     package var ownerRole: Role?
     package var queue: QueueFacts
-    /// Its place there.
+    /// The time that determined the case's position in the old queue.
     package var queuedAt: Timestamp
     package var returnedFrom: Role?
     package var alsoFor: [QueueFacts]
@@ -1249,7 +1278,7 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage {
     package var pendingReason: PendingReason?
     package var silence: Silence?
     package var dueAt: Timestamp?
-    /// Had been transferred before.
+    /// True if the case had already been transferred before this move.
     package var wasHandedOn: Bool
 
     package init(
@@ -1347,23 +1376,23 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A promise that runs, or stands while nobody can keep it.
+/// Tracks a service-level deadline. The clock is paused while staff cannot act on the case.
 package struct ServiceClock: Hashable, Sendable, ProtoMessage {
-    /// The mark that the clock has put on its case.
+    /// The warning level that the clock has recorded on its case.
     package enum Stage: UInt8, CaseIterable, Sendable, ProtoWrapper {
         package typealias RawValue = UInt8
 
-        /// Nothing yet.
+        /// No warning has been recorded yet.
         case running = 1
-        /// Four fifths of the time are over.
+        /// 80% of the allowed time has elapsed.
         case near = 2
-        /// All of it.
+        /// The deadline has passed.
         case late = 3
     }
 
-    /// When four fifths of the time are over.
+    /// The time at which 80% of the allowed time has elapsed.
     package var nearAt: Timestamp
-    /// When all of it is; `.distantFuture` while the clock stands.
+    /// The deadline, or `.distantFuture` while the clock is paused.
     package var dueAt: Timestamp
     package var stage: ServiceClock.Stage
 
@@ -1390,12 +1419,13 @@ package struct ServiceClock: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A promise with its time.
+/// A service-level target and its time limit.
 package struct ServiceLevel: Hashable, Sendable, ProtoMessage {
     package var promise: ServicePromise
-    /// For cases of this priority; nil for those whose priority has no level of its own.
+    /// The priority that this level applies to. Nil applies to all priorities without a level of their
+    /// own.
     package var priority: Priority?
-    /// How soon, in opening time of the queue.
+    /// The time limit. Only the queue's opening hours count.
     package var within: TimeSpan
 
     package init(
@@ -1421,17 +1451,18 @@ package struct ServiceLevel: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A queue's promises and opening hours.
+/// A queue's service levels and opening hours.
 package struct QueueService: Hashable, Sendable, ProtoMessage {
-    /// One a promise and priority at most.
+    /// At most one level for each combination of promise and priority.
     package var levels: [ServiceLevel]
-    /// Only these hours count towards a promise.
+    /// Only these hours count towards a service-level deadline.
     package var hours: OpeningHours
-    /// A case whose time is over calls for help.
+    /// If true, a case that misses a deadline calls for a supervisor's help.
     package var callsForHelp: Bool
-    /// Its way with customers who don't answer.
+    /// The rule for customers who do not reply.
     package var silence: SilenceRule
-    /// The queue's team, in a shard's copy: its cases follow it to another one. Nil elsewhere.
+    /// The queue's team, set only in a shard's copy. When the team changes, the queue's cases move to
+    /// the new team.
     package var team: TeamID?
 
     package init(
@@ -1465,18 +1496,20 @@ package struct QueueService: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A queue's way with customers who don't answer its questions.
+/// A queue's rule for customers who do not reply to a question.
 package struct SilenceRule: Hashable, Sendable, ProtoMessage {
-    /// How long after the question the customer is reminded, once; nil for never. Whole days are days on which the queue's
-    /// people work, the rest is time in which it is open.
+    /// The delay between the question and the single reminder, or nil for no reminder. Whole days
+    /// count as the queue's working days, and the remainder counts in opening hours.
     package var remindsAfter: TimeSpan?
-    /// The reminder's text; empty for the usual words.
+    /// The text of the reminder. Empty selects the default text.
     package var reminder: String
-    /// How long, counted in the same way, until the case is back before its owner, or solved.
+    /// The delay until the case returns to its owner or is resolved. It is counted like the reminder's
+    /// delay.
     package var endsAfter: TimeSpan
-    /// It is solved then.
+    /// If true, the case is resolved when the wait ends.
     package var solves: Bool
-    /// The customer's notice in that case; empty for the usual words.
+    /// The notice sent to the customer when the case is resolved for lack of a reply. Empty selects
+    /// the default text.
     package var farewell: String
 
     package init(
@@ -1519,14 +1552,14 @@ package struct SilenceRule: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// When people work, with their zone's clocks by value: all replicas of a shard compute the same, whatever their
-/// machines think of time zones.
+/// Working hours. They include the time zone's UTC offsets, so that all replicas of a shard compute
+/// the same times regardless of their local time zone data.
 package struct OpeningHours: Hashable, Sendable, ProtoMessage {
-    /// A stretch of a day, in minutes since local midnight.
+    /// An interval within a day, in minutes since local midnight.
     package struct Opening: Hashable, Sendable, ProtoMessage {
-        /// Its first minute.
+        /// The start minute, inclusive.
         package var from: UInt16
-        /// The first minute after it, up to 1,440.
+        /// The end minute, exclusive. At most 1,440.
         package var to: UInt16
 
         package init(
@@ -1550,7 +1583,7 @@ package struct OpeningHours: Hashable, Sendable, ProtoMessage {
 
     /// One day of the week.
     package struct Day: Hashable, Sendable, ProtoMessage {
-        /// Ascending.
+        /// The day's opening intervals, in ascending order.
         package var openings: [OpeningHours.Opening]
 
         package init(
@@ -1568,11 +1601,11 @@ package struct OpeningHours: Hashable, Sendable, ProtoMessage {
         }
     }
 
-    /// How local clocks go from an instant on.
+    /// A UTC offset and the time at which it takes effect.
     package struct Offset: Hashable, Sendable, ProtoMessage {
-        /// From then on.
+        /// The time at which the offset takes effect.
         package var from: Timestamp
-        /// How far they are ahead of UTC.
+        /// How far local time is ahead of UTC.
         package var ahead: TimeSpan
 
         package init(
@@ -1594,15 +1627,16 @@ package struct OpeningHours: Hashable, Sendable, ProtoMessage {
         }
     }
 
-    /// As somebody wrote them: `mon-fri 08:00-17:00`.
+    /// The hours as the user entered them, for example `mon-fri 08:00-17:00`.
     package var text: String
-    /// The zone's name.
+    /// The name of the time zone.
     package var zone: String
-    /// Monday first, each day's stretches ascending; empty for always, holidays and all.
+    /// The weekdays, starting with Monday, each with ascending intervals. Empty means always open,
+    /// even on holidays.
     package var week: [OpeningHours.Day]
-    /// Days on which nobody works, counted from 1970-01-01. Ascending.
+    /// Non-working days, as days since 1970-01-01, in ascending order.
     package var holidays: [Int64]
-    /// Ascending; the first one holds before it too.
+    /// The UTC offsets in chronological order. The first offset also applies to all earlier times.
     package var offsets: [OpeningHours.Offset]
 
     package init(

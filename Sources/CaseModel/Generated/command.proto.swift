@@ -4,7 +4,7 @@ import ClusterPrimitives
 
 /// A file that came with a message. Its bytes are in the raw message.
 package struct Attachment: Hashable, Sendable, ProtoMessage {
-    /// As named by the sender.
+    /// The file name given by the sender.
     package var fileName: String
     /// A media type.
     package var mediaType: String
@@ -48,7 +48,7 @@ package struct Attachment: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The actions' names, as the table, the audit and the protocol spell them.
+/// The action names used by the transition table, the audit chain and the protocol.
 package enum ActionName: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
 
@@ -117,28 +117,29 @@ package enum ActionName: UInt8, CaseIterable, Sendable, ProtoWrapper {
 /// A command on one case, as it is proposed and replicated.
 package struct CaseCommand: Hashable, Sendable, ProtoMessage {
     package var actor: Actor
-    /// The case; nil for a create.
+    /// The target case. Nil if the command creates a case.
     package var target: CaseID?
     package var action: CaseAction
-    /// The version it was decided on; another one is refused.
+    /// The case version that the caller last read. The command is refused if that version is stale.
     package var expectedVersion: UInt64?
-    /// 16 random bytes that the contents' hashes are salted with.
+    /// 16 random bytes that salt the content hashes.
     package var salt: [UInt8]
-    /// The reopen window in force (used by a resolve).
+    /// The current reopen window. Used when the command resolves the case.
     package var reopenWindow: TimeSpan
-    /// How long keys are remembered, and the feed kept, from here on; nil where the command leaves it.
+    /// The new retention periods for idempotency keys and the feed. Nil leaves them unchanged.
     package var retention: Retention?
     /// Queues in which an owner's public comment makes the case pending. Sorted.
     package var queuesWhereCommentPends: [QueueID]
-    /// The queue that an escalation names, if that is not the case's own.
+    /// The target queue of an escalation, if it differs from the case's queue.
     package var escalationQueue: QueueFacts?
-    /// Public texts leave by mail; nil where the cluster sends none.
+    /// The data needed to send public messages by mail. Nil if the cluster sends no mail.
     package var mail: MailFacts?
-    /// Of a command that gives somebody a case.
+    /// Set if the command gives the case an owner.
     package var assignment: AssignmentFacts?
-    /// Of a public text that leaves by mail.
+    /// Changes to the CC list, for a public message that is sent by mail.
     package var copies: CopyChoice
-    /// The cluster's version when the command was checked. A shard that follows a lower one rises to it first.
+    /// The cluster version at the time the command was validated. A shard at a lower version upgrades
+    /// to it first.
     package var clusterVersion: ClusterVersion
     /// For a create by a contact: the shard claims the contact's key, creates the case and records it
     /// in one step. If the key is claimed already, it answers as `ShardCommand.claim` does.
@@ -248,106 +249,109 @@ package struct ContactClaim: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// An action that somebody wants carried out on a case.
+/// An action that a caller requests on a case.
 package enum CaseAction: Hashable, Sendable, ProtoMessage {
-    /// Makes a case.
+    /// Creates a case.
     indirect case create(NewCase)
-    /// A public comment: by the requester, staff, or (by intake) a third party.
+    /// A public comment by the requester, by staff, or by a third party through intake.
     indirect case comment(CaseMessage)
-    /// A supervisor's public comment on a case that waits on.
+    /// A supervisor's public comment that leaves the case waiting in its queue.
     case answerWithoutTaking(String)
-    /// An automatic reply, by intake: kept as a note, changes no status.
+    /// An automatic reply received by intake. It is stored as a note and does not change the status.
     case automaticReply(CaseMessage)
     /// An internal note.
     case note(String)
-    /// An AI agent's suggested answer: a person sends it, or not.
+    /// A reply drafted by an AI agent. A human decides whether to send it.
     case draft(String)
-    /// Gives it to an agent.
+    /// Assigns the case to an agent.
     case assign(AgentFacts, reason: String = "")
-    /// The owner starts.
+    /// The owner starts work on the case.
     case accept
-    /// The owner hands an offer back.
+    /// The owner declines an offered case.
     case decline(reason: String)
-    /// The actor takes it: from the queue, or over from an AI agent or somebody who is not at work.
+    /// The actor takes the case from its queue, from an AI agent or from an absent owner.
     case assignToMe
-    /// Hands it up; an AI agent's summary becomes a note.
+    /// Escalates the case. An AI agent's summary is stored as a note.
     case escalate(reason: String, target: EscalationTarget, summary: String)
-    /// The system calls for help: a promise is broken, or the case is urgent.
+    /// The system calls for a supervisor's help, because the case is urgent or has missed a
+    /// service-level deadline.
     case callForHelp(HelpReason)
-    /// A supervisor says that the help has come.
+    /// A supervisor marks the call for help as handled.
     case helped
-    /// On hold for internal input, perhaps until an instant.
+    /// Puts the case on hold for internal input, optionally until a given time.
     case park(reason: String, until: Timestamp?)
-    /// Asks the requester, publicly. Where the queue says that silence solves, it can be kept open here.
+    /// Asks the requester a public question. The action can exempt the case from a queue's rule that
+    /// resolves unanswered cases.
     case requestInfo(question: String, keepsOpen: Bool = false)
-    /// Waits for somebody outside.
+    /// Waits for an external party.
     case waitForExternal(party: String, reason: String)
-    /// Back to work.
+    /// Resumes work on the case.
     case resume
-    /// A solution: a note for staff, a message for the requester.
+    /// Proposes a solution, with a note for staff and a message for the requester.
     case proposeSolution(note: String, message: String)
-    /// The requester is content, and may say more.
+    /// The requester accepts the solution, with an optional comment.
     case acceptSolution(words: String = "")
-    /// The requester is not.
+    /// The requester rejects the solution.
     case rejectSolution(reason: String)
-    /// The customer's answer to a solution, or after the end, was a thank-you: it stands as before.
+    /// Marks the customer's reply to a resolved or ended case as a thank-you, so that the earlier
+    /// outcome still applies.
     case thanks
-    /// Staff have read what the customer wrote beside "It works".
+    /// Marks as read the comment that the customer added to "It works".
     case markRead
-    /// Back from resolved.
+    /// Reopens a resolved case.
     case reopen(reason: String)
-    /// Ends it; notes are for staff (a requester gives none).
+    /// Closes the case. The close notes are for staff; a requester provides none.
     case close(notes: String)
-    /// Moves it to another queue.
+    /// Moves the case to another queue.
     case transferToQueue(QueueFacts, reason: String)
-    /// Takes it back from the queue to which the actor moved it a moment ago.
+    /// Undoes the actor's recent move of the case to another queue.
     case takeBack
-    /// Its queue went to another team, and it goes along.
+    /// Moves the case to the new team of its queue.
     case followQueue(TeamID)
-    /// Moves it to another agent.
+    /// Transfers the case to another agent.
     case transferToAgent(AgentFacts, reason: String)
-    /// A supervisor moves it to anybody.
+    /// A supervisor reassigns the case to any agent.
     case reassign(AgentFacts, reason: String)
-    /// The owner was removed from the directory.
+    /// Releases the case because its owner was removed from the directory.
     case release(note: String)
-    /// Puts it into the bin.
+    /// Moves the case to the bin.
     case delete(reason: String)
-    /// Takes it out of the bin, as it was.
+    /// Restores the case from the bin to its previous state.
     case restore
-    /// Erases what it says, for good.
+    /// Permanently erases the content of the case.
     case erase(reason: String)
-    /// The requester ends it and takes it off their page.
+    /// The requester ends the case and hides it from their page.
     case withdraw
     /// Changes fields.
     case update(FieldUpdate)
     case addTag(String)
     /// Removes a tag.
     case removeTag(String)
-    /// Points at another case.
+    /// Adds a link to another case.
     case link(CaseLink)
-    /// Adds a contact that needs no answer: a recorded call, a chat.
+    /// Attaches a contact that needs no reply, such as a recorded call or a chat.
     case attachInteraction(Interaction, text: String)
-    /// The requester's word after the end.
+    /// Records the requester's feedback after the case has ended.
     case submitSurvey(Survey)
-    /// The coordinator closes what nobody answered; `asOf` is the sweep's instant.
+    /// The coordinator closes a resolved case that got no reply. `asOf` is the time of the sweep.
     case closeByTimer(asOf: Timestamp)
     /// The coordinator reminds a customer who hasn't answered.
     case remind
-    /// Nothing came that it was waiting for: back to work, or solved.
+    /// The wait for a reply has timed out. The case becomes active again or is resolved.
     case noAnswer
-    /// The coordinator archives what was closed before the night's boundary.
+    /// The coordinator archives a case that was closed before the nightly run's cutoff time.
     case archive(boundary: Timestamp)
-    /// The relay has taken a mail to the customer.
+    /// The relay accepted a mail to the customer.
     case delivered(DeliveryReport)
-    /// It did not, or the mail came back.
+    /// The relay did not accept a mail, or the mail bounced.
     case deliveryFailed(DeliveryReport)
-    /// Marks a promise as nearly late, or late.
+    /// Marks a service-level deadline as near or missed.
     case serviceLevel(ServiceGoal)
-    /// Says which part another sender plays in the case.
+    /// Sets the role that another sender has in the case.
     case markSender(Sender)
-    /// Makes a linked case of one message.
+    /// Splits one message off into a new, linked case.
     case split(entry: UInt64, defaultQueue: QueueFacts)
-    /// A reviewer's mark and remarks.
+    /// Records a reviewer's rating and remarks.
     case review(Review)
 
     /// The number of the member that is set.
@@ -961,20 +965,20 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
 package struct Actor: Hashable, Sendable, ProtoMessage {
     package var id: PrincipalID
     package var role: Role
-    /// Sorted: a human's teams; for an AI agent the teams of its queues.
+    /// A human's teams, or the teams of an AI agent's queues. Sorted.
     package var teams: [TeamID]
-    /// Sorted: an AI agent's queues; empty for others.
+    /// An AI agent's queues, sorted. Empty for other roles.
     package var queues: [QueueID]
-    /// Sorted: those of an AI agent's queues that let it answer customers by itself.
+    /// The queues in which an AI agent may reply to customers without human review. Sorted.
     package var sendsIn: [QueueID]
-    /// A requester's other names: the verified addresses and numbers of its entry, as URIs. Sorted.
+    /// A requester's verified mail addresses and phone numbers from the directory, as sorted URIs.
     package var aliases: [PrincipalID]
-    /// The one case that a mail of ours has led to: the link in it opens no other, and an answer to it, which a channel
-    /// brings, belongs there.
+    /// Restricts the actor to the case of one of our outgoing mails. The link in that mail opens only
+    /// this case, and a reply to that mail is added to this case.
     package var onlyCase: CaseID?
-    /// The directory that says so.
+    /// The directory version that the rights were checked against.
     package var directoryVersion: UInt64
-    /// From where: a network address, or a channel and its key. For the audit.
+    /// The source of the command, for the audit: a network address, or a channel and its key.
     package var origin: String
 
     package init(
@@ -1038,29 +1042,30 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
 }
 
 package struct NewCase: Hashable, Sendable, ProtoMessage {
-    /// Empty gets the default title.
+    /// If empty, the default title is used.
     package var title: String
     package var requester: Requester
     package var channel: Channel
-    /// The address, number, widget and the like.
+    /// Channel details, such as the address, phone number or chat widget.
     package var channelInfo: [NamedValue]
     package var firstMessage: CaseMessage
-    /// Where it waits.
+    /// The queue of the new case.
     package var queue: QueueFacts
     package var priority: Priority
     /// At most `CaseLimits.tagsMax`.
     package var tags: [String]
     /// At most `CaseLimits.fieldsMax`.
     package var fields: [NamedValue]
-    /// A case that this one continues or belongs to.
+    /// Links to cases that the new case follows up or is related to.
     package var links: [CaseLink]
-    /// The creator owns it and starts at once (an agent on a call, an AI agent).
+    /// If true, the creator owns the case and starts work immediately, as an agent on a call or an AI
+    /// agent does.
     package var asOwner: Bool
-    /// Further queues, of other teams, that the contact was sent to: see `CaseRecord.alsoFor`.
+    /// Other teams' queues that the contact was also sent to. See `CaseRecord.alsoFor`.
     package var alsoFor: [QueueFacts]
-    /// The text that is mailed to the customer at once; empty for none.
+    /// The acknowledgement to mail to the customer immediately. If empty, none is sent.
     package var acknowledgement: String
-    /// For a follow-up: the senders that were marked on the case before.
+    /// The classified senders that a follow-up case inherits from the previous case.
     package var senders: [Sender]
 
     package init(
@@ -1170,19 +1175,19 @@ package struct NewCase: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Changes of fields; nil leaves a field as it is.
+/// Changes to a case's fields. Nil leaves a field unchanged.
 package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
-    /// Also by the requester.
+    /// Staff or the requester may change the title.
     package var title: String?
-    /// Also by the requester: name, address, phone.
+    /// Staff or the requester may change the name.
     package var requesterName: String?
-    /// Also by the requester.
+    /// Staff or the requester may change the address.
     package var requesterAddress: String?
-    /// Also by the requester.
+    /// Staff or the requester may change the phone number.
     package var requesterPhone: String?
-    /// Staff only.
+    /// Only staff may change the priority.
     package var priority: Priority?
-    /// Staff only: set these; an empty value removes the field.
+    /// The custom fields to set. An empty value removes the field. Staff only.
     package var fields: [NamedValue]
 
     package init(
@@ -1230,11 +1235,11 @@ package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Something somebody said to somebody, public unless it stands in a note.
+/// A message on a case. It is public unless it is stored as a note.
 package struct CaseMessage: Hashable, Sendable, ProtoMessage {
     /// The text, at most `CaseLimits.textBytesMax` bytes.
     package var text: String
-    /// The contact that brought it, if one did.
+    /// The mail, chat or call that carried the message, if any.
     package var interaction: Interaction?
     /// The author's address, if the actor is not the author.
     package var from: String
@@ -1274,14 +1279,14 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
     package var channel: Channel
     /// Message-ID, chat id, call id: unique within the channel; may be empty for `api`.
     package var externalKey: String
-    /// When it was sent or began, by its own word; zero if unknown.
+    /// The send or start time that the contact itself reports. Zero if unknown.
     package var sentAt: Timestamp
     /// Participants, direction, duration, recording and the like.
     package var info: [NamedValue]
     package var attachments: [Attachment]
     /// The raw message, at most `CaseLimits.rawBytesMax` bytes; may be empty.
     package var raw: [UInt8]
-    /// Where our side sent it; empty for what came in.
+    /// The recipient of an outgoing message. Empty for incoming messages.
     package var sentTo: String
 
     package init(
@@ -1334,11 +1339,11 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Changes that staff make to whom an answer goes in copy.
+/// Changes by staff to the CC list of a reply.
 package struct CopyChoice: Hashable, Sendable, ProtoMessage {
-    /// Mail addresses that get it too.
+    /// The addresses to add to the CC list.
     package var added: [String]
-    /// Those that the customer had in copy and that get it no more.
+    /// The addresses to remove from the CC list that the customer used.
     package var removed: [String]
 
     package init(
@@ -1366,15 +1371,15 @@ package struct CopyChoice: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// An agent as the directory had them when the command was checked.
+/// An agent's directory data at the time the command was validated.
 package struct AgentFacts: Hashable, Sendable, ProtoMessage {
     /// The agent.
     package var id: PrincipalID
     /// Agent, supervisor or AI agent.
     package var role: Role
-    /// Sorted.
+    /// The agent's teams, sorted.
     package var teams: [TeamID]
-    /// Is there, and takes cases.
+    /// True if the agent is present and accepts new cases.
     package var isAvailable: Bool
 
     package init(
@@ -1404,11 +1409,11 @@ package struct AgentFacts: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A case's owner, as the coordinator knew them when a colleague asked for the case.
+/// The coordinator's view of a case's owner at the time a colleague asked to take the case over.
 package struct OwnerFacts: Hashable, Sendable, ProtoMessage {
     /// The owner.
     package var id: PrincipalID
-    /// Is at work, or has typed on this case a moment ago: keeps it.
+    /// True if the owner is present or has recently typed on this case. The owner then keeps the case.
     package var isThere: Bool
 
     package init(
@@ -1430,13 +1435,13 @@ package struct OwnerFacts: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The coordinator's and the directory's facts for a command that gives a case an owner.
+/// Data from the coordinator and the directory for a command that gives a case an owner.
 package struct AssignmentFacts: Hashable, Sendable, ProtoMessage {
-    /// Whether they may have one more; nil where that doesn't matter.
+    /// Whether the new owner has capacity for another case. Nil if capacity does not matter.
     package var room: Room?
     /// The owner from whom the case is taken over.
     package var owner: OwnerFacts?
-    /// How long a call or chat rings at them; nil for ever.
+    /// How long the new owner has to accept a call or chat. Nil means no limit.
     package var offerTime: TimeSpan?
 
     package init(
@@ -1462,11 +1467,11 @@ package struct AssignmentFacts: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Whether whoever is to own a case may have one more.
+/// Whether the prospective owner has capacity for another case.
 package enum Room: Hashable, Sendable, ProtoMessage {
-    /// There is a place, kept until the command was carried out or refused.
+    /// A slot is reserved until the command is applied or refused.
     case reserved(Reservation)
-    /// They have so many, which is their maximum.
+    /// The agent already has their maximum number of cases.
     case full(maximum: UInt32)
 
     /// The number of the member that is set.
@@ -1502,11 +1507,12 @@ package enum Room: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A place with whoever is to own a case. The coordinator gives each out once, and takes back what nobody used.
+/// A slot reserved for one case in an agent's capacity. The coordinator issues each reservation once
+/// and reclaims unused ones.
 package struct Reservation: Hashable, Sendable, ProtoMessage {
-    /// Of the coordinator that gave it out.
+    /// The epoch of the coordinator that issued the reservation.
     package var epoch: Epoch
-    /// Each coordinator counts from 1.
+    /// A sequence number. Each coordinator starts at 1.
     package var number: UInt64
 
     package init(
@@ -1530,7 +1536,7 @@ package struct Reservation: Hashable, Sendable, ProtoMessage {
 
 /// The coordinator's epoch, which fences its commands. A restore from backup makes a new incarnation.
 package struct Epoch: Hashable, Sendable, ProtoMessage {
-    /// Grows with every restore.
+    /// Increases with every restore from a backup.
     package var incarnation: UInt64
     /// The system group's term.
     package var term: Term
@@ -1554,11 +1560,12 @@ package struct Epoch: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The facts from which Message-IDs of outgoing mail are made.
+/// The inputs for generating the Message-IDs of outgoing mail.
 package struct MailFacts: Hashable, Sendable, ProtoMessage {
     /// The centre's mail domain, which Message-IDs end with.
     package var domain: String
-    /// The cluster's. After a restore from a backup another text may have the same number.
+    /// The cluster's incarnation. It keeps Message-IDs unique, because entry numbers may be reused
+    /// after a restore from a backup.
     package var incarnation: UInt64
 
     package init(
@@ -1586,18 +1593,18 @@ package struct MailFacts: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// How a mail to a customer ended.
+/// The delivery outcome of a mail to a customer.
 package struct DeliveryReport: Hashable, Sendable, ProtoMessage {
-    /// The entry whose text it was.
+    /// The number of the history entry that was mailed.
     package var entry: UInt64
-    /// To which address.
+    /// The recipient's address.
     package var recipient: String
-    /// Why it did not arrive; empty if it did, as far as the relay knows.
+    /// The reason why delivery failed. Empty if the relay reported success.
     package var failure: String
-    /// The case has waited for it: the first word about an answer of staff. Not an acknowledgement, nor what comes back
-    /// after the relay had taken it.
+    /// True if the case was waiting for this report, which is the first one about a staff reply. False
+    /// for an acknowledgement, and for a bounce after the relay accepted the mail.
     package var isAwaited: Bool
-    /// Staff wrote it, and no machine.
+    /// True if the mail was a staff reply rather than an automatic message.
     package var isAnswer: Bool
 
     package init(
@@ -1640,11 +1647,12 @@ package struct DeliveryReport: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// How long a shard keeps what may be asked for again: the settings `key-retention` and `feed-retention`.
+/// How long a shard keeps data that clients may request again. Set by `key-retention` and
+/// `feed-retention`.
 package struct Retention: Hashable, Sendable, ProtoMessage {
-    /// Results under idempotency keys.
+    /// The retention period of results stored under idempotency keys.
     package var keys: TimeSpan
-    /// The feed's items.
+    /// The retention period of feed items.
     package var feed: TimeSpan
 
     package init(
@@ -1666,16 +1674,16 @@ package struct Retention: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The answer to an accepted command.
+/// The result of an accepted command.
 package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
     package var id: CaseID
-    /// Its version after the command.
+    /// The case's version after the command.
     package var version: UInt64
-    /// Its status after the command.
+    /// The case's status after the command.
     package var status: CaseStatus
-    /// Its owner after the command.
+    /// The case's owner after the command.
     package var owner: PrincipalID?
-    /// When, by the shard's time.
+    /// The time of the command, by the shard's clock.
     package var at: Timestamp
 
     package init(
@@ -1709,53 +1717,57 @@ package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Why a command was not carried out: a rule said no. The same on every replica, and remembered; don't retry.
+/// The reason why a rule refused a command. The refusal is identical on every replica and is stored
+/// under the idempotency key, so do not retry.
 package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
-    /// No such case, or one that this actor may not see.
+    /// The case does not exist, or the actor may not see it.
     case notFound
-    /// Not in this status.
+    /// The case's status does not allow the action.
     case wrongStatus(action: ActionName, status: CaseStatus)
-    /// Not in this role.
+    /// The actor's role does not allow the action.
     case wrongRole(action: ActionName, role: Role)
-    /// Not by the link in a mail, which reads its case, answers and rates: sign in, or ask the centre.
+    /// The caller used a mail link, which only allows reading, replying to and rating its case. The
+    /// caller must sign in or contact the help desk.
     case notByLink(action: ActionName)
-    /// Only its owner may.
+    /// Only the case's owner may perform the action.
     case notOwner(action: ActionName)
-    /// Not this requester's case.
+    /// The case belongs to another requester.
     case notRequester
     /// The case belongs to another team or queue.
     case wrongTeam(team: TeamID)
-    /// Something that must be said was not.
+    /// A required field is missing.
     case missing(field: String)
-    /// Something is wrong with what was said.
+    /// A field has an invalid value.
     case invalid(field: String, reason: String)
-    /// More than `limit` (bytes or items).
+    /// A field exceeds `limit`, in bytes or items.
     case tooLong(field: String, limit: UInt32)
-    /// The case changed meanwhile; decide again on `current`.
+    /// The case has changed since the caller read it. Decide again based on version `current`.
     case staleVersion(current: UInt64)
-    /// The agent to give it to can't have it: gone, away, another team, wrong role.
+    /// The target agent has been removed, is away, is in another team or has the wrong role.
     case unsuitableAgent(id: PrincipalID, reason: String)
-    /// Was handed up to a supervisor.
+    /// The case was escalated to a supervisor.
     case needsSupervisor
-    /// More cases than the agent may have.
+    /// The agent would exceed their maximum number of cases.
     case overLimit(agent: PrincipalID, maximum: UInt32)
-    /// The time has not come.
+    /// The action is not due yet.
     case notDue(dueAt: Timestamp)
-    /// Was done before, and can be done once.
+    /// The action is allowed only once and has already been performed.
     case alreadyDone(action: ActionName)
-    /// The idempotency key was used with other content.
+    /// The idempotency key was already used for a different request.
     case keyReused
-    /// A coordinator of an older epoch.
+    /// The command comes from a coordinator of an older epoch.
     case staleEpoch
-    /// They own it and are at work: ask them, or a supervisor.
+    /// The named owner is present, so the case cannot be taken over. Ask the owner or a supervisor.
     case ownerAtWork(PrincipalID)
-    /// The queue is being removed. Not remembered: the same command a moment later finds it open, or gone.
+    /// The queue is being removed. This refusal is not stored, because a retry will soon find the
+    /// queue either open again or removed.
     case queueClosed(QueueID)
-    /// An AI agent writes drafts there, and people send them: the queue doesn't let it answer by itself.
+    /// In this queue an AI agent may only write drafts, which humans send.
     case draftsOnly(QueueID)
-    /// The customer would never read it: neither a mail address nor a page of their own is known.
+    /// The customer cannot be reached: they have neither a known mail address nor a customer page.
     case noWay(action: ActionName)
-    /// The command needs this cluster version. Not remembered: it works after an upgrade.
+    /// The command needs this cluster version. This refusal is not stored, so a retry works after an
+    /// upgrade.
     case needsVersion(ClusterVersion)
 
     /// The number of the member that is set.

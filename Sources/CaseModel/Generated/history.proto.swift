@@ -2,37 +2,38 @@
 
 import ClusterPrimitives
 
-/// The head of a change's row, and one link of its case's chain of evidence. It names no customer and holds nobody's
-/// words: salted digests stand in for them, so the chain still verifies after an erasure.
+/// The head of a change's row, which is one link in the case's audit chain. It holds salted digests
+/// instead of customer names and message texts, so the chain still verifies after an erasure.
 package struct AuditEntry: Hashable, Sendable, ProtoMessage {
     package var caseID: CaseID
     /// The case's version after the command; the first entry has 1.
     package var version: UInt64
-    /// The shard's time.
+    /// The time of the command, by the shard's clock.
     package var at: Timestamp
-    /// Staff by their name, a customer by a salted digest.
+    /// The name of a staff member, or a salted digest for a customer.
     package var actor: PrincipalID
     package var role: Role
     /// The command came through the link in a mail.
     package var isByLink: Bool
     package var action: ActionName
-    /// The number of the first history entry that the command made.
+    /// The number of the first history entry that the command created.
     package var firstEntry: UInt64
-    /// The number of entries that it made.
+    /// The number of history entries that the command created.
     package var entryCount: UInt32
-    /// The number of those that the customer may read.
+    /// The number of created entries that the customer may read.
     package var publicEntryCount: UInt32
-    /// The outline before, without its requester; absent for a creation, and if the command left the outline alone.
+    /// The outline before the command, without the requester. Absent if the command created the case
+    /// or did not change the outline.
     package var before: CaseOutline?
-    /// The outline after, without its requester.
+    /// The outline after the command, without the requester.
     package var after: CaseOutline
     /// The earliest timer that the command set.
     package var dueAt: Timestamp?
     /// SHA-256 over the stored salt and the stored public contents; absent without such contents.
     package var publicDigest: SHA256Digest?
-    /// The same for the staff's contents.
+    /// SHA-256 over the stored salt and the stored staff-only contents; absent without such contents.
     package var staffDigest: SHA256Digest?
-    /// SHA-256 of the head before, as it is stored; zeros for the first.
+    /// SHA-256 of the previous audit entry's stored bytes. All zeros in the first entry.
     package var previous: SHA256Digest
 
     package init(
@@ -116,11 +117,12 @@ package struct AuditEntry: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The customers' names that a head leaves out. They outlive an erasure by ten seconds, so that watches can tell of it.
+/// The customer names that an audit entry omits. They are kept for ten seconds after an erasure, so
+/// that watches can report the erasure.
 package struct CustomerNames: Hashable, Sendable, ProtoMessage {
     /// The requester after the command.
     package var requester: PrincipalID
-    /// The requester before, if that was another one.
+    /// The previous requester, if the command changed the requester.
     package var former: PrincipalID?
     /// The command's author, if that was a customer.
     package var actor: PrincipalID?
@@ -148,10 +150,11 @@ package struct CustomerNames: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The events of a command for one audience. The staff's contents hold only events that the public ones lack or abridge.
+/// A command's events for one audience, public or staff. The staff contents hold only events that
+/// the public contents omit or shorten.
 package struct ChangeContents: Hashable, Sendable, ProtoMessage {
     package struct Item: Hashable, Sendable, ProtoMessage {
-        /// The event's place among the command's events, from 0.
+        /// The event's zero-based index among the command's events.
         package var offset: UInt32
         /// The event without its raw message.
         package var event: CaseEvent
@@ -211,36 +214,38 @@ package struct ChangeContents: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The parts of a case that decide who sees it and in which lists it stands; no text that anybody wrote.
+/// The fields of a case that determine its visibility and the lists it appears in. They contain no
+/// user-written text.
 package struct CaseOutline: Hashable, Sendable, ProtoMessage {
     package var status: CaseStatus
     package var owner: PrincipalID?
-    /// The owner's role when it became owner.
+    /// The owner's role at the time of assignment.
     package var ownerRole: Role?
     /// Grows with every change of owner.
     package var ownershipVersion: UInt64
-    /// Where it waits, or waited.
+    /// The queue that the case belongs to.
     package var queue: QueueID
     /// The queue's team.
     package var team: TeamID
-    /// The case's customer; empty in a head, and once the case was erased.
+    /// The case's customer. Empty in an audit entry, and after the case has been erased.
     package var requester: PrincipalID
-    /// They took it off their page.
+    /// True if the requester withdrew the case, which hides it from their page.
     package var isWithdrawn: Bool
     package var priority: Priority
-    /// Since when it waits in its queue.
+    /// The time at which the case entered its queue.
     package var queuedAt: Timestamp
-    /// From whom it came back to its queue, as `CaseRecord.returnedFrom`.
+    /// The role of the absent owner from whom the case returned to its queue. See
+    /// `CaseRecord.returnedFrom`.
     package var returnedFrom: Role?
-    /// Rings at its owner, who must accept it in time.
+    /// True if the case is offered to its owner, who must accept it before the offer expires.
     package var isRinging: Bool
-    /// To whom it was handed up, while that holds.
+    /// The target of the current escalation, if any.
     package var escalationTarget: EscalationTarget?
     /// Other queues that see the case while it is new.
     package var alsoFor: [QueueFacts]
-    /// The mover, while they can take it back.
+    /// The agent who moved the case to this queue. Set while that agent can undo the move.
     package var movedBy: PrincipalID?
-    /// Since when it calls for help.
+    /// The time at which the case began calling for help.
     package var needsHelpSince: Timestamp?
 
     package init(
@@ -318,13 +323,13 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A command's author, origin and salt: everything that can name a customer stands here and not in the audit entry,
-/// whose hash covers it. An erasure drops it.
+/// A command's author, origin and salt. This data can identify a customer, so it is stored outside
+/// the audit entry and only covered by its hash. An erasure deletes it.
 package struct SaltedActor: Hashable, Sendable, ProtoMessage {
     /// The command's salt.
     package var salt: [UInt8]
     package var id: PrincipalID
-    /// From where.
+    /// The source of the command, such as a network address.
     package var origin: String
 
     package init(
@@ -359,56 +364,58 @@ package struct SaltedActor: Hashable, Sendable, ProtoMessage {
 
 /// One effect of an accepted command; each is one entry of the case's history.
 package enum CaseEvent: Hashable, Sendable, ProtoMessage {
-    /// The case exists. Carries the first message.
+    /// The case was created. The event carries the first message.
     indirect case created(NewCase)
-    /// It moved.
+    /// The status changed.
     case statusChanged(from: CaseStatus, to: CaseStatus, action: ActionName, reason: String)
     /// The owner changed; the role is the new owner's.
     case ownerChanged(from: PrincipalID?, to: PrincipalID?, role: Role?)
-    /// It waits elsewhere.
+    /// The case moved to another queue.
     case queueChanged(from: QueueID, to: QueueFacts)
     /// A public comment, or a third party's message.
     indirect case commentAdded(CaseMessage, byThirdParty: Bool)
     /// An internal note.
     case noteAdded(text: String, interaction: Interaction?)
-    /// An AI agent wrote down what it would answer.
+    /// An AI agent drafted a reply.
     case drafted(text: String)
-    /// It was handed up.
+    /// The case was escalated.
     case escalated(Escalation)
-    /// It is on hold.
+    /// The case was put on hold.
     case parked(reason: String, until: Timestamp?)
-    /// It waits for somebody. Where the customer's silence solves it, it waits for them so long then.
+    /// The case began waiting for a reply. If `solvedFor` is set and the customer does not reply,
+    /// the case is resolved with that reopen window.
     case waiting(PendingReason, solvedFor: TimeSpan? = nil)
-    /// It came to its owner from that status, and goes back at `until` if they have not accepted it by then.
+    /// The case was assigned from the given status. It returns to that status at `until` unless the
+    /// owner has accepted it.
     case assignedFrom(CaseStatus, until: Timestamp?)
-    /// An offer was handed back.
+    /// An agent declined an offer.
     case declined(by: PrincipalID)
-    /// A solution went out at `at`; the timer may close it at `dueAt`.
+    /// A solution was sent at `at`. The timer may close the case at `dueAt`.
     case resolved(at: Timestamp, dueAt: Timestamp)
-    /// It came back from resolved.
+    /// The resolved case was reopened.
     case reopened
     case fieldChanged(name: String, from: String, to: String)
-    /// A tag came or went.
+    /// A tag was added or removed.
     case tagChanged(tag: String, added: Bool)
-    /// A link came.
+    /// A link was added.
     case linked(CaseLink)
     /// A contact was added.
     case interactionAttached(Interaction, text: String)
-    /// The requester's word.
+    /// The requester submitted feedback.
     case surveySubmitted(Survey)
-    /// Content is erased; who, when, why stay.
+    /// The content was erased. The actor, time and reason are kept.
     case erased(reason: String)
-    /// A mail to the customer arrived or failed.
+    /// A mail to the customer was delivered or failed.
     case deliveryEnded(DeliveryReport)
-    /// A promise is nearly late, or late.
+    /// A service-level deadline is near or was missed.
     case serviceLevel(ServiceGoal, isLate: Bool)
-    /// It called for help.
+    /// The case called for a supervisor's help.
     case calledForHelp(HelpReason)
-    /// A supervisor said that help has come.
+    /// A supervisor marked the call for help as handled.
     case helped
-    /// Staff said which part a sender plays.
+    /// Staff set the role that a sender has in the case.
     case senderMarked(Sender)
-    /// A reviewer judged the conversation.
+    /// A reviewer rated the conversation.
     case reviewed(Review)
 
     /// The number of the member that is set.
@@ -754,33 +761,35 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Counts of cases. They add up over shards and times, in any order.
+/// Case statistics. They can be summed across shards and periods in any order.
 package struct CaseFigures: Hashable, Sendable, ProtoMessage {
-    /// Cases that began. Less than none where more of them turned out to be thank-yous, in another queue by then.
+    /// The number of cases created, minus those later marked as thank-yous. It can be negative,
+    /// because a case may change queues before it is marked.
     package var created: Int64
-    /// Cases that were solved, again after one came back too; a call that ended its case solved it.
+    /// The number of times that cases were resolved, including again after a reopen. A phone call that
+    /// ends its case also counts.
     package var resolved: UInt64
-    /// Cases that ended.
+    /// The number of cases that ended.
     package var closed: UInt64
-    /// Cases that came back after a solution, to be answered again.
+    /// The number of cases that were reopened after a solution and needed another reply.
     package var reopened: UInt64
-    /// Of `closed`: without a transfer, a second question, or a second answer of staff.
+    /// The number of closed cases that had no transfer, second question or second staff reply.
     package var solvedAtOnce: UInt64
-    /// Answers to a solution, or after the end, that were no more than thanks.
+    /// The number of replies to resolved or ended cases that were only thank-yous.
     package var thanks: UInt64
-    /// Surveys that customers answered, and their ratings together.
+    /// The number of surveys that customers answered.
     package var surveys: UInt64
-    /// Ratings of all surveys together.
+    /// The sum of all survey ratings.
     package var ratings: UInt64
-    /// Answers and solutions for which a time was promised.
+    /// The number of replies and solutions that had a service-level deadline.
     package var promised: UInt64
-    /// Of those: that came in time.
+    /// The number of replies and solutions that met their deadline.
     package var inTime: UInt64
-    /// From a case's beginning to the first answer of a person of staff.
+    /// The time from case creation to the first reply by human staff.
     package var firstAnswer: DurationSketch
-    /// From a case's beginning to each solution.
+    /// The time from case creation to each solution.
     package var solution: DurationSketch
-    /// How the backlog changed; of the time `FigureKey.now`, how large it is.
+    /// The change in the backlog. For the time `FigureKey.now`, this is the backlog's current size.
     package var backlog: Backlog
 
     package init(
@@ -846,8 +855,8 @@ package struct CaseFigures: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Lengths of time as counts by size: averages are exact, percentiles are off by 3 % at most. Two sketches add up to the
-/// sketch of all their lengths, in any order.
+/// A histogram of durations. Averages are exact, and percentiles are accurate to 3%. Sketches can be
+/// merged in any order.
 package struct DurationSketch: Hashable, Sendable, ProtoMessage {
     package struct SizeClass: Hashable, Sendable, ProtoMessage {
         package var number: UInt64
@@ -872,9 +881,9 @@ package struct DurationSketch: Hashable, Sendable, ProtoMessage {
         }
     }
 
-    /// How many lengths.
+    /// The number of durations.
     package var count: UInt64
-    /// All of them together, in milliseconds.
+    /// The sum of all durations, in milliseconds.
     package var sum: UInt64
     /// Counts by size class, ascending; no class is empty.
     package var classes: [DurationSketch.SizeClass]
@@ -902,13 +911,14 @@ package struct DurationSketch: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// How many cases are not solved yet, by whose turn it is; of a span of time, how many more than before.
+/// The number of unresolved cases, grouped by the party that must act next. For a period, the values
+/// are the change during that period.
 package struct Backlog: Hashable, Sendable, ProtoMessage {
-    /// New and escalated: for staff to take.
+    /// New and escalated cases, which wait for staff to take them.
     package var waiting: Int64
-    /// Assigned and open: their owners'.
+    /// Assigned and open cases, which wait for their owners.
     package var open: Int64
-    /// Parked and pending: somebody else's.
+    /// Parked and pending cases, which wait for another party.
     package var pending: Int64
 
     package init(

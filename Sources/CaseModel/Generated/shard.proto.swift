@@ -2,9 +2,10 @@
 
 import ClusterPrimitives
 
-/// A shard command with the time that the shard's leader stamped it with.
+/// A shard command with the timestamp that the shard's leader assigned.
 package struct StampedShardCommand: Hashable, Sendable, ProtoMessage {
-    /// Never behind the shard's last; raised to it when applied.
+    /// The command's timestamp. If it is earlier than the shard's last timestamp, it is raised to that
+    /// value when applied.
     package var at: Timestamp
     package var command: ShardCommand
 
@@ -35,45 +36,54 @@ package struct StampedShardCommand: Hashable, Sendable, ProtoMessage {
 
 /// A command of a shard's log.
 package enum ShardCommand: Hashable, Sendable, ProtoMessage {
-    /// A command on one case, remembered under its key. Indirect, since it is handed on several times before it is
-    /// encoded, and has some thirty references to count each time.
+    /// A command on one case, whose result is stored under its idempotency key. It is indirect
+    /// because it is copied several times before encoding, and each copy would retain about thirty
+    /// references.
     indirect case onCase(CaseCommand, IdempotencyScope)
-    /// Claims a contact's key in the shard that the key chooses; answers with the case if it has one by now.
+    /// Claims a contact's key in the shard that the key maps to. Returns the contact's case if it
+    /// already has one.
     case claim(key: String, channel: PrincipalID, contentHash: SHA256Digest)
-    /// Says which case a claimed contact went to. Final: the first record stands.
+    /// Records the case that a claimed contact was added to. The first record is final.
     case recordClaim(key: String, channel: PrincipalID, caseID: CaseID)
-    /// The coordinator: close what is due at `asOf`, resume what was parked until then; a page.
+    /// Closes or resumes one batch of the cases that are due at `asOf`. Sent by the coordinator.
     case sweep(epoch: Epoch, asOf: Timestamp, limit: UInt32)
-    /// The coordinator: the night with this number begins; raises the shard's time to the boundary.
+    /// Starts the nightly run with this number and advances the shard's time to the boundary. Sent
+    /// by the coordinator.
     case beginNight(epoch: Epoch, night: UInt64, boundary: Timestamp)
-    /// The coordinator: archive a page of what was closed before the boundary.
+    /// Archives one batch of the cases closed before the boundary. Sent by the coordinator.
     case archivePage(epoch: Epoch, night: UInt64, boundary: Timestamp, limit: UInt32)
-    /// The directory lost somebody: release a page of what they own, and remember that they are gone.
+    /// Records that a principal was removed from the directory, and releases one batch of their
+    /// cases.
     case ownerGone(epoch: Epoch, principal: PrincipalID, limit: UInt32)
-    /// The directory has somebody (again): no longer gone.
+    /// Records that a principal is in the directory again.
     case ownerBack(epoch: Epoch, principal: PrincipalID)
-    /// The coordinator: offers a waiting case to an agent, on the place that this reservation of the epoch keeps.
-    /// Answers 1 where they have it now.
+    /// Offers a waiting case to an agent, using a reservation from the coordinator's epoch. Returns
+    /// 1 if the agent now has the case.
     case offer(epoch: Epoch, CaseID, to: AgentFacts, reservation: UInt64, lasting: TimeSpan?)
-    /// The coordinator: no place that it reserved up to this number may be used any more.
+    /// Invalidates all of the coordinator's reservations up to this number.
     case endReservations(epoch: Epoch, through: UInt64)
-    /// A queue is to be removed: takes no case in before `until`, and answers how many that have not ended are in it.
-    /// Nil opens it again. It opens by itself too, so that nothing stays closed whose remover has died.
+    /// Closes a queue to incoming cases before its removal, and returns the number of its cases that
+    /// have not ended. The queue reopens automatically at `until`, in case the removing node
+    /// crashes. A nil `until` reopens it immediately.
     case closeQueue(QueueID, until: Timestamp?)
-    /// A node is about to send a mail, for the so-manieth time. Answers 1 where it may; nobody else tries before
-    /// `lasting` is over.
+    /// Claims a numbered attempt to send a mail. Returns 1 if the node may send it. No other node
+    /// makes an attempt until `lasting` has elapsed.
     case beginDelivery(CaseID, entry: UInt64, copy: UInt32, attempt: UInt32, lasting: TimeSpan)
-    /// Records the result of that attempt.
+    /// Records the result of a delivery attempt.
     case endDelivery(DeliveryResult)
-    /// Mails whose last try failed are due now: of one case, or a page of all. Answers how many.
+    /// Schedules failed mails for an immediate retry: those of one case, or one batch across all
+    /// cases. Returns the number of mails.
     case retryDeliveries(of: CaseID?, limit: UInt32)
-    /// The rules of all queues. A lower directory version than the shard knows changes nothing.
+    /// Sets the service rules of all queues. Ignored if the shard already has a newer directory
+    /// version.
     case setService(version: UInt64, QueueServices)
-    /// An automatic text is about to be sent to an address. Answers 1 unless it has got `perHour` in this hour.
+    /// Rate-limits automatic mail to an address. Returns 1 unless the address has already received
+    /// `perHour` such mails in this hour.
     case allowAutomatic(address: String, perHour: UInt32)
-    /// A mail became no case: it stands in a list of its own. Answers 1 the first time that its key is named.
+    /// Adds a mail that created no case to the list of refused mails. Returns 1 if its key is new.
     case refuseMail(key: String, RefusedMail)
-    /// From this entry on the shard follows this cluster version: format, rules and columns. A lower one changes nothing.
+    /// Switches the shard to the format, rules and columns of this cluster version, starting at this
+    /// entry. A lower version is ignored.
     case raiseVersion(ClusterVersion)
 
     /// The number of the member that is set.
@@ -361,14 +371,14 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Under what a command's result is remembered.
+/// The full key under which a command's result is stored for retries.
 package struct IdempotencyScope: Hashable, Sendable, ProtoMessage {
     package var principal: PrincipalID
-    /// The call's full name, as `/casecluster.v1.Cases/Create`.
+    /// The full RPC name, for example `/casecluster.v1.Cases/Create`.
     package var method: String
     /// At most `CaseLimits.keyBytesMax` bytes.
     package var key: String
-    /// SHA-256 of the canonical request: the same key with another is refused.
+    /// SHA-256 of the canonical request. Reusing the key with a different hash is refused.
     package var requestHash: SHA256Digest
 
     package init(
@@ -409,11 +419,12 @@ package struct IdempotencyScope: Hashable, Sendable, ProtoMessage {
 /// The result of one attempt to send a mail.
 package struct DeliveryResult: Hashable, Sendable, ProtoMessage {
     package enum Outcome: Hashable, Sendable, ProtoMessage {
-        /// The relay has taken it.
+        /// The relay accepted the mail.
         case arrived
-        /// The relay refuses it for good: its words.
+        /// The relay permanently rejected the mail. Holds the relay's response.
         case refused(String)
-        /// The relay could not be reached, or deferred the mail: the reason, and the pause before the next attempt.
+        /// The relay was unreachable or deferred the mail. Holds the reason and the delay before the
+        /// next attempt.
         case postponed(String, pause: TimeSpan)
 
         /// The number of the member that is set.
@@ -469,16 +480,16 @@ package struct DeliveryResult: Hashable, Sendable, ProtoMessage {
     }
 
     package var caseID: CaseID
-    /// The entry whose text it is.
+    /// The number of the history entry that was mailed.
     package var entry: UInt64
-    /// As `SentMail.copy`.
+    /// 0 for the customer's mail, otherwise the position of a CC address. See `SentMail.copy`.
     package var copy: UInt32
-    /// Which try.
+    /// The attempt number.
     package var attempt: UInt32
-    /// To which address.
+    /// The recipient's address.
     package var recipient: String
     package var outcome: DeliveryResult.Outcome
-    /// 16 random bytes that the contents' hashes are salted with.
+    /// 16 random bytes that salt the content hashes.
     package var salt: [UInt8]
 
     package init(
@@ -531,12 +542,12 @@ package struct DeliveryResult: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A mail that became no case, for whoever looks after the centre's mail. Names nobody but a mail system: an erasure
-/// would not find it.
+/// A mail that created no case, recorded for the mail administrator. It may name a mail system but
+/// never a person, because an erasure would not find this record.
 package struct RefusedMail: Hashable, Sendable, ProtoMessage {
-    /// The address of its sender; may be empty.
+    /// The sender's address. May be empty.
     package var from: String
-    /// Why it was refused.
+    /// The reason for refusing the mail.
     package var reason: String
 
     package init(
@@ -564,15 +575,16 @@ package struct RefusedMail: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The answer to a shard command; remembered if the command has a key.
+/// The result of a shard command. It is stored if the command has an idempotency key.
 package enum ShardResult: Hashable, Sendable, ProtoMessage {
-    /// Carried out.
+    /// The command was applied.
     case accepted(CaseReceipt)
-    /// Refused by rule.
+    /// A rule refused the command.
     case refused(CaseRefusal)
-    /// The key is claimed; the case it went to, if known by now.
+    /// The key is claimed. Holds the contact's case if it is already known.
     case claimed(caseID: CaseID?)
-    /// A page was done: how many, whether more is due at that instant, and the next due time after.
+    /// A batch was processed. Holds the number of items, whether more are already due, and the next
+    /// due time.
     case swept(count: UInt32, more: Bool, nextDueAt: Timestamp?)
 
     /// The number of the member that is set.

@@ -1,28 +1,32 @@
 import ClusterPrimitives
 
-/// The case's rules as a function. Pure and total: the same record, command and time decide the same on
-/// every replica, and nothing that a command carries can trap here.
+/// The state machine of a case. It is pure and total: the same record, command and time give the
+/// same decision on every replica, and no command can cause a trap.
 ///
-/// The order of the checks, so that a refusal is the same everywhere and gives away no more than it should:
-/// 1. the command's frame: who, and the salt;
-/// 2. the case exists (`notFound`), and this actor may see it (a requester: `notFound`; staff: `wrongTeam`);
-/// 3. the action is ever open to the role (`wrongRole`);
-/// 4. staff, or the system, decided on the current version (`staleVersion`), before any answer that a newer version explains;
-/// 5. the status has a row for the action and the role (`wrongStatus`);
-/// 6. the actor stands to the case as a row asks (`notOwner`, `draftsOnly`);
-/// 7. sizes and contents (`tooLong`, `missing`, `invalid`), then the row's guards in their order;
-/// 8. the customer can read what is said to them (`noWay`), and who would own it afterwards is still there
+/// Checks run in this fixed order, so that refusals are deterministic and reveal no more than they
+/// should:
+/// 1. The command's actor and salt are valid.
+/// 2. The case exists (`notFound`), and the actor may see it (`notFound` for requesters,
+///    `wrongTeam` for staff).
+/// 3. The role may perform the action in some status (`wrongRole`).
+/// 4. A command from staff or the system is based on the current version (`staleVersion`). This
+///    comes before any refusal that a newer version could explain.
+/// 5. The table has a row for the status, action and role (`wrongStatus`).
+/// 6. The actor has the relationship to the case that the row requires (`notOwner`, `draftsOnly`).
+/// 7. Sizes and contents are valid (`tooLong`, `missing`, `invalid`), and the row's guards pass in
+///    order.
+/// 8. A reply can reach the customer (`noWay`), and the new owner is still in the directory
 ///    (`unsuitableAgent`).
 package enum CaseMachine {
-    /// What `command` does to the case, or why not.
+    /// Decides which events `command` produces, or why it is refused.
     ///
     /// - Parameters:
-    ///   - record: the case; nil where there is none of the command's target, and for a create.
-    ///   - command: who wants what.
-    ///   - at: the command's stamped time; never before the record's last change.
-    ///   - facts: what the shard knows besides.
-    ///   - newID: the id that a create gives its case.
-    /// - Returns: at least one event, for `CaseRecord.applying`; or the refusal.
+    ///   - record: the target case. Nil if it does not exist, or for a create.
+    ///   - command: the actor and the requested action.
+    ///   - at: the command's timestamp, never earlier than the record's last change.
+    ///   - facts: additional state from the shard.
+    ///   - newID: the ID for a newly created case.
+    /// - Returns: at least one event for `CaseRecord.applying`, or the refusal.
     package static func decide(
         _ record: CaseRecord?,
         _ command: CaseCommand,
@@ -59,8 +63,8 @@ package enum CaseMachine {
         }
     }
 
-    /// Nobody becomes an owner who was removed meanwhile: what they own was released, once, and a case that came
-    /// to them afterwards would lie there unseen.
+    /// Refuses to assign a case to a removed principal. Their cases are released only once, so a
+    /// case assigned later would be stranded.
     private static func check(_ events: [CaseEvent], _ facts: ShardFacts) throws(CaseRefusal) {
         guard facts.candidateIsGone else { return }
         for case .ownerChanged(_, let owner?, _) in events {
@@ -68,7 +72,7 @@ package enum CaseMachine {
         }
     }
 
-    /// The rows of each action, by its number.
+    /// The transition table's rows, indexed by the action's raw value.
     private static let rows: [[Transition]] = {
         var rows = [[Transition]](repeating: [], count: Int(UInt8.max) + 1)
         for row in table { rows[Int(row.on.rawValue)].append(row) }
@@ -107,8 +111,8 @@ package enum CaseMachine {
         return events
     }
 
-    /// What somebody may do to a case as it is now, in the order of the actions' numbers. What an action has to carry is
-    /// not looked at, nor whether an agent that it names is suitable.
+    /// Returns the actions that `actor` may currently perform on the case, ordered by raw value.
+    /// Action arguments, such as texts or a target agent, are not checked.
     package static func actions(openTo actor: Actor, on record: CaseRecord) -> [ActionName] {
         guard maySee(actor, record) else { return [] }
         let isMute = actor.role.isStaff && !record.reachesCustomer
@@ -123,7 +127,7 @@ package enum CaseMachine {
         }
     }
 
-    /// Conditions and guards that depend on nothing but the case and who acts.
+    /// Evaluates the row's condition, and the guards that depend only on the case and the actor.
     private static func isOpen(_ row: Transition, _ actor: Actor, _ record: CaseRecord) -> Bool {
         if row.guards.contains(.ownerIsAbsent), record.owner == actor.id { return false }
         let rules = row.guards.filter {
@@ -147,7 +151,7 @@ package enum CaseMachine {
         }
     }
 
-    /// Why an action is never open to somebody.
+    /// Returns the refusal for an action that this actor may never perform.
     private static func unopen(_ action: ActionName, to actor: Actor) -> CaseRefusal {
         actor.isByLink
             ? .notByLink(action: action) : .wrongRole(action: action, role: actor.role)

@@ -1,23 +1,23 @@
 import ClusterPrimitives
 
-/// All that an accepted command leaves: a store writes it in one transaction.
+/// The complete result of an accepted command. The store writes it in one transaction.
 ///
-/// An object, since each copy of a struct would count some sixty references.
+/// It is a class because copying a struct would retain about sixty references.
 package final class CaseStep: Equatable, Sendable {
-    /// The case afterwards, its audit head included.
+    /// The case after the command, including its new audit head.
     package let record: CaseRecord
-    /// The new entries of its history. The first has the number `record.entryCount - events.count + 1`.
+    /// The new history entries. The first has the number `record.entryCount - events.count + 1`.
     package let events: [CaseEvent]
-    /// The new link of its audit chain, taken over `events` and the command's salt.
+    /// The new audit entry. Its digests cover `events` and the command's salt.
     package let audit: AuditEntry
-    /// The customers that the link leaves out.
+    /// The customer IDs, which are kept out of the audit entry.
     package let names: CustomerNames
-    /// Link, names and events as they are stored.
+    /// The stored form of `audit`, `names` and `events`.
     package let row: ChangeRow
-    /// The raw messages that the row names.
+    /// The raw messages that `row` refers to.
     package let raws: [RawMessage]
 
-    /// The client's answer.
+    /// The receipt to return to the client.
     package var receipt: CaseReceipt {
         CaseReceipt(
             id: record.id,
@@ -28,7 +28,8 @@ package final class CaseStep: Equatable, Sendable {
         )
     }
 
-    /// Makes the row that leads from `before` to `after`, and links it into the case's chain.
+    /// Builds the row for the change from `before` to `after`, and appends it to the case's audit
+    /// chain.
     fileprivate init(
         _ command: CaseCommand,
         _ events: [CaseEvent],
@@ -82,22 +83,23 @@ package final class CaseStep: Equatable, Sendable {
         self.row = row
     }
 
-    /// The row covers all other parts.
+    /// Compares only `record` and `row`, because `row` covers all other properties.
     package static func == (left: CaseStep, right: CaseStep) -> Bool {
         left.record == right.record && left.row == right.row
     }
 }
 
 extension CaseMachine {
-    /// `decide`, applied: what a shard does for a command on a case.
+    /// Calls `decide` and applies the resulting events. Shards call this for every command on a
+    /// case.
     ///
     /// - Parameters:
-    ///   - record: the case; nil where there is none of the command's target, and for a create.
-    ///   - command: who wants what.
-    ///   - at: the command's stamped time; never before the record's last change.
-    ///   - facts: what the shard knows besides.
-    ///   - newID: the id that a create gives its case.
-    /// - Returns: everything to write; or the refusal.
+    ///   - record: the target case. Nil if it does not exist, or for a create.
+    ///   - command: the actor and the requested action.
+    ///   - at: the command's timestamp, never earlier than the record's last change.
+    ///   - facts: additional state from the shard.
+    ///   - newID: the ID for a newly created case.
+    /// - Returns: everything that the store must write, or the refusal.
     package static func step(
         _ record: CaseRecord?,
         _ command: CaseCommand,

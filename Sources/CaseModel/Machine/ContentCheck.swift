@@ -1,8 +1,8 @@
 import ClusterPrimitives
 
-/// Sizes and shapes of what commands carry, whoever sends them.
+/// Validates the size and format of command contents, regardless of the sender.
 enum ContentCheck {
-    /// Who, and what every command has.
+    /// Validates the actor and the other fields that every command has.
     static func frame(_ command: CaseCommand) throws(CaseRefusal) {
         try name(command.actor.id.rawValue, "actor")
         try size(command.actor.origin, "origin", CaseLimits.keyBytesMax)
@@ -22,7 +22,8 @@ enum ContentCheck {
         }
     }
 
-    /// A requester's address, as they give it themselves: answers go there, so that it must be proved to be theirs.
+    /// Checks that an address given by a requester is verified as theirs, because replies are sent
+    /// to it.
     static func own(_ address: String?, of actor: Actor) throws(CaseRefusal) {
         guard let address, !address.isEmpty else { return }
         guard let uri = ContactURI.mail(address), actor.answers(to: PrincipalID(uri)) else {
@@ -34,7 +35,7 @@ enum ContentCheck {
         }
     }
 
-    /// What an action on a case carries.
+    /// Validates the arguments of an action on an existing case.
     static func contents(
         of action: CaseAction,
         in record: CaseRecord,
@@ -95,7 +96,8 @@ enum ContentCheck {
         }
     }
 
-    /// A case to be, in its canonical form: with a title, sorted tags and fields.
+    /// Validates a new case and returns it in canonical form, with a title and with sorted tags and
+    /// fields.
     static func newCase(_ new: NewCase) throws(CaseRefusal) -> NewCase {
         try name(new.requester.principal.rawValue, "requester.principal")
         try size(new.requester.name, FieldName.requesterName, CaseLimits.nameBytesMax)
@@ -120,7 +122,7 @@ enum ContentCheck {
         }
         try size(new.acknowledgement, "acknowledgement", CaseLimits.textBytesMax)
         var checked = new
-        // An entry of its own.
+        // The acknowledgement is stored as a separate entry.
         checked.acknowledgement = ""
         if new.title.isBlank { checked.title = LastMessage.firstLine(new.firstMessage.text) }
         checked.tags = new.tags.sortedByBytes().withoutNeighbours { $0.hasSameBytes(as: $1) }
@@ -157,7 +159,7 @@ enum ContentCheck {
         try count(kept.count + set.count, "fields", CaseLimits.fieldsMax)
     }
 
-    /// Everything of a message but its text.
+    /// Validates everything in a message except its text.
     private static func envelope(_ message: CaseMessage) throws(CaseRefusal) {
         try size(message.from, "from", CaseLimits.nameBytesMax)
         if let interaction = message.interaction { try contact(interaction) }

@@ -1,14 +1,16 @@
 import ClusterPrimitives
 
-// What a row does, as events. The order is fixed: what was said, who has it, where it waits, the move, and
-// then what belongs to the new status (`CaseRecord.applying` clears the old one's at the move).
+// Converts a transition to events, in a fixed order: messages, owner change, queue change, status
+// change, and the new status's data. That data comes last because `CaseRecord.applying` clears the
+// old status's data at the status change.
 
 extension Situation {
     func events(of row: Transition) throws(CaseRefusal) -> [CaseEvent] {
         var said = try words(row.effects)
         if record.answeredSolution != nil, said.contains(where: \.isWordOfStaff), actor.role.isStaff
         {
-            // Now there was something to answer.
+            // Staff responded to the customer's reply to a solution, so the case now counts as
+            // reopened.
             said.append(.reopened)
         }
         guard row.to != .same else { return said }
@@ -33,7 +35,8 @@ extension Situation {
         return events
     }
 
-    /// The same, where public texts have the mail that they leave by. A text of staff that nobody would read is refused.
+    /// Attaches outgoing mail metadata to each public message in `events`. Refuses a staff message
+    /// that cannot reach the customer.
     func mailed(_ events: [CaseEvent]) throws(CaseRefusal) -> [CaseEvent] {
         guard actor.role.isStaff || actor.role == .system else { return events }
         guard
@@ -57,8 +60,8 @@ extension Situation {
         }
     }
 
-    /// Everybody whom an answer goes to in copy: whom the customer had there, and whom staff name. What a machine writes goes to
-    /// the customer alone.
+    /// Returns a reply's Cc recipients: the case's Cc list with the agent's additions and removals.
+    /// Automatic and AI replies go only to the customer.
     private func copies(besides customer: String) -> [String] {
         guard actor.role.isPerson else { return [] }
         var known = Set((command.copies.removed + [customer]).compactMap { ContactURI.mail($0) })
@@ -70,7 +73,7 @@ extension Situation {
         )
     }
 
-    /// Where the row leads here.
+    /// Resolves a transition's destination to a status for this case.
     private func destination(_ destination: Transition.Destination) -> CaseStatus {
         switch destination {
         case .same: record.status
@@ -87,8 +90,8 @@ extension Situation {
         return facts.ownerIsGone && status.hasOwner ? .new : status
     }
 
-    /// Where a case comes back to from the bin. One that waits for its customer comes back before its owner if its last mail
-    /// failed meanwhile.
+    /// The status of a case restored from the bin. A pending or resolved case becomes open if its
+    /// last mail failed while it was in the bin.
     private var asBefore: CaseStatus {
         var status = record.standing
         if let deletion = record.deletion, let waitsSince = record.waitsSince,
@@ -99,7 +102,8 @@ extension Situation {
         return facts.ownerIsGone && status.hasOwner && status.isLive ? .new : status
     }
 
-    /// Holds, hand-overs and erasures keep their reason with themselves.
+    /// The reason recorded with the status change. Empty for actions that record their reason in a
+    /// separate event.
     private var reasonOfMove: String {
         switch command.action {
         case .park, .waitForExternal, .escalate, .erase, .rejectSolution: ""
@@ -108,7 +112,7 @@ extension Situation {
         }
     }
 
-    /// What was said, to whom.
+    /// Returns the events for the action's content, such as comments, notes and field changes.
     private func words(_ effects: Transition.Effects) throws(CaseRefusal) -> [CaseEvent] {
         let inside = effects.contains(.staysInside)
         func note(_ text: String) -> CaseEvent { .noteAdded(text: text, interaction: nil) }
@@ -125,14 +129,14 @@ extension Situation {
             return [note(text)] + (message.isBlank ? [] : [comment(message)])
         case .requestInfo(let text, _), .answerWithoutTaking(let text):
             return [comment(text)]
-        // Empty words stand for the usual ones, which are put in when the mail leaves.
+        // An empty text means the default text, which is filled in when the mail is sent.
         case .remind:
             return [comment(silenceRule.reminder)]
         case .noAnswer:
             let isSaid =
                 !silenceRule.farewell.isBlank || command.mail != nil && record.mailAddress != nil
             return isSaid && holds(.silenceSolves) ? [comment(silenceRule.farewell)] : []
-        // The customer's words are for everybody to read, as any other message of theirs.
+        // The customer's text is a public comment, like their other messages.
         case .rejectSolution(let words), .acceptSolution(let words):
             return words.isBlank ? [] : [comment(words)]
         case .note(let text), .release(let text):
@@ -211,9 +215,11 @@ extension Situation {
         return events
     }
 
-    /// The requester after staff corrected the contact details: the holder of the new address. An address
-    /// that is merely added says nothing new of somebody who signs in or chats, unless the name changes too; a
-    /// new number only where a number, or nothing that can be proved, said it before.
+    /// Returns the new requester principal after staff edit the contact details, or nil to keep the
+    /// current one.
+    ///
+    /// A changed mail address becomes the principal. Adding a first address does so only if the
+    /// name changes too. A new phone number replaces only a `tel:` or `unverified:` principal.
     private func correctedRequester(_ update: FieldUpdate) -> String? {
         let old = record.requester
         let isRenamed = !(update.requesterName ?? old.name).hasSameBytes(as: old.name)
@@ -242,7 +248,7 @@ extension Situation {
         } else if effects.contains(.takes) {
             after = (actor.id, actor.role)
         } else if status.hasOwner || !status.isLive {
-            return []  // Who had it at the end stays named, for the figures.
+            return []  // An ended case keeps its last owner, for the statistics.
         } else {
             after = nil
         }
@@ -276,7 +282,8 @@ extension Situation {
         }
     }
 
-    /// The queue that the case was moved from, as it is now: it may have gone to another team since, or have been removed.
+    /// Returns the queue that the case was moved from, with its current team. Throws if that queue
+    /// has since been removed.
     private func formerQueue() throws(CaseRefusal) -> QueueFacts? {
         guard let queue = record.moved?.queue else { return nil }
         if let known = facts.service[queue.id] {
@@ -288,11 +295,13 @@ extension Situation {
         return queue
     }
 
-    /// The place of a case with its taker's team: an escalation to that team becomes its own, in the queue where it is, and a
-    /// contact that was sent to several teams goes to the taker's queue.
+    /// The case's queue and team after an agent of another team takes it. A case escalated to that
+    /// team changes team but stays in its queue. A case addressed to several teams moves to the
+    /// agent's queue.
     private var placeWithTaker: QueueFacts? {
         if case .team(let team) = record.escalation?.target {
-            // Where a timer or the customer opens it, its owner has it by an offer, which goes to that team alone.
+            // If a timer or the customer opens the case, an owning agent must be in the target
+            // team, because only that team gets offers.
             let isTheirs =
                 actor.role.isStaff ? actor.teams.contains(team) : record.ownerRole == .agent
             return isTheirs && team != record.team ? QueueFacts(id: record.queue, team: team) : nil
@@ -301,12 +310,12 @@ extension Situation {
         return record.alsoFor.first { actor.teams.contains($0.team) }
     }
 
-    /// What a status comes with.
+    /// Returns the events that set the new status's data, such as a reason or a due time.
     private func belongings(
         of status: CaseStatus,
         _ effects: Transition.Effects
     ) -> [CaseEvent] {
-        // Its dates and owner stayed with the case in the bin.
+        // Restoring a case or undoing a move reuses the dates and owner saved in the record.
         guard command.action != .restore, command.action != .takeBack else { return [] }
         var events: [CaseEvent] = []
         if effects.contains(.reopens) { events.append(.reopened) }
@@ -314,7 +323,8 @@ extension Situation {
         case (.escalated, .escalate(let reason, let target, _)):
             events.append(handedUp(reason, to: target))
         case (.assigned, _) where record.assignedFrom == nil:
-            // Out of somebody's hands there is no place in the queue to go back to: it starts anew there.
+            // A case assigned away from an owner has no earlier waiting status, so a decline makes
+            // it `new`.
             let time = record.waitsForPickUp ? command.assignment?.offerTime : nil
             let from = record.status.hasOwner ? CaseStatus.new : record.status
             events.append(.assignedFrom(from, until: time.map { at + $0 }))
@@ -346,7 +356,8 @@ extension Situation {
 }
 
 extension CaseEvent {
-    /// Said to the customer, where staff act.
+    /// True if the event speaks to the customer: a public comment, call or chat. Assumes that the
+    /// actor is staff.
     fileprivate var isWordOfStaff: Bool {
         switch self {
         case .commentAdded(_, byThirdParty: false): true

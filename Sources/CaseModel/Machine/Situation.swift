@@ -1,12 +1,12 @@
 import ClusterPrimitives
 
-/// One command on one case at one time: where guards are checked and events made.
+/// The context for evaluating one command on one case. It checks guards and produces events.
 struct Situation {
     let record: CaseRecord
     let command: CaseCommand
     let at: Timestamp
     let facts: ShardFacts
-    /// The id for a case that the command makes.
+    /// The ID for a case that the command creates.
     var newID: CaseID?
 
     var actor: Actor { command.actor }
@@ -105,7 +105,7 @@ struct Situation {
             .unsuitableAgent(id: agent.id, reason: reason)
         }
         guard agent.role == .agent || agent.role == .supervisor else {
-            // An AI agent takes new cases itself; nothing is put into its hands.
+            // Cases are never assigned to AI agents, which take new cases themselves.
             throw unsuitable("neither an agent nor a supervisor")
         }
         guard agent.id != record.owner else { throw unsuitable("owns it already") }
@@ -121,7 +121,8 @@ struct Situation {
         }
     }
 
-    /// An escalation is offered only to those to whom it was handed up.
+    /// An escalated case may be offered only to a supervisor or a member of the escalation's
+    /// target.
     private func checkOffer(
         to agent: AgentFacts,
         of target: EscalationTarget
@@ -140,7 +141,7 @@ struct Situation {
         }
     }
 
-    /// Colleagues take over what nobody works on while the customer waits.
+    /// Allows a colleague to take over a case only if its owner is absent or an AI agent.
     private func checkOwner() throws(CaseRefusal) {
         guard let owner = command.assignment?.owner, owner.id == record.owner, owner.id != actor.id
         else { throw .wrongStatus(action: command.action.name, status: record.status) }
@@ -164,7 +165,7 @@ struct Situation {
         switch (rule, command.action) {
         case (.dueAtSweep, .closeByTimer(let asOf)):
             try demand(record.dueAt, by: asOf)
-            // A sweep's instant that the shard hasn't reached proves nothing.
+            // The shard's own time must also have reached the sweep's time.
             try demand(asOf, by: at)
         case (.closedBeforeBoundary, .archive(let boundary)):
             guard let closedAt = record.closedAt, closedAt < boundary else {
@@ -205,7 +206,8 @@ struct Situation {
         }
         guard !record.links.contains(where: { $0.kind == link.kind && $0.other == link.other })
         else { throw .alreadyDone(action: .link) }
-        // Follow-ups have a count of their own, so that one always finds room beside what staff linked.
+        // Follow-up links are counted separately, so links added by staff cannot use up their
+        // limit.
         let count = record.links.count { ($0.kind == .followedUpBy) == isFollowUp }
         guard count < CaseLimits.linksMax else {
             throw .tooLong(field: "links", limit: UInt32(CaseLimits.linksMax))
@@ -214,11 +216,13 @@ struct Situation {
 }
 
 extension CaseCommand {
-    /// Who owns the case afterwards, if the command changes that: whom it names, or else who sends it.
+    /// The new owner if the command changes ownership: the agent that it names, or otherwise the
+    /// actor.
     package var candidate: PrincipalID { action.agent?.id ?? actor.id }
 
-    /// Whether the coordinator must be asked for a place with that one first. Where it brings back what somebody had, or a
-    /// supervisor insists, it may exceed the maximum.
+    /// Whether the coordinator must first reserve a slot with `candidate`. Returning a case to its
+    /// former owner, or a supervisor's reassignment, may exceed the agent's maximum and needs no
+    /// slot.
     package var needsRoom: Bool {
         switch action {
         case .assign, .assignToMe, .transferToAgent: true
@@ -229,7 +233,7 @@ extension CaseCommand {
 }
 
 extension CaseAction {
-    /// The agent that it gives the case to.
+    /// The agent that the action assigns the case to, if any.
     var agent: AgentFacts? {
         switch self {
         case .assign(let agent, _), .transferToAgent(let agent, _), .reassign(let agent, _): agent

@@ -1,43 +1,45 @@
 import ClusterPrimitives
 
-/// How an actor stands to a case: what the table's rows ask for. One actor may stand in several ways.
+/// An actor's relationships to a case, as required by rows of the transition table. An actor can
+/// have several.
 package struct Standing: OptionSet, Hashable, Sendable {
-    /// One bit each.
     package let rawValue: UInt16
-    /// Wraps bits.
     package init(rawValue: UInt16) { self.rawValue = rawValue }
 
-    /// R: who asked.
+    /// R: the case's requester.
     package static let requester = Standing(rawValue: 1 << 0)
-    /// A: a human agent of the case's team (or its owner from another team).
+    /// A: a human agent in the case's team, or the case's owner from another team.
     package static let teamAgent = Standing(rawValue: 1 << 1)
-    /// O: the owner, an agent or a supervisor.
+    /// O: the owner, if a human agent or a supervisor.
     package static let owner = Standing(rawValue: 1 << 2)
-    /// AIO: the owner, an AI agent.
+    /// AIO: the owner, if an AI agent.
     package static let aiOwner = Standing(rawValue: 1 << 3)
     /// S: any supervisor.
     package static let supervisor = Standing(rawValue: 1 << 4)
     /// AI: any AI agent of the queue.
     package static let aiAgent = Standing(rawValue: 1 << 5)
-    /// An AI agent whose queue lets it answer customers by itself, where nobody else has the case.
+    /// An AI agent that may reply without review in this queue, provided that the case has no other
+    /// owner.
     package static let aiSender = Standing(rawValue: 1 << 6)
-    /// SYS: timers, rules, dispatcher.
+    /// SYS: timers, rules and the dispatcher.
     package static let system = Standing(rawValue: 1 << 7)
-    /// A channel that speaks for nobody known here: a third party.
+    /// An intake channel that delivers a message from an unknown third party.
     package static let intake = Standing(rawValue: 1 << 8)
-    /// A channel that brings the answer of the party that the case waits for.
+    /// An intake channel that delivers a reply from the external party that the case is waiting
+    /// for.
     package static let awaitedParty = Standing(rawValue: 1 << 9)
-    /// The bearer of the link in a mail to the requester: a mail is passed on easily, and its link with it.
+    /// The holder of a link from a mail to the requester. This is separate from `requester` because
+    /// mail is easily forwarded.
     package static let link = Standing(rawValue: 1 << 11)
-    /// A channel that brings somebody else's answer to a mail of ours about the case.
+    /// An intake channel that delivers a third party's reply to one of our mails on the case.
     package static let correspondent = Standing(rawValue: 1 << 10)
 
-    /// Moved the case to its queue a moment ago.
+    /// The person who recently moved the case to its queue and can still undo the move.
     package static let mover = Standing(rawValue: 1 << 12)
     /// A reviewer of the case's team.
     package static let reviewer = Standing(rawValue: 1 << 13)
 
-    /// All standings that an actor can have to cases.
+    /// Returns every standing that the actor could have on any case.
     static func possible(for actor: Actor) -> Standing {
         switch actor.role {
         case .requester: actor.isByLink ? .link : .requester
@@ -51,7 +53,8 @@ package struct Standing: OptionSet, Hashable, Sendable {
         }
     }
 
-    /// What `actor`, who may see the case, is to it.
+    /// Returns the actor's standing on a case that they may see. For intake, it depends on the
+    /// message in `action`.
     static func of(_ actor: Actor, in record: CaseRecord, saying action: CaseAction) -> Standing {
         guard actor.role == .intake else { return of(actor, in: record, doing: action.name) }
         var standing = Standing.intake
@@ -60,7 +63,7 @@ package struct Standing: OptionSet, Hashable, Sendable {
         return standing
     }
 
-    /// The same for whom it does not depend on what they say.
+    /// Returns the actor's standing from the action's name alone, without looking at its content.
     static func of(_ actor: Actor, in record: CaseRecord, doing action: ActionName) -> Standing {
         let owns = record.owner == actor.id
         let mover: Standing = record.moved?.by == actor.id ? .mover : []
@@ -84,8 +87,9 @@ package struct Standing: OptionSet, Hashable, Sendable {
         }
     }
 
-    /// An agent of another team that the contact was sent to may read and take the case, also by answering it. Whoever moved it
-    /// here from another team may read it.
+    /// Whether an agent counts as a member of the case's team for this action. Agents of another
+    /// addressed team may only read the case, take it or reply to it. Having moved the case here
+    /// does not make an agent a member.
     private static func isOfTeam(
         _ actor: Actor,
         in record: CaseRecord,
@@ -98,14 +102,14 @@ package struct Standing: OptionSet, Hashable, Sendable {
         return CaseMachine.maySee(actor, own)
     }
 
-    /// What `actor` is to a case that doesn't exist yet.
+    /// Returns the actor's standing on a case that they are creating.
     static func of(_ actor: Actor, creating new: NewCase) throws(CaseRefusal) -> Standing {
         switch actor.role {
         case .requester:
             guard actor.answers(to: new.requester.principal) else { throw .notRequester }
             return possible(for: actor)
         case .agent:
-            // A caller's matter may be another team's: it waits there.
+            // An agent may create a case in another team's queue, but not as its owner.
             guard !new.asOwner || actor.teams.contains(new.queue.team) else {
                 throw .wrongTeam(team: new.queue.team)
             }
@@ -121,8 +125,8 @@ package struct Standing: OptionSet, Hashable, Sendable {
         }
     }
 
-    /// Brings the answer of whom the case waits for: the same address, however it is written around, unless the mail server
-    /// calls it forged.
+    /// Whether the message is from the external party that the case is waiting for. Compares bare
+    /// addresses, and rejects forged mail.
     private static func isAwaited(_ action: CaseAction, in record: CaseRecord) -> Bool {
         guard case .comment(let message) = action, message.interaction?.isForged != true,
             case .external(let party, _) = record.pendingReason
@@ -131,7 +135,8 @@ package struct Standing: OptionSet, Hashable, Sendable {
         return !awaited.isEmpty && awaited == bareAddress(message.from)
     }
 
-    /// `Support <Help@Example.com>` and `mailto:help@example.com` to `help@example.com`, as bytes.
+    /// Returns the bare lowercase address as bytes. Both `Support <Help@Example.com>` and
+    /// `mailto:help@example.com` become `help@example.com`.
     private static func bareAddress(_ text: String) -> [UInt8] {
         var bytes = text.utf8.map { (0x41...0x5A).contains($0) ? $0 | 0x20 : $0 }
         if let end = bytes.lastIndex(of: UInt8(ascii: ">")),
@@ -148,12 +153,12 @@ package struct Standing: OptionSet, Hashable, Sendable {
 }
 
 extension Actor {
-    /// Came by the link in a mail.
+    /// True if the actor signed in through the link in a mail.
     package var isByLink: Bool { role == .requester && onlyCase != nil }
-    /// A channel that brings somebody else's answer to a mail of ours.
+    /// True for an intake channel that delivers a third party's reply to one of our mails.
     var isCorrespondent: Bool { role == .intake && onlyCase != nil }
 
-    /// Is known by this name: its own, or a verified address or number.
+    /// Whether `principal` is this actor's ID, or one of their verified addresses or phone numbers.
     func answers(to principal: PrincipalID) -> Bool {
         !principal.rawValue.isEmpty && (id == principal || aliases.contains(principal))
     }

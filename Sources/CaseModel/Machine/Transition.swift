@@ -1,17 +1,18 @@
-/// One legal move: the table is the specification, and `CaseMachine.decide` does nothing that isn't in it.
+/// One row of the transition table. The table is the specification: `CaseMachine.decide` allows
+/// nothing else.
 package struct Transition: Hashable, Sendable {
-    /// In which statuses; none for a case that doesn't exist yet.
+    /// The statuses in which the row applies. Empty for rows that create a case.
     package let from: [CaseStatus]
     package let on: ActionName
-    /// Whose: any of these.
+    /// The actor must have at least one of these standings.
     package let by: Standing
-    /// Where it leads.
+    /// The resulting status.
     package let to: Destination
-    /// Picks this row only where it holds; otherwise a later row is tried.
+    /// An optional condition for selecting this row. If it is false, the next row is tried.
     package let when: Condition?
-    /// What must hold besides; each has its own refusal.
+    /// Further preconditions. Each fails with its own refusal.
     package let guards: [Guard]
-    /// What it does besides.
+    /// The transition's side effects.
     package let effects: Effects
 
     init(
@@ -32,123 +33,129 @@ package struct Transition: Hashable, Sendable {
         self.effects = effects
     }
 
-    /// Where a move leads.
+    /// The status that a transition leads to.
     package enum Destination: Hashable, Sendable {
-        /// It stays.
+        /// The status does not change.
         case same
         case status(CaseStatus)
-        /// To work: open, but new in its queue where the owner that it would go on with is gone.
+        /// The case becomes `open`, or returns to its queue as `new` if its owner is gone.
         case work
-        /// Where it was assigned from.
+        /// The status that the case had before it was assigned.
         case origin
-        /// Where it stood before it came into the bin; new in its queue where its owner has left.
+        /// The status before the case was moved to the bin, or `new` if its owner is gone.
         case asBefore
-        /// Where it stood before it was moved to its queue; new in that queue where its owner has left.
+        /// The status before the case was moved to another queue, or `new` if its former owner is
+        /// gone.
         case asBeforeMove
     }
 
-    /// What picks a row.
+    /// A condition that selects between rows for the same action.
     package enum Condition: Hashable, Sendable {
-        /// The queue says that an owner's public comment waits for the customer.
+        /// The queue is configured so that an owner's public comment makes the case pending.
         case queueSaysCommentPends
-        /// The customer has no answer because of it.
+        /// The failed delivery leaves the customer without a reply.
         case answerIsMissing
-        /// The customer was told that their silence solves it.
+        /// The customer was told that the case is resolved if they do not reply.
         case silenceSolves
-        /// Its owner is an AI agent.
+        /// The case's owner is an AI agent.
         case machineOwns
-        /// The customer wrote after a solution, and staff have said nothing since.
+        /// The customer wrote after a solution, and staff have not replied since.
         case solutionStands
-        /// It continues a case that had ended, and staff have said nothing in it.
+        /// The case is a follow-up of an ended case, and staff have not replied yet.
         case isUnansweredFollowUp
     }
 
-    /// What must hold.
+    /// A precondition of a transition.
     package enum Guard: Hashable, Sendable {
-        /// This text is not blank.
+        /// The given text field is not blank.
         case carries(TextField)
-        /// A text, or a contact that says it all.
+        /// The comment has non-blank text or an attached mail, chat or call.
         case carriesMessage
-        /// A message, unless the customer has had an answer before, and has not said last that it does not help.
+        /// A message is required, unless the customer already has a reply and has not just rejected
+        /// a solution.
         case carriesMessageOrAnswered
-        /// The agent is available, and of the case's team or a supervisor; an escalation's target holds.
+        /// The agent is available, and is a supervisor or in the case's team. For an escalated
+        /// case, the agent must match the escalation's target.
         case agentForOffer
-        /// The agent is of the case's team or a supervisor.
+        /// The agent is a supervisor or in the case's team.
         case agentForTransfer
-        /// Any agent or supervisor.
+        /// The new owner is a human agent or a supervisor, from any team.
         case anyAgent
-        /// The next owner is below the maximum.
+        /// The new owner has fewer cases than their maximum.
         case room
-        /// Whoever owns it is an AI agent, or not at work.
+        /// The current owner is absent or an AI agent.
         case ownerIsAbsent
-        /// The actor is one to whom the case was handed up.
+        /// If the case is escalated, the actor is a supervisor or belongs to the escalation's
+        /// target.
         case handedUpToActor
-        /// The case was not handed up to a supervisor, or the actor is one.
+        /// If the case was escalated to a supervisor, the actor must be a supervisor.
         case notForSupervisors
-        /// Its due time has come, by the time of the shard.
+        /// The due time has been reached, according to the shard's clock.
         case due
-        /// The reopen window has passed at the sweep's instant, and that has come.
+        /// The reopen window ended by the sweep's time, and the shard's clock has reached that
+        /// time.
         case dueAtSweep
-        /// It closed before the night's boundary.
+        /// The case closed before the nightly sweep's cutoff time.
         case closedBeforeBoundary
-        /// Title and contact details only, and no address that is not proved to be theirs.
+        /// A requester may change only the title and contact details, and may set only a verified
+        /// address.
         case ownDetailsOnly
-        /// An AI agent leaves the customer's name, address and number alone: it can be talked into anything.
+        /// An AI agent may not change the customer's name, address or phone number, because a
+        /// message could trick it into doing so.
         case contactStays
-        /// The link that a later case leaves: a follow-up, or what somebody else answered.
+        /// The link points to a later case: a follow-up, or a case created from a third party's
+        /// reply.
         case linkFromFollowUp
-        /// A link that staff make.
+        /// The link is of a kind that staff may add.
         case linkByStaff
-        /// Not done before.
+        /// The action has not been performed on this case before.
         case once
-        /// The customer's last words wait for a reader.
+        /// The customer's final message is still unread.
         case unread
-        /// It has not called for help because of this.
+        /// The case has no help call for this reason yet.
         case notCalledYet
-        /// It calls for help.
+        /// The case has an open help call.
         case needsHelp
-        /// Nothing: a requester gives no notes.
+        /// The action has no close notes, which only staff may write.
         case noNotes
-        /// There is still something to bring back, or to erase.
+        /// The case has not been erased.
         case notErased
-        /// Its time in the bin is over.
+        /// The case has been in the bin for at least `CaseLimits.binTime`.
         case binTimeOver
     }
 
-    /// What a move does besides.
+    /// The side effects of a transition.
     package struct Effects: OptionSet, Hashable, Sendable {
-        /// One bit each.
         package let rawValue: UInt8
-        /// Wraps bits.
         package init(rawValue: UInt8) { self.rawValue = rawValue }
 
         /// The actor becomes the owner.
         package static let takes = Effects(rawValue: 1 << 0)
-        /// Counts as reopened.
+        /// The case is counted as reopened.
         package static let reopens = Effects(rawValue: 1 << 1)
-        /// What is said becomes an internal note.
+        /// The message is stored as an internal note.
         package static let staysInside = Effects(rawValue: 1 << 2)
-        /// What is said is a third party's.
+        /// The message is attributed to a third party.
         package static let thirdParty = Effects(rawValue: 1 << 3)
     }
 }
 
-/// The texts that actions carry, as refusals name them.
+/// The text fields of actions. Refusals identify a field by its raw value.
 package enum TextField: String, Hashable, Sendable {
-    /// A comment's.
+    /// The text of a comment.
     case text
-    /// A message's, first or with a solution.
+    /// A case's first message, or the message sent with a solution.
     case message
-    /// An internal note's.
+    /// The text of an internal note.
     case note
-    /// Why.
+    /// The reason for the action.
     case reason
-    /// What staff leave at the end.
+    /// The notes that staff write when closing a case.
     case notes
-    /// What is asked of the requester.
+    /// A question to the requester.
     case question
-    /// Whom the case waits for.
+    /// The external party that the case is waiting for.
     case party
-    /// What was done before handing up.
+    /// A summary of the work done before an escalation.
     case summary
 }

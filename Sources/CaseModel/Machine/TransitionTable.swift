@@ -5,10 +5,11 @@ extension CaseMachine {
     private static let beforeClosed: [CaseStatus] = live + [.resolved]
     private static let ended: [CaseStatus] = [.closed, .archived]
 
-    /// Every legal transition. What is not here is refused.
+    /// All legal transitions. Anything else is refused.
     ///
-    /// Rows of one action are tried in order; the first that fits status, standing and condition decides.
-    /// A page written by hand from the domain's rules checks every status, action and role against it.
+    /// An action's rows are tried in order, and the first that matches status, standing and
+    /// condition is used. Tests check every status, action and role against a separate,
+    /// hand-written statement of the domain rules.
     package static let table: [Transition] =
         creation + distribution + handling + ending + talk + delivery + upkeep
 
@@ -28,7 +29,7 @@ extension CaseMachine {
         ),
     ]
 
-    /// How a case finds an owner, and loses one.
+    /// Transitions that assign or release a case.
     private static let distribution: [Transition] = [
         Transition(
             unowned,
@@ -137,7 +138,7 @@ extension CaseMachine {
         ),
     ]
 
-    /// What an owner does with it.
+    /// Transitions for working on an owned case.
     private static let handling: [Transition] = [
         Transition(
             [.open, .pending],
@@ -176,7 +177,7 @@ extension CaseMachine {
         Transition(live, .serviceLevel, by: .system, to: .same, guards: [.due]),
     ]
 
-    /// How it ends, and how it comes back.
+    /// Transitions that end or reopen a case.
     private static let ending: [Transition] = [
         Transition(
             [.open, .parked, .pending],
@@ -217,7 +218,7 @@ extension CaseMachine {
             when: .isUnansweredFollowUp
         ),
         Transition([.resolved], .acceptSolution, by: [.requester, .link], to: .status(.closed)),
-        // A machine never says that a case is solved; its customer may.
+        // An AI agent can never declare a case solved, but the customer can.
         Transition(
             [.open, .pending],
             .acceptSolution,
@@ -338,7 +339,7 @@ extension CaseMachine {
         ),
     ]
 
-    /// Who says what to whom.
+    /// Transitions for comments, drafts and automatic replies.
     private static let talk: [Transition] = [
         Transition(
             [.new, .escalated, .assigned, .open],
@@ -409,8 +410,8 @@ extension CaseMachine {
             to: .same,
             guards: [.carriesMessage]
         ),
-        // An answer to a waiting case takes it, also above the maximum: the customer must not get a second one from the
-        // agent to whom it would be offered next.
+        // Replying to an unowned case takes ownership, even above the agent's maximum. Otherwise
+        // the next agent to be offered the case would reply again.
         Transition(
             unowned,
             .comment,
@@ -434,7 +435,7 @@ extension CaseMachine {
             guards: [.carriesMessage],
             effects: .takes
         ),
-        // A person sends an AI agent's suggestion, or not.
+        // An AI agent's draft is only a suggestion. A person decides whether to send it.
         Transition(live, .draft, by: .aiAgent, to: .same, guards: [.carries(.text)]),
         Transition(
             beforeClosed,
@@ -443,12 +444,12 @@ extension CaseMachine {
             to: .same,
             effects: .staysInside
         ),
-        // An out-of-office notice is no new matter: it stays with what it answers.
+        // An out-of-office reply stays with the ended case instead of creating a follow-up.
         Transition(ended, .automaticReply, by: .intake, to: .same, effects: .staysInside),
     ]
 
-    /// Outcomes of mails to the customer. An answer that did not arrive brings the case back before its owner; a channel
-    /// must have proved that the report is about that mail.
+    /// Transitions for the delivery results of mail to the customer. An undelivered reply reopens
+    /// the case for its owner. For a bounce, intake must have verified that it refers to that mail.
     private static let delivery: [Transition] = [
         Transition(beforeClosed + ended, .delivered, by: .system, to: .same),
         Transition(
@@ -466,7 +467,8 @@ extension CaseMachine {
             to: .same,
             guards: [.carries(.reason)]
         ),
-        // Mails on their way when the case came into the bin are followed up, so that a restore finds the case as it is.
+        // Record results for mail that was in flight when the case was deleted, so that a restored
+        // case is up to date.
         Transition([.deleted], .delivered, by: .system, to: .same, guards: [.notErased]),
         Transition(
             [.deleted],
@@ -477,7 +479,7 @@ extension CaseMachine {
         ),
     ]
 
-    /// What keeps a case in order and moves nothing.
+    /// Housekeeping transitions, such as notes, tags, links and field updates.
     private static let upkeep: [Transition] =
         [.note, .addTag, .removeTag, .attachInteraction, .update].map {
             Transition(

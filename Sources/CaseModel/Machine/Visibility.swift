@@ -1,12 +1,16 @@
 import ClusterPrimitives
 
 extension CaseMachine {
-    /// Whether `actor` may read the case at all; what of it, `redactedForRequester` says.
+    /// Whether `actor` may read the case. `redactedForRequester` decides which parts a requester
+    /// sees.
     ///
-    /// A requester sees its own; an agent those of its teams, those it owns, those that it can take back, those handed up to one of its
-    /// teams and new ones that were sent to it as well; an AI agent those of its queues; a reviewer those of its teams; a supervisor all. Who manages
-    /// the cluster sees none. The system and the channels see all: they decide, and show nobody. What is in the bin, or was
-    /// erased, is for supervisors; what a requester withdrew is not on their page any more.
+    /// Requesters see their own cases, unless withdrawn. Agents see their teams' cases, cases that
+    /// they own or can take back, cases escalated to their teams, and new cases also addressed to
+    /// their teams. AI agents see their queues' cases, and reviewers their teams' cases. Admins see
+    /// none.
+    ///
+    /// Supervisors see all cases, and are the only users who see deleted or erased ones. The system
+    /// and intake also see all cases, but only to make decisions.
     package static func maySee(_ actor: Actor, _ record: CaseRecord) -> Bool {
         maySee(
             actor,
@@ -23,7 +27,7 @@ extension CaseMachine {
         )
     }
 
-    /// The same by what decides it, for those who have no record.
+    /// Checks visibility from individual fields, for callers that have no `CaseRecord`.
     package static func maySee(
         _ actor: Actor,
         _ id: CaseID,
@@ -56,8 +60,8 @@ extension CaseMachine {
         }
     }
 
-    /// Why somebody who may not see a case gets nothing. A requester doesn't even learn that it exists;
-    /// staff learn whose it is, so that they can ask there.
+    /// Returns the refusal for an actor who may not see the case. Requesters do not learn that it
+    /// exists. Staff learn which team has it, so that they can ask that team.
     static func blindness(
         of actor: Actor,
         to record: CaseRecord,

@@ -4,7 +4,7 @@ import RPC
 import ShardRuntime
 
 extension NodeOption {
-    /// What a node is told of the others.
+    /// The options for cluster membership and peer connections.
     static let cluster: [NodeOption] = [
         number(
             "node-id",

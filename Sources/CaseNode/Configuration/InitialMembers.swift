@@ -1,25 +1,26 @@
 import ClusterPrimitives
 import RPC
 
-/// One of the nodes that found a cluster together.
+/// One of the nodes that bootstrap a cluster together.
 package struct InitialMember: Hashable, Sendable {
-    /// Its id, 1 and up.
+    /// The node's ID, starting at 1.
     package let id: NodeID
-    /// Where the other nodes reach it: `host:port`.
+    /// The `host:port` at which other nodes reach this node.
     package let peerAddress: String
 }
 
-/// Reads and writes `1=host:port,2=host:port,3=host:port`.
+/// Parses and formats member lists of the form `1=host:port,2=host:port,3=host:port`.
 enum InitialMembers {
-    /// How many nodes may found a cluster. Two or four would stand no more losses than one or three do.
+    /// The allowed numbers of initial members. Two or four nodes would tolerate no more failures
+    /// than one or three.
     static let counts: Set<Int> = [0, 1, 3, 5]
 
-    /// A list that can't be one, and why.
+    /// The error for an invalid member list.
     struct Fault: Error {
         let reason: String
     }
 
-    /// Founders, by id, ascending, however they were written.
+    /// Parses the initial members, sorted by ID, and checks their number.
     static func parse(_ text: String) throws(Fault) -> [InitialMember] {
         let members = try list(text)
         guard counts.contains(members.count) else {
@@ -30,7 +31,7 @@ enum InitialMembers {
         return members
     }
 
-    /// By id, ascending, however they were written.
+    /// Parses a member list of any length, sorted by ID.
     static func list(_ text: String) throws(Fault) -> [InitialMember] {
         var members: [InitialMember] = []
         for part in text.split(separator: ",") {
@@ -69,7 +70,8 @@ enum InitialMembers {
         members.map { "\($0.id)=\($0.peerAddress)" }.joined(separator: ",")
     }
 
-    /// The id that all founders of a cluster come to by themselves: token and list decide it.
+    /// Derives the cluster ID from the token and the member list, so all initial members compute
+    /// the same ID independently.
     static func clusterID(token: String, _ members: [InitialMember]) -> [UInt8] {
         var writer = ByteWriter()
         writer.write("casecluster founding 1")

@@ -3,7 +3,7 @@ import RPC
 import ShardRuntime
 
 extension NodeConfiguration {
-    /// Checks what options mean together.
+    /// Checks that the options are consistent with each other.
     func validate() throws(ConfigurationError) {
         if dataDirectory.isEmpty { throw fault("data-directory", "must not be empty") }
         if plaintext, !Self.isLoopback(listenHost) {
@@ -86,7 +86,8 @@ extension NodeConfiguration {
         }
     }
 
-    /// Clients are told where each node is, whichever of them they asked.
+    /// Rejects a loopback client address in a multi-machine cluster, because any node may redirect
+    /// clients to this one.
     private func validateReached(_ own: InitialMember) throws(ConfigurationError) {
         guard advertise.isEmpty, Self.isLoopback(listenHost),
             RPCTarget(own.peerAddress)?.isEachMachinesOwn == false
@@ -115,17 +116,18 @@ extension NodeConfiguration {
         LogRetention(segmentBytes: logSegmentBytes, retainedBytes: retainedLogBytes)
     }
 
-    /// Links to other nodes are encrypted, and both sides prove who they are.
+    /// True if connections to other nodes use mutual TLS.
     var hasPeerTLS: Bool {
         !(peerCertificatePath.isEmpty && peerKeyPath.isEmpty && peerRootsPath.isEmpty)
     }
 
-    /// This node in the list of founders, or of those that it joins.
+    /// This node's entry in `initialMembers` or `join`.
     var ownMember: InitialMember? {
         (initialMembers + join).first { $0.id == NodeID(UInt64(nodeID)) }
     }
 
-    /// The address that clients are told; nil for a node that listens everywhere and is not told what others call it.
+    /// The address advertised to clients. Nil if the node listens on a wildcard address and no host
+    /// name is configured.
     var clientAddress: String? {
         if !advertise.isEmpty { return advertise }
         let target = RPCTarget(host: listenHost, port: listenPort)
@@ -134,13 +136,14 @@ extension NodeConfiguration {
             .map { RPCTarget(host: $0.host, port: listenPort).description }
     }
 
-    /// Where an only node listens for others.
+    /// The host on which a single-node cluster listens for peers.
     var peerHostListened: String { peerListenHost.isEmpty ? listenHost : peerListenHost }
 
-    /// Where the listener for peers is bound.
+    /// Returns the host that the peer listener binds to.
     func peerHost(of member: InitialMember) -> String {
         guard peerListenHost.isEmpty, Self.isLoopback(listenHost) else { return peerHostListened }
-        // A node that only this machine can reach listens for nobody else either.
+        // The client listener is on loopback, so bind only to the host of the member's own peer
+        // address.
         return RPCTarget(member.peerAddress)?.host ?? listenHost
     }
 }

@@ -1,97 +1,103 @@
 import ClusterPrimitives
 import NIOCore
 
-/// What one process of the cluster is told when it starts. Cluster-wide settings (reopen window, night,
-/// zone) are not here: they are replicated, and changed with `casectl settings set`.
+/// The start-up configuration of one node. Cluster-wide settings (reopen window, nightly sweep,
+/// time zone) are replicated instead, and changed with `casectl settings set`.
 package struct NodeConfiguration: Equatable, Sendable {
-    /// Where the node lives.
+    /// The directory in which the node stores its data.
     package var dataDirectory = "./casenode-data"
-    /// The address that clients reach it at.
+    /// The host to listen on for clients.
     package var listenHost = "127.0.0.1"
-    /// The port that clients reach it at; 0 takes a free one.
+    /// The port to listen on for clients. 0 picks a free port.
     package var listenPort = 7400
     /// The address that probes and metrics are served on, over plain HTTP/1.1.
     package var operationsListenHost = "127.0.0.1"
     /// The port that probes and metrics are served on.
     package var operationsListenPort = SidePort.derived
-    /// The address that the desk is served on: in plain HTTP where it is a loopback one, otherwise with the node's
-    /// certificate.
+    /// The host that serves the desk. A loopback address uses plain HTTP; any other uses TLS with
+    /// the node's certificate.
     package var consoleListenHost = "127.0.0.1"
     /// The port that the desk is served on.
     package var consoleListenPort = SidePort.derived
-    /// No TLS. Refused unless `listenHost` is a loopback address.
+    /// Disables TLS. Allowed only if `listenHost` is a loopback address.
     package var plaintext = false
-    /// PEM files; empty: the node makes a certificate authority and a certificate in its data directory.
+    /// The PEM certificate file. If empty, the node generates a certificate authority and a
+    /// certificate in its data directory.
     package var certificatePath = ""
-    /// The certificate's key.
+    /// The file with the certificate's private key.
     package var keyPath = ""
-    /// Roots that client certificates are checked against; empty asks for none.
+    /// The root certificates for verifying clients. If empty, no client certificate is requested.
     package var clientRootsPath = ""
-    /// This node's id; 0: what the data directory says, or 1 for a new cluster of one node.
+    /// This node's ID. If 0, the ID stored in the data directory is used, or 1 for a new
+    /// single-node cluster.
     package var nodeID = 0
-    /// The nodes that found the cluster together, this one among them; empty: this one alone, without peers.
+    /// The nodes that bootstrap the cluster, including this one. If empty, this node starts alone.
     package var initialMembers: [InitialMember] = []
-    /// The members of a cluster to join, and this node, each with its peer address; empty: joins nothing.
+    /// The members of an existing cluster to join, plus this node, with their peer addresses. Empty
+    /// if the node is not joining.
     package var join: [InitialMember] = []
     /// The id of the cluster to join, 32 hexadecimal digits.
     package var clusterID = ""
-    /// Tells clusters apart: nodes and certificates of another name are refused.
+    /// The cluster's name. Nodes and certificates with a different name are rejected.
     package var clusterToken = "casecluster"
-    /// The address that other nodes reach it at; empty: `listenHost`.
+    /// The host to listen on for peers. If empty, `listenHost` is used.
     package var peerListenHost = ""
-    /// The port that other nodes reach it at; 0: the one that `initialMembers` names for this node.
+    /// The port to listen on for peers. If 0, this node's port in `initialMembers` is used.
     package var peerListenPort = 0
-    /// `host:port` that clients are told; empty: `listenHost` and `listenPort`.
+    /// The `host:port` advertised to clients. If empty, `listenHost` and `listenPort` are used.
     package var advertise = ""
-    /// PEM file; names this node (`PeerName`). Needed for peers; empty beside `peerRootsPath`: `certificatePath`.
+    /// The PEM certificate that identifies this node to its peers (see `PeerName`). Defaults to
+    /// `certificatePath` if `peerRootsPath` is set.
     package var peerCertificatePath = ""
-    /// The peer certificate's key.
+    /// The file with the peer certificate's private key.
     package var peerKeyPath = ""
-    /// Roots that other nodes' certificates are checked against.
+    /// The root certificates for verifying other nodes.
     package var peerRootsPath = ""
-    /// A file that all nodes of a test have: they speak plain text to each other, and prove themselves by it.
+    /// A file with a shared secret, for tests. Nodes authenticate each other with it and do not use
+    /// TLS.
     package var peerSecretPath = ""
-    /// A file with the first admin's token; empty: the founding node makes one.
+    /// A file with the first admin's token. If empty, the bootstrapping node generates one.
     package var adminTokenPath = ""
-    /// A file with the password, or the access token, for the mail relay. Read anew for each mail.
+    /// A file with the mail relay's password or access token. It is read again for each mail.
     package var mailSecretPath = ""
-    /// Shards of a new cluster; fixed from then on.
+    /// The number of shards in a new cluster. It cannot be changed later.
     package var shardCount = 16
-    /// The newest cluster version that this node admits to know.
+    /// The highest cluster version that this node reports as supported.
     package var clusterVersionMax = Int(ClusterVersion.newest.rawValue)
     /// Size of a log segment in bytes.
     package var logSegmentBytes = 64 << 20
-    /// Entries applied to a shard since its last checkpoint that start the next one.
+    /// The number of entries applied to a shard that triggers its next checkpoint.
     package var checkpointEntries = 20_000
-    /// Time after which whatever was applied is checkpointed, in milliseconds: bounds what a start replays.
+    /// The maximum time before applied entries are checkpointed. It bounds the replay at start-up.
     package var checkpointMilliseconds = 30_000
-    /// Bytes of log that all replicas together keep in memory behind their checkpoints, for followers that lag:
-    /// one that is further behind gets a snapshot.
+    /// The total bytes of already checkpointed log that the replicas keep in memory for lagging
+    /// followers. A follower that is further behind gets a snapshot.
     package var retainedLogBytes = 128 << 20
-    /// Commands in flight per shard; more are refused with RESOURCE_EXHAUSTED.
+    /// The maximum number of commands in flight per shard. Further commands fail with
+    /// RESOURCE_EXHAUSTED.
     package var inFlightPerShardMax = 4_096
-    /// Threads that run SQLite; shards are spread over them.
+    /// The number of SQLite threads. Shards are distributed across them.
     package var storeThreads = Self.threadsDefault
-    /// Threads that run event loops.
+    /// The number of event loop threads.
     package var loopThreads = Self.threadsDefault
-    /// The least important level that is logged.
+    /// The minimum log level.
     package var logLevel = "info"
-    /// A file into which phases of the log and the checkpoints are counted, for crash tests; empty for none.
+    /// A file in which the node counts log and checkpoint phases, for crash tests. Empty disables
+    /// it.
     package var phaseReportPath = ""
 
-    /// Half the cores for the event loops and half for SQLite, which are about equally busy. More threads than
-    /// cores only pass work back and forth; more than eight of either have nothing left to spread.
+    /// Half the cores, because the event loops and SQLite are about equally busy. More threads than
+    /// cores only add context switches, and there is not enough work for more than eight of each.
     static var threadsDefault: Int { min(8, max(1, System.coreCount / 2)) }
 
-    /// The defaults.
+    /// Creates the default configuration.
     package init() {}
 }
 
-/// Why a configuration can't be used: which option, from where, and what is wrong.
+/// An invalid configuration. It names the option, its source and the problem.
 package struct ConfigurationError: Error, Equatable, Sendable, CustomStringConvertible {
-    /// The option's name, as the flag without its dashes.
+    /// The option's flag, without the leading dashes.
     package let option: String
-    /// What is wrong.
     package let reason: String
 
     package init(option: String, reason: String) {
@@ -99,23 +105,24 @@ package struct ConfigurationError: Error, Equatable, Sendable, CustomStringConve
         self.reason = reason
     }
 
-    /// For people.
     package var description: String { "--\(option): \(reason)" }
 }
 
-/// One option of `casenode`: the one table that flags, environment, file and documentation share.
+/// One option of `casenode`. Flags, environment variables, the configuration file and the
+/// documentation all use this definition.
 package struct NodeOption: Sendable {
-    /// The flag without dashes, and the key in a file: `listen-port`.
+    /// The flag without its leading dashes, such as `listen-port`. It is also the key in the
+    /// configuration file.
     package let name: String
-    /// The value's unit or form, for help.
+    /// The value's unit or format, shown in the help text.
     package let unit: String
     package let help: String
-    /// Its value in a configuration, as text.
+    /// Returns the option's value in a configuration, as text.
     package let render: @Sendable (NodeConfiguration) -> String
-    /// Sets it from text; nil if the text is fine, otherwise what is wrong.
+    /// Parses the text and sets the option. Returns an error message, or nil on success.
     package let apply: @Sendable (inout NodeConfiguration, String) -> String?
 
-    /// `CASENODE_LISTEN_PORT`.
+    /// The option's environment variable, such as `CASENODE_LISTEN_PORT`.
     package var environmentName: String {
         "CASENODE_"
             + String(
@@ -365,8 +372,9 @@ extension NodeOption {
 
 extension NodeConfiguration {
     /// Takes each option from the first source that has it.
-    /// - Parameter sources: named, the strongest first; each answers an option's text or nil.
-    /// - Throws: naming the option, its source and what is wrong with it.
+    /// - Parameter sources: named sources, highest precedence first. Each returns an option's text,
+    ///   or nil if it is not set.
+    /// - Throws: an error that names the option, its source and the problem.
     package init(
         sources: [(name: String, value: (NodeOption) -> String?)]
     ) throws(ConfigurationError) {
@@ -384,7 +392,7 @@ extension NodeConfiguration {
             }
         }
         if peerCertificatePath.isEmpty, peerKeyPath.isEmpty, !peerRootsPath.isEmpty {
-            // A certificate that `casectl tls node` made is for clients and nodes alike.
+            // A certificate from `casectl tls node` is valid for both client and peer connections.
             (peerCertificatePath, peerKeyPath) = (certificatePath, keyPath)
         }
         try validate()

@@ -1,21 +1,22 @@
-/// The port of something that a node serves beside its clients: probes and metrics, or the desk.
+/// The port setting of a secondary listener: probes and metrics, or the desk.
 package enum SidePort: Equatable, Sendable, LosslessStringConvertible {
-    /// So far above the port of clients as its use has it. Taken by somebody else, the node says so and serves without.
+    /// Uses the client port plus a fixed offset. If that port is in use, the node reports it and
+    /// runs without this listener.
     case derived
-    /// Nowhere.
+    /// Disables the listener.
     case off
-    /// On this port; 0 takes a free one. Taken by somebody else, the node does not start.
+    /// Uses the given port, or a free one for 0. If the port is in use, the node fails to start.
     case port(Int)
 
-    /// How far above the clients' port probes and metrics are: 7490 beside 7400, and a distance at which nodes that share a
-    /// machine on neighbouring ports don't meet.
+    /// The offset from the client port to the port for probes and metrics (7400 to 7490). It is
+    /// large enough to avoid collisions between nodes on adjacent ports of one machine.
     package static let operationsOffset = 90
-    /// How far above the clients' port a node that is alone listens for others: 7410 beside 7400.
+    /// The offset from the client port to a single node's peer port (7400 to 7410).
     package static let peerOffset = 10
-    /// How far above the clients' port the desk is: 7480 beside 7400.
+    /// The offset from the client port to the desk's port (7400 to 7480).
     package static let consoleOffset = 80
 
-    /// Reads `derived`, `off` or a port.
+    /// Parses `derived`, `off` or a port number.
     package init?(_ text: String) {
         switch text {
         case "derived": self = .derived
@@ -26,7 +27,7 @@ package enum SidePort: Equatable, Sendable, LosslessStringConvertible {
         }
     }
 
-    /// As it is read.
+    /// The text form that `init(_:)` parses.
     package var description: String {
         switch self {
         case .derived: "derived"
@@ -35,13 +36,13 @@ package enum SidePort: Equatable, Sendable, LosslessStringConvertible {
         }
     }
 
-    /// The port: 0 for any free one, nil for none.
+    /// Returns the port to bind: 0 for any free port, or nil if the listener is off.
     func number(beside listenPort: Int, offset: Int) -> Int? {
         switch self {
         case .off: return nil
         case .port(let port): return port
         case .derived:
-            // Whoever lets the system choose one port does with any other.
+            // If the system chooses the client port, let it choose this port too.
             guard listenPort > 0 else { return 0 }
             let port = listenPort + offset
             return port <= 65_535 ? port : listenPort - offset

@@ -6,7 +6,7 @@ import Synchronization
 package struct NodeRemoved: Error, Equatable, Sendable, CustomStringConvertible {
     package let node: NodeID
 
-    /// For people: what happened and what to do.
+    /// Tells the operator what happened and what to do.
     package var description: String {
         """
         node \(node) was removed from its cluster and stops: other nodes hold its replicas. Its \
@@ -15,18 +15,18 @@ package struct NodeRemoved: Error, Equatable, Sendable, CustomStringConvertible 
     }
 }
 
-/// Hears that this node is a member no more, and ends its run.
+/// A signal that stops the node when it is removed from the cluster.
 final class Removal: Sendable {
     private let node: NodeID
     private let (words, speaker) = AsyncStream.makeStream(of: Void.self)
 
     init(node: NodeID) { self.node = node }
 
-    /// From any thread, as often as it is said.
+    /// Signals the removal. Safe to call repeatedly and from any thread.
     func happened() { speaker.finish() }
 
-    /// Returns when a graceful shutdown is asked for.
-    /// - Throws: `NodeRemoved` if the cluster removes this node before.
+    /// Waits until a graceful shutdown is requested.
+    /// - Throws: `NodeRemoved` if the cluster removes this node first.
     func orGracefulShutdown() async throws {
         for await _ in words.cancelOnGracefulShutdown() {}
         guard !Task.isShuttingDownGracefully else { return }

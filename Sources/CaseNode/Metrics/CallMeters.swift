@@ -2,18 +2,20 @@ import RPC
 import ShardRuntime
 import Synchronization
 
-/// Calls of clients by method. The methods are those that the router knows, so they are few.
+/// Metrics of client calls, per RPC method. Only methods known to the router are counted, so there
+/// are few entries.
 final class CallMeters: RPCCallObserver {
-    /// One method's figures.
+    /// The metrics of one RPC method.
     final class Method: Sendable {
         let began = Counter()
         let ended = Histogram()
-        /// By status code; gRPC has these many.
+        /// One counter for each of the 17 gRPC status codes.
         let codes: [Counter] = (0..<17).map { _ in Counter() }
     }
 
     private let methods = Mutex<[String: Method]>([:])
-    /// Connections that were cut because of what their peers did, or for want of places.
+    /// Counts connections that were closed because the client misbehaved or the connection limit
+    /// was reached.
     let connectionsCut = Counter()
     private let log: SparseLog?
 
@@ -24,12 +26,12 @@ final class CallMeters: RPCCallObserver {
         log?.notice("cut a client's connection: \(reason)", metadata: ["from": "\(address)"])
     }
 
-    /// By path, sorted.
+    /// The metrics of all methods, sorted by path.
     var all: [(path: String, method: Method)] {
         methods.withLock { $0 }.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
     }
 
-    /// Calls that have begun and not ended.
+    /// The number of calls in flight.
     var open: UInt64 {
         all.reduce(0) { sum, entry in
             let ended = entry.method.ended.value.count

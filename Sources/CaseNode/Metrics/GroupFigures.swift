@@ -5,22 +5,23 @@ import RaftCore
 import ShardRuntime
 import Synchronization
 
-/// What one replica of this node looks like, for metrics and for `casectl cluster top`.
+/// Statistics of one local replica, for metrics and for `casectl cluster top`.
 struct GroupFigures: Sendable {
     var status: RaftStatus
     var isReady: Bool
     var silentMilliseconds: Int64?
     var checkpointIndex: LogIndex
     var uncoveredMilliseconds: Int64
-    /// Its SQLite file; the store's own log stands beside it.
+    /// The path of the replica's SQLite file. The write-ahead log is in the same directory.
     var storePath: String
-    /// By status, from new; empty of the system group.
+    /// The number of cases per status, in the order of `CaseStatus.allCases`. Empty for the system
+    /// group.
     var cases: [UInt64]
 
-    /// `system` or `shard-3`.
+    /// The group's metric label, such as `system` or `shard-3`.
     var label: String { Self.label(status.group) }
 
-    /// Entries that each other member lacks; nothing but on the leader.
+    /// The number of entries that each other member lacks. Empty unless this replica is the leader.
     var lags: [(node: NodeID, entries: UInt64)] {
         status.progress.filter { $0.id != status.id }.map { member in
             let match = min(member.progress.match, status.lastIndex)
@@ -31,7 +32,7 @@ struct GroupFigures: Sendable {
     /// Bytes of the group's SQLite file.
     var storeBytes: UInt64 { ProcessFigures.bytes(of: storePath) }
 
-    /// Bytes of the write-ahead log beside it.
+    /// The size of SQLite's write-ahead log in bytes.
     var storeWALBytes: UInt64 { ProcessFigures.bytes(of: storePath + "-wal") }
 
     static func label(_ group: GroupID) -> String {
@@ -40,13 +41,14 @@ struct GroupFigures: Sendable {
 }
 
 extension ServiceContext {
-    /// Time for replicas to say what they look like, in milliseconds: a stalled event loop costs its figures and not
-    /// the page.
+    /// How long to wait for the replicas' status, in milliseconds. If an event loop stalls, the
+    /// metrics page is served without that loop's replicas.
     static let figuresMillisecondsMax: Int64 = 1_000
-    /// How often is looked whether all have answered, in milliseconds.
+    /// The interval for checking whether all replicas have responded, in milliseconds.
     private static let figuresLookMilliseconds: Int64 = 2
 
-    /// Asks each replica of this node on its own loop; no round and no read of a store. By group.
+    /// Collects the status of each local replica on its event loop, sorted by group. Needs no Raft
+    /// round trip and no database read.
     func figures() async throws -> [GroupFigures] {
         let box = FiguresBox()
         var wanted = 1

@@ -1,4 +1,4 @@
-/// Every metric that a node exports, in the order of the page.
+/// Every metric that a node exports, in the order of the `/metrics` page.
 extension MetricFamily {
     static let all =
         node + groups + commands + calls + storage + coordination + mail + peers + process

@@ -1,20 +1,20 @@
-/// One metric: its name, what it is and in what unit. Rows of the one table that `/metrics` and
-/// `Deploy/metrics.md` are both made of.
+/// The definition of a metric: its name, meaning and unit. Both `/metrics` and `Deploy/metrics.md`
+/// are generated from these definitions.
 struct MetricFamily: Equatable, Sendable {
     enum Kind: String, Sendable {
         /// Grows until the process ends.
         case counter
         /// Goes up and down.
         case gauge
-        /// Counts by length of time: `_bucket`, `_sum` and `_count`.
+        /// A distribution of durations, exported as `_bucket`, `_sum` and `_count`.
         case histogram
     }
 
     let name: String
     let kind: Kind
-    /// In the order of the page. Every one takes few values, whatever the cases are.
+    /// The label names in output order. Each label has few values, independent of the stored cases.
     let labels: [String]
-    /// The meaning, and the unit.
+    /// The help text, which gives the meaning and the unit.
     let help: String
 
     init(_ name: String, _ kind: Kind, _ labels: [String] = [], _ help: String) {

@@ -1,18 +1,19 @@
 import ShardRuntime
 
-/// Puts a page together in Prometheus' text format, version 0.0.4. Families stand in the catalogue's order, each
-/// with its help, whether or not there is anything to say of it.
+/// Builds the `/metrics` page in the Prometheus text format, version 0.0.4. Every family appears in
+/// catalogue order with its help text, even if it has no samples.
 struct MetricPage {
     static let contentType = "text/plain; version=0.0.4; charset=utf-8"
 
     private var lines: [String: [String]] = [:]
 
-    /// A counter's or a gauge's value, with its labels in the family's order.
+    /// Adds an integer sample of a counter or gauge. Label values must be in the order of
+    /// `family.labels`.
     mutating func add(_ family: MetricFamily, _ labels: String..., value: some BinaryInteger) {
         append(family, "", labels, [], "\(value)")
     }
 
-    /// The same for what is no whole number.
+    /// Adds a floating-point sample of a counter or gauge.
     mutating func add(_ family: MetricFamily, _ labels: String..., value: Double) {
         append(family, "", labels, [], "\(value)")
     }
@@ -46,7 +47,7 @@ struct MetricPage {
         )
     }
 
-    /// The page.
+    /// The rendered page.
     var text: String {
         var text = ""
         for family in MetricFamily.all {
@@ -61,7 +62,8 @@ struct MetricPage {
         "\(Double(nanoseconds) / 1_000_000_000)"
     }
 
-    /// Names of ours need none of it; a version or a cluster's name may yet.
+    /// Escapes a label value. Built-in names need no escaping, but a version or a cluster name
+    /// might.
     private static func escaped(_ text: String) -> String {
         var escaped = ""
         for character in text {

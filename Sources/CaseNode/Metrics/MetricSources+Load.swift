@@ -3,7 +3,7 @@ import ClusterPrimitives
 import ShardRuntime
 
 extension MetricSources {
-    /// The same figures as `/metrics`, those that a person looks at.
+    /// Returns the subset of `/metrics` that operators read directly.
     func load() async throws -> PBLoadResponse {
         let groups = try await context.figures()
         let (commit, sync) = (meters.commit.value, meters.logSync.value)

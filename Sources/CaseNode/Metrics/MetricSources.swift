@@ -7,7 +7,8 @@ import RaftCore
 import ReplicaDriver
 import ShardRuntime
 
-/// Where metrics come from: counters that are filled as things happen, and what is looked up when somebody asks.
+/// The sources of metrics: counters that are updated as events happen, and state that is read on
+/// request.
 struct MetricSources: Sendable {
     let meters: NodeMeters
     let calls: CallMeters
@@ -22,7 +23,7 @@ struct MetricSources: Sendable {
     /// When the node started, in seconds since 1970.
     let startedAt: Double
 
-    /// The page of `/metrics`.
+    /// Renders the `/metrics` page.
     func page() async throws -> String {
         var page = MetricPage()
         let groups = try await context.figures()
@@ -83,7 +84,7 @@ struct MetricSources: Sendable {
 
     private func addCalls(_ page: inout MetricPage) {
         for (path, method) in calls.all {
-            // Without its slash, as gRPC names a method.
+            // Drop the leading slash to get the gRPC method name.
             let name = String(path.dropFirst())
             for (code, counter) in method.codes.enumerated() where counter.value > 0 {
                 page.add(

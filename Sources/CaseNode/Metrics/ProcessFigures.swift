@@ -1,8 +1,8 @@
 import Foundation
 import Glibc
 
-/// What the system says of this process and of the disk that it keeps its data on. Reads /proc: some tens of
-/// microseconds.
+/// Operating system statistics of this process and its data disk. Reading them from /proc takes
+/// tens of microseconds.
 struct ProcessFigures: Sendable {
     var residentBytes: UInt64 = 0
     var processorSeconds = 0.0
@@ -11,7 +11,7 @@ struct ProcessFigures: Sendable {
     var diskFreeBytes: UInt64 = 0
     var diskSizeBytes: UInt64 = 0
 
-    /// As of now; what can't be read is 0.
+    /// Reads the current values. A value that can't be read is 0.
     init(dataDirectory: String) {
         residentBytes = Self.residentPages() * UInt64(sysconf(Int32(_SC_PAGESIZE)))
         var usage = rusage()
@@ -30,7 +30,7 @@ struct ProcessFigures: Sendable {
         }
     }
 
-    /// The second number of /proc/self/statm.
+    /// Returns the resident set size in pages, the second field of /proc/self/statm.
     private static func residentPages() -> UInt64 {
         guard let data = FileManager.default.contents(atPath: "/proc/self/statm") else { return 0 }
         let words = String(decoding: data, as: UTF8.self).split(separator: " ")
@@ -39,7 +39,7 @@ struct ProcessFigures: Sendable {
 
     private static func countDescriptors() -> Int {
         do {
-            // The listing's own is among them.
+            // Subtract the descriptor that is open for listing the directory.
             return max(
                 0,
                 try FileManager.default.contentsOfDirectory(atPath: "/proc/self/fd").count - 1
@@ -53,7 +53,7 @@ struct ProcessFigures: Sendable {
         Double(time.tv_sec) + Double(time.tv_usec) / 1_000_000
     }
 
-    /// Bytes of a file; 0 where there is none.
+    /// Returns the file's size in bytes, or 0 if the file does not exist.
     static func bytes(of path: String) -> UInt64 {
         var status = stat()
         return stat(path, &status) == 0 ? UInt64(max(0, status.st_size)) : 0

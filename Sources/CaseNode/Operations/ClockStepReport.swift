@@ -3,8 +3,8 @@ import Logging
 import NIOPosix
 import ShardRuntime
 
-/// Says in the log that a step of the machine's clock waits for a person, and marks it in the data directory, so that
-/// a restart is no answer.
+/// Logs that the machine's clock has jumped and that an admin must confirm the new time. Also
+/// writes a marker to the data directory, so that a restart does not count as confirmation.
 struct ClockStepReport: Sendable {
     private let clock: SystemClock
     private let files: NIOThreadPool
@@ -18,7 +18,8 @@ struct ClockStepReport: Sendable {
         logger = parts.logger
     }
 
-    /// Any thread; does nothing most of the time.
+    /// Reports a clock jump that has appeared or been resolved since the last call. Safe to call
+    /// from any thread.
     func look() {
         let (step, hasChanged) = clock.changedStep()
         guard hasChanged else { return }

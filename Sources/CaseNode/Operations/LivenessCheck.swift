@@ -3,18 +3,19 @@ import NIOCore
 import ShardRuntime
 import Synchronization
 
-/// Asks each of the threads that everything depends on for a sign of life, and says who owes one.
+/// Pings the node's essential threads and reports which of them have not responded.
 ///
-/// Each has at most one question open, however often it is asked: a thread that hangs for hours costs no memory.
+/// Each thread has at most one ping outstanding, so a thread that hangs for hours causes no memory
+/// growth.
 final class LivenessCheck: Sendable {
-    /// One thread: its name, and a way to have it answer.
+    /// A monitored thread: its name and a function that pings it.
     struct Beat: Sendable {
         let name: String
         let ask: @Sendable (_ answer: @escaping @Sendable () -> Void) -> Void
     }
 
     private let beats: [Beat]
-    /// When the open question was asked, by the monotonic clock in milliseconds, by beat.
+    /// For each thread, the monotonic time in milliseconds at which its outstanding ping was sent.
     private let askedAt: Mutex<[Int64?]>
 
     init(_ beats: [Beat]) {
@@ -22,7 +23,7 @@ final class LivenessCheck: Sendable {
         askedAt = Mutex(Array(repeating: nil, count: beats.count))
     }
 
-    /// The event loops, and the thread that writes and syncs the log.
+    /// Monitors the event loops and the thread that writes and syncs the log.
     convenience init(loops: any EventLoopGroup, log: LogWriter, meters: NodeMeters) {
         var beats = loops.makeIterator().enumerated().map { index, loop in
             Beat(name: "event loop \(index)") { answer in
@@ -37,7 +38,7 @@ final class LivenessCheck: Sendable {
         self.init(beats)
     }
 
-    /// Asks whoever owes no answer.
+    /// Pings every thread that has no ping outstanding.
     func ask() {
         let now = SystemClock.monotonicMilliseconds()
         let due = askedAt.withLock { asked in
@@ -50,7 +51,7 @@ final class LivenessCheck: Sendable {
         }
     }
 
-    /// Who owes an answer, and for how long, in milliseconds.
+    /// The threads that have not responded, each with the age of its ping in milliseconds.
     var owing: [(name: String, milliseconds: Int64)] {
         let now = SystemClock.monotonicMilliseconds()
         let asked = askedAt.withLock { $0 }

@@ -3,16 +3,16 @@ import ClusterPrimitives
 import ShardRuntime
 import Synchronization
 
-/// Whether this process is alive, and whether calls may be sent to it. Asks nothing of the shards: a probe costs
-/// no round, no write and no thread of theirs.
+/// Reports the node's liveness and readiness. A probe does not query the shards, so it causes no
+/// Raft round trip, no write and no work on their threads.
 final class NodeHealth: Sendable {
-    /// How long a thread may owe a sign of life, in milliseconds: far above what a sync or a burst of work takes,
-    /// below the time that probes usually wait for their answer.
+    /// The timeout for a thread to respond to a ping, in milliseconds. It is far longer than a sync
+    /// or a burst of work, and shorter than the usual probe timeout.
     static let answerMillisecondsMax: Int64 = 2_000
-    /// How often is looked whether the answers have come, in milliseconds.
+    /// The interval for checking whether the threads have responded, in milliseconds.
     private static let lookMilliseconds: Int64 = 5
 
-    /// What a running node is judged by.
+    /// The components that health checks inspect on a running node.
     struct Running: Sendable {
         let livenessCheck: LivenessCheck
         let context: ServiceContext
@@ -27,14 +27,14 @@ final class NodeHealth: Sendable {
 
     private let phase = Mutex(Phase.starting)
 
-    /// The node is recovered and listens.
+    /// Records that the node has recovered and is listening.
     func started(_ running: Running) {
         phase.withLock { phase in
             if case .starting = phase { phase = .running(running) }
         }
     }
 
-    /// A stop was asked for.
+    /// Records that a shutdown was requested.
     func stops() {
         phase.withLock { phase in
             switch phase {
@@ -45,11 +45,12 @@ final class NodeHealth: Sendable {
         }
     }
 
-    /// Nothing of the node can be asked any more.
+    /// Records that the node's components can no longer be queried.
     func ends() { phase.withLock { $0 = .stopping(nil) } }
 
-    /// What speaks against this process being alive; nothing if it is. A start that recovers much is alive.
-    /// - Returns: after `answerMillisecondsMax` at most.
+    /// Runs the liveness check. A node that is still recovering at startup counts as alive.
+    /// - Returns: the problems found, or an empty array if the node is alive. Waits at most
+    ///   `answerMillisecondsMax`.
     func faults() async throws -> [String] {
         guard let livenessCheck = known?.livenessCheck else { return [] }
         livenessCheck.ask()
@@ -57,13 +58,13 @@ final class NodeHealth: Sendable {
         while !livenessCheck.owing.isEmpty, SystemClock.monotonicMilliseconds() < end {
             try await Task.sleep(for: .milliseconds(Self.lookMilliseconds))
         }
-        // What another probe has asked for just now is no fault yet.
+        // Ignore pings that another probe has just sent: they are not overdue yet.
         return livenessCheck.owing.filter { $0.milliseconds >= Self.answerMillisecondsMax }.map {
             "\($0.name): no sign of life for \($0.milliseconds) ms"
         }
     }
 
-    /// What the node was judged by when it last ran.
+    /// The node's components, available while the node is running or shutting down.
     private var known: Running? {
         phase.withLock { phase in
             switch phase {
@@ -77,10 +78,10 @@ final class NodeHealth: Sendable {
     /// The page of metrics; nil before the node runs.
     func metrics() async throws -> String? { try await sources?.page() }
 
-    /// Where figures come from; nil before the node runs.
+    /// The sources of metrics, or nil before the node is running.
     var sources: MetricSources? { known?.metrics }
 
-    /// What speaks against sending calls here; nothing if all is well.
+    /// The reasons why the node is not ready for calls. Empty if it is ready.
     var objections: [String] {
         switch phase.withLock({ $0 }) {
         case .starting:

@@ -3,21 +3,21 @@ import Logging
 import NIOCore
 import Synchronization
 
-/// What an operator sees of this node without a token: probes and metrics on a port of their own. There from the
-/// first moment of a start to the last of a stop.
+/// Serves health probes and metrics on a separate port, without authentication. Runs from the
+/// beginning of startup to the end of shutdown.
 final class Operations: Sendable {
-    /// Between two signs of life, in seconds.
+    /// The interval between liveness pings, in seconds.
     static let livenessCheckSeconds: Int64 = 1
 
     let health = NodeHealth()
-    /// `host:port`; nil where it is off, or where the derived port was taken.
+    /// The listener's `host:port`. Nil if the listener is disabled or its default port was in use.
     let address: String?
     private let server: OperationsServer?
     private let watching = Mutex<RepeatedTask?>(nil)
     private let logger: Logger
 
-    /// Listens as configured.
-    /// - Throws: `ConfigurationError`, where a port that was asked for can't be had.
+    /// Starts listening on the configured port.
+    /// - Throws: `ConfigurationError` if an explicitly configured port can't be bound.
     static func start(_ configuration: NodeConfiguration, logger: Logger) async throws -> Operations
     {
         try await Operations(configuration, logger)
@@ -46,7 +46,8 @@ final class Operations: Sendable {
             address = host.contains(":") ? "[\(host)]:\(server.port)" : "\(host):\(server.port)"
         } catch {
             let reason = "can't listen on \(host):\(port): \(TransportError.systemWords(error))"
-            // Nobody asked for this port: a node that serves its clients is worth more than one that is watched.
+            // If the port is only the default, continue without it. Serving clients matters more
+            // than monitoring.
             guard configuration.operationsListenPort == .derived else {
                 throw ConfigurationError(option: "operations-listen-port", reason: reason)
             }
@@ -59,7 +60,7 @@ final class Operations: Sendable {
         }
     }
 
-    /// Has the node's threads give signs of life from now on, so that how late they are can be counted.
+    /// Starts pinging the node's threads periodically to measure their delay.
     func watch(_ livenessCheck: LivenessCheck) {
         let delay = TimeAmount.seconds(Self.livenessCheckSeconds)
         let task = server?.eventLoop.scheduleRepeatedTask(initialDelay: delay, delay: delay) { _ in
@@ -68,7 +69,7 @@ final class Operations: Sendable {
         watching.withLock { $0 = task }
     }
 
-    /// The node's threads are about to end: nothing is asked of them any more. Probes are answered still.
+    /// Stops pinging the node's threads, which are about to exit. Probes still get responses.
     func leaveAlone() async {
         health.ends()
         let task = watching.withLock { task in
@@ -85,7 +86,7 @@ final class Operations: Sendable {
         }
     }
 
-    /// The last thing of a stop.
+    /// Stops the listener. This is the last step of a shutdown.
     func stop() async {
         await leaveAlone()
         await server?.stop()

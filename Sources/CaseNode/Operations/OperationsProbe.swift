@@ -3,29 +3,29 @@ import NIOCore
 import NIOPosix
 import Synchronization
 
-/// Asks a node's operations port, for `casenode health`.
+/// An HTTP client for a node's operations port, used by `casenode health`.
 package enum OperationsProbe {
-    /// Time for the whole question, in seconds: the node answers within two whatever is wrong with it.
+    /// The request timeout in seconds. Even an unhealthy node responds within two seconds.
     package static let secondsMax: Int64 = 5
-    /// Bytes of an answer that are kept: some reasons, not a page of metrics.
+    /// The default size limit of a response in bytes. It is meant for a health report, not for the
+    /// metrics page.
     package static let answerBytesMax = 64 << 10
 
-    /// What a node has answered.
+    /// The node's HTTP response.
     package struct Answer: Equatable, Sendable {
         /// The HTTP status.
         package let status: Int
-        /// The lines of text that came with it.
+        /// The response body.
         package let text: String
     }
 
-    /// Why there is no answer.
+    /// The error thrown when the node does not respond.
     package struct Unreachable: Error, CustomStringConvertible {
-        /// For people.
         package let description: String
     }
 
-    /// `GET path` at a node on this machine. Of the answer at most `bytesMax` bytes are kept.
-    /// - Throws: `Unreachable`, where nobody answers in time, or not in HTTP.
+    /// Sends `GET path` to a node on this machine. Truncates the response to `bytesMax` bytes.
+    /// - Throws: `Unreachable` if no HTTP response arrives in time.
     package static func get(
         _ path: String,
         host: String,
@@ -58,7 +58,7 @@ package enum OperationsProbe {
         return answer
     }
 
-    /// Reads an answer that ends with its connection.
+    /// Parses an HTTP response that was read until the connection closed.
     static func parse(_ text: String) -> Answer? {
         guard let end = text.firstRange(of: "\r\n\r\n") else { return nil }
         let words = text.prefix { $0 != "\r\n" }.split(separator: " ")

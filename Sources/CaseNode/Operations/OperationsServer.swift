@@ -5,26 +5,27 @@ import Logging
 import NIOCore
 import NIOPosix
 
-/// `/livez`, `/readyz` and `/metrics` over HTTP/1.1, on a port and an event loop of their own, so that a stalled
-/// loop of the node's can be told of.
+/// Serves `/livez`, `/readyz` and `/metrics` over HTTP/1.1. It has its own port and event loop, so
+/// it can still report when one of the node's loops stalls.
 final class OperationsServer: Sendable {
-    /// Time after which a connection that says nothing is closed. Probes connect anew each time.
+    /// The idle timeout for connections. Probes open a new connection each time.
     static let patience = ConnectionTable.Patience(strangers: .seconds(10), known: .seconds(10))
 
-    /// A page as text.
+    /// A text response.
     struct Page: Sendable {
         let isFine: Bool
         let contentType: String
         let text: String
 
-        /// Plain text: lines, or `fine` where there are none.
+        /// Creates a plain text page with one line per fault, or with the text `fine` if there are
+        /// no faults.
         init(_ faults: [String], fine: String) {
             isFine = faults.isEmpty
             contentType = "text/plain; charset=utf-8"
             text = (faults.isEmpty ? [fine] : faults).map { $0 + "\n" }.joined()
         }
 
-        /// Metrics; nil while there are none.
+        /// Creates the metrics page. `metrics` is nil while metrics are unavailable.
         init(metrics: String?) {
             isFine = metrics != nil
             contentType = MetricPage.contentType
@@ -32,15 +33,15 @@ final class OperationsServer: Sendable {
         }
     }
 
-    /// Runs until the process ends: the library gives it work a moment after the listener has closed.
+    /// This group is never shut down, because the HTTP library still schedules work on it shortly
+    /// after the listener closes.
     private static let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
 
-    /// The port that it listens on.
     var port: Int { server.port }
     private let server: HTTP1Server
 
-    /// Listens.
-    /// - Throws: where the address can't be had.
+    /// Starts listening.
+    /// - Throws: if the address can't be bound.
     static func start(
         host: String,
         port: Int,
@@ -77,9 +78,9 @@ final class OperationsServer: Sendable {
         )
     }
 
-    /// Where its connections live.
+    /// The event loop that handles the server's connections.
     var eventLoop: any EventLoop { Self.group.next() }
 
-    /// Listens no more.
+    /// Stops listening.
     func stop() async { await server.stop() }
 }

@@ -3,31 +3,35 @@ import CoordinatorCore
 import Foundation
 import RPC
 
-/// Where this node listens for others when it starts, and where those are that it knows of.
+/// Determines at startup where this node listens for peers and where its known peers are.
 ///
-/// The members' records count; what the node is told counts beside them, since all machines may have got new
-/// addresses: then nobody could tell anybody else. Of its own address `--join` counts, and is put on record, when it is
-/// another one than last time: it stays in configurations, and the record may have been corrected since. The list of
-/// founders counts only as long as there is no record.
+/// The members' recorded addresses take precedence. Configured addresses are tried too, because if
+/// all machines get new addresses, no node could otherwise announce its own.
+///
+/// This node's own address is taken from `--join`, and recorded, only if the option has changed
+/// since the last start. An unchanged option may be a leftover that is older than the record. The
+/// list of initial members applies only while there is no record.
 struct PeerAddresses {
-    /// Other nodes, by id.
+    /// The addresses of the other nodes.
     let others: [NodeID: String]
-    /// Where the node is told that members are, this one included.
+    /// The configured addresses of the members, including this node.
     let told: [NodeID: String]
-    /// Where others reach this one. Of an only node that is its host alone, until it listens.
+    /// The address at which peers reach this node. In a single-node cluster, the port is not final
+    /// until the node listens.
     let own: RPCTarget
-    /// The cluster is to put `own` on record for this node.
+    /// True if the cluster must record `own` as this node's address.
     let isNews: Bool
-    /// Where to bind.
+    /// The host to bind to.
     let listenHost: String
-    /// 0 for any free one.
+    /// The port to bind to, or 0 for any free port.
     let listenPort: Int
-    /// There are no others, as far as this node knows.
+    /// True if this node knows of no other nodes.
     let isAlone: Bool
-    /// The port was not asked for, and nobody relies on it.
+    /// True if the port was not configured explicitly and no peer depends on it.
     let mayTakeAnotherPort: Bool
 
-    /// - Throws: where there are others, and none of it names this node; or where it can't be read what it was told last.
+    /// - Throws: if the node has peers but no configured or recorded address, or if the saved
+    ///   `--join` value can't be read.
     init(_ parts: NodeAssembly) throws {
         let (configuration, node) = (parts.configuration, parts.directory.nodeID)
         var addresses: [NodeID: String] = [:]
@@ -70,7 +74,7 @@ struct PeerAddresses {
         guard let address = addresses[node], let target = RPCTarget(address) else {
             throw ConfigurationError(option: "initial-members", reason: "does not name this node")
         }
-        // It was alone, on loopback, when it was recorded.
+        // The recorded address may be a loopback address from the time when this was the only node.
         let host = Self.host(parts)
         let isReachedNow =
             target.isEachMachinesOwn && !RPCTarget(host: host, port: 0).isEachMachinesOwn
@@ -85,14 +89,14 @@ struct PeerAddresses {
         mayTakeAnotherPort = false
     }
 
-    /// The name that others have for this machine, as far as the node's own options tell.
+    /// Returns the host name by which peers reach this machine, derived from the node's options.
     private static func host(_ parts: NodeAssembly) -> String {
         let given = parts.configuration.peerListenHost
         let isUse = !given.isEmpty && !RPCTarget(host: given, port: 0).isEverywhere
         return isUse ? given : RPCTarget(parts.clientAddress)?.host ?? "127.0.0.1"
     }
 
-    /// A member is told by `--join` that it is elsewhere than it was told last.
+    /// Returns true if this node is already a member and `--join` differs from its saved value.
     private static func isMoved(_ parts: NodeAssembly, _ recorded: Member?) throws -> Bool {
         let configuration = parts.configuration
         guard recorded != nil, !configuration.join.isEmpty else { return false }

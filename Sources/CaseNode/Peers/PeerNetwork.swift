@@ -10,9 +10,9 @@ import RPC
 import ShardRuntime
 import Synchronization
 
-/// Everything of this node that other nodes see: its listener for them, its links to them.
+/// The node's networking with other nodes: the peer listener and the outgoing links.
 final class PeerNetwork: Sendable {
-    /// The pause before this node says again where clients reach it, in milliseconds.
+    /// The delay between attempts to register this node's client address, in milliseconds.
     static let registrationMilliseconds: Int64 = 500
 
     let links: PeerLinks
@@ -27,8 +27,9 @@ final class PeerNetwork: Sendable {
     private let server = Mutex<RPCServer?>(nil)
     private let mapVersion = Mutex<UInt64>(0)
 
-    /// - Returns: nil for a node that is a whole cluster by itself and can't speak to others.
-    /// - Throws: naming the option, where a certificate or an address is missing or of no use.
+    /// - Returns: nil for a single-node cluster that has no peer credentials.
+    /// - Throws: an error that names the option, if a certificate or an address is missing or
+    ///   invalid.
     static func make(_ parts: NodeAssembly) throws -> PeerNetwork? {
         let addresses = try PeerAddresses(parts)
         let protection = try PeerCertificates.find(
@@ -131,7 +132,7 @@ final class PeerNetwork: Sendable {
         )
     }
 
-    /// Lets others ask for this node's groups.
+    /// Starts serving peers' requests for this node's groups.
     func serve(_ context: ServiceContext) {
         for shard in context.shards { routes.add(shard, shard.group) }
         routes.add(context.system, .system)
@@ -141,10 +142,10 @@ final class PeerNetwork: Sendable {
         }
     }
 
-    /// From now on nobody gives leadership to this node.
+    /// Stops peers from transferring leadership to this node.
     func leadsNoMore() { routes.leadsNoMore() }
 
-    /// Listens for others, and goes looking for them.
+    /// Starts listening for peers and connecting to them.
     func start() async throws {
         var router = service.router()
         routes.register(in: &router)
@@ -157,7 +158,7 @@ final class PeerNetwork: Sendable {
         do {
             return try await RPCServer.start(listening, router: router, group: group)
         } catch {
-            // Nobody has been told where an only node listens: another port is as good.
+            // In a single-node cluster no peer knows the port yet, so any free port works.
             guard addresses.mayTakeAnotherPort else { throw error }
             var listening = listening
             listening.port = 0
@@ -165,19 +166,20 @@ final class PeerNetwork: Sendable {
         }
     }
 
-    /// Where other nodes reach this one. Known once it has started.
+    /// The address at which peers reach this node. Valid after `start()`.
     var ownAddress: String {
         let port = addresses.isAlone ? server.withLock { $0?.port } : nil
         return RPCTarget(host: addresses.own.host, port: port ?? addresses.own.port).description
     }
 
-    /// Before this node takes part in anything: a founder without data asks another one whether it had some.
-    /// - Throws: `.lost` if it had.
+    /// Detects data loss before the node takes part in Raft. A node without data asks its peers
+    /// whether it has been an active member before.
+    /// - Throws: `.lost` if a peer remembers this node.
     func assertNothingLost(_ parts: NodeAssembly) async throws {
         guard access(parts.directory.foundedPath, F_OK) != 0 else { return }
         let calls = RPCPeerClient(links: links)
         let time = TimeAmount.milliseconds(Self.registrationMilliseconds)
-        // Alone in the list there is nobody to ask, and nobody who could have been told anything.
+        // A node without peers skips the check: no other node can depend on its earlier state.
         while !links.peers.isEmpty {
             guard !links.isRemoved else { throw NodeRemoved(node: node) }
             var answers = 0
@@ -192,16 +194,17 @@ final class PeerNetwork: Sendable {
                 }
                 if knows == false { answers += 1 }
             }
-            // With this one they are a quorum: fewer can't found or go on without it.
+            // Stop once this node and the responding peers form a quorum. Fewer nodes could not
+            // bootstrap or make progress anyway.
             if answers + 1 > (links.peers.count + 1) / 2 { return }
             try await Task.sleep(for: .milliseconds(ClusterBootstrap.pauseMilliseconds))
         }
     }
 
-    /// Another node is there, which could take over from this one.
+    /// True if a peer is alive and could take over leadership.
     var hasCompany: Bool { links.peers.contains { links.isAlive($0) } }
 
-    /// Keeps to the members on record from now on.
+    /// Keeps the peer links in sync with the recorded membership from now on.
     func follow(_ machine: SystemMachine) {
         machine.listen { [weak self] state in self?.update(state) }
         update(machine.state)
@@ -220,7 +223,8 @@ final class PeerNetwork: Sendable {
         if state.member(node)?.isActive == false { links.removed() }
     }
 
-    /// Tells the cluster where clients and other nodes reach this one, until it knows.
+    /// Registers this node's client and peer addresses with the cluster, and retries until they are
+    /// recorded.
     func register(_ context: ServiceContext, clientAddress: String) -> Task<Void, Never> {
         let (node, own) = (node, addresses.isNews ? ownAddress : nil)
         return Task {
@@ -234,7 +238,8 @@ final class PeerNetwork: Sendable {
                 let command = StampedSystemCommand(at: .zero, command: .updateMember(wanted))
                 let isDone = await withCheckedContinuation { continuation in
                     context.system.propose(command) { outcome in
-                        // Refused while another member still has that address on record.
+                        // The update is refused while the address is still recorded for another
+                        // member.
                         if case .success(.accepted) = outcome {
                             continuation.resume(returning: true)
                         } else {
@@ -246,13 +251,13 @@ final class PeerNetwork: Sendable {
                 do {
                     try await Task.sleep(for: .milliseconds(Self.registrationMilliseconds))
                 } catch {
-                    return  // The node stops.
+                    return  // The node is stopping.
                 }
             }
         }
     }
 
-    /// From the next start on the record counts, unless `--join` says something new by then.
+    /// Saves the `--join` value. Later starts use the recorded address unless `--join` has changed.
     private func rememberJoin() {
         guard !join.members.isEmpty else { return }
         do {
@@ -266,7 +271,7 @@ final class PeerNetwork: Sendable {
         }
     }
 
-    /// Ends all links, then listens no more.
+    /// Closes all links, then stops listening.
     func stop() async {
         await links.stop()
         let running = server.withLock { server in

@@ -7,10 +7,10 @@ import ReplicaDriver
 import ShardRuntime
 import Synchronization
 
-/// Makes replicas, when a node starts and when it is given a shard later.
+/// Creates replicas at startup and when a shard is assigned to the node later.
 final class ReplicaFactory: ShardFactory {
     let parts: NodeAssembly
-    /// The way from the replicas to those of other nodes.
+    /// The transport to the replicas on other nodes.
     private let peers: any PeerTransport
     private let listeners = Mutex<[any ShardListener]>([])
 
@@ -23,8 +23,8 @@ final class ReplicaFactory: ShardFactory {
 
     private var retention: LogRetention { parts.configuration.logRetention }
 
-    /// The system group's replica. `founding` is its membership if this node knows nothing of it yet: of a new
-    /// cluster its first members, of a node that joins one nobody.
+    /// Creates the system group's replica. `founding` is the membership to use if none is stored:
+    /// the initial members for a new cluster, or empty for a joining node.
     func system(
         _ machine: SystemMachine,
         founding: Configuration
@@ -35,7 +35,8 @@ final class ReplicaFactory: ShardFactory {
             membership: machine.membership,
             founding: founding
         )
-        // Every node checks rights by its own replica of this group: it learns at once what is committed.
+        // Every node checks permissions against its local replica of this group, so commit
+        // notifications must not be delayed.
         var limits = limits(groups: 1)
         limits.noticesAreHeld = false
         return try host(.system, machine, start, lane: parts.lanes[0], limits: limits)
@@ -72,7 +73,7 @@ final class ReplicaFactory: ShardFactory {
         return try host(GroupID(shard: shard), machine, start, lane: lane, limits: limits)
     }
 
-    /// Who hears of every change of the shards that are held here. Set before any of them runs.
+    /// Sets the listeners for all changes to local shards. Call this before any shard starts.
     func hear(_ listeners: [any ShardListener]) { self.listeners.withLock { $0 = listeners } }
 
     func introduce(_ replica: ReplicaHost<ShardMachine>) {
@@ -104,7 +105,8 @@ final class ReplicaFactory: ShardFactory {
         )
         settings.electionTicks = ReplicaTicker.electionTicks
         settings.heartbeatTicks = ReplicaTicker.heartbeatTicks
-        // One write of a group at a time: see the module's notes, Writes of one group.
+        // Allow only one log write per group at a time. See "Writes of one group" in the module's
+        // documentation.
         settings.asyncStorageWrites = false
         let host = try ReplicaHost(
             settings: settings,

@@ -5,26 +5,28 @@ import NIOCore
 import NIOPosix
 import Synchronization
 
-/// Keeps an eye on the files of certificates while the node runs: takes renewed ones without a restart, and
-/// says in time when one is about to expire.
+/// Watches certificate files while the node runs. Reloads renewed certificates without a restart,
+/// and warns before they expire.
 ///
-/// What is wrong with a new file is said once, and the node goes on with what it had: a certificate and its
-/// key can't be exchanged in one step, so the next look may find them whole.
+/// If a new file is unusable, the node logs the error once and keeps the old certificate. A
+/// certificate and its key can't be replaced atomically, so the next check may succeed.
 final class CertificateWatch: Sendable {
-    /// Between two looks at the files, in seconds: who has exchanged them waits that long at most.
+    /// The interval between checks of the files, in seconds. A new certificate takes effect within
+    /// this time.
     static let lookSeconds: Int64 = 10
-    /// Expiry is said this long before, in seconds: the people who renew it have to be at work.
+    /// How long before expiry the warnings begin, in seconds. It is long because the people who
+    /// renew certificates may be away.
     static let warningSeconds: Int64 = 30 * 86_400
-    /// A certificate that is made for a short time is warned of in this last part of it.
+    /// For a short-lived certificate, warnings begin in the last `1 / warningPart` of its lifetime.
     static let warningPart: Int64 = 3
-    /// The same warning again after so many looks: twice a day.
+    /// The number of checks after which a warning is repeated (twice a day).
     static let repeatLooks = 4_320
 
     private struct State {
         var contexts: [TLSContext] = []
         var task: RepeatedTask?
         var looks = 0
-        /// What was said last of files that can't be used.
+        /// The last error logged about unusable files.
         var complaint = ""
     }
 
@@ -41,13 +43,13 @@ final class CertificateWatch: Sendable {
         self.now = now
     }
 
-    /// Watches one more; nil is none.
+    /// Adds a TLS context to watch. Ignores nil.
     func add(_ context: TLSContext?) {
         guard let context else { return }
         state.withLock { $0.contexts.append(context) }
     }
 
-    /// Looks at once, and from then on regularly; files are read on `files`.
+    /// Checks the certificates immediately and then periodically, on the `files` thread pool.
     func start(on eventLoop: any EventLoop, files: NIOThreadPool) {
         let time = TimeAmount.seconds(Self.lookSeconds)
         let task = eventLoop.scheduleRepeatedTask(initialDelay: .zero, delay: time) {
@@ -68,7 +70,7 @@ final class CertificateWatch: Sendable {
         task?.cancel()
     }
 
-    /// One look; blocks on the files.
+    /// Checks the certificates once. Blocks on file I/O.
     func look() {
         let (contexts, isDue) = state.withLock { state in
             defer { state.looks += 1 }
@@ -81,7 +83,8 @@ final class CertificateWatch: Sendable {
     private func reload(_ contexts: [TLSContext]) -> Bool {
         var isRenewed = false
         var complaint = ""
-        // The desk trusts its node's own certificate, and must not go ahead of it where only half of a pair is new yet.
+        // The desk's client trusts the node's own certificate. If the server can't load a new
+        // certificate yet (its key is still old), the client must not load it either.
         var unusable: Set<String> = []
         for role in [HTTP2Handler.Role.server, .client] {
             for context in contexts where context.role == role {
@@ -138,7 +141,7 @@ final class CertificateWatch: Sendable {
 }
 
 extension CertificateValidity {
-    /// What a certificate is good for at some time.
+    /// A certificate's validity at a given time.
     enum Standing: Equatable {
         case notYetValid
         case good
@@ -146,7 +149,7 @@ extension CertificateValidity {
         case expired
     }
 
-    /// `now` in seconds since 1970.
+    /// Returns the validity at `now`, which is in seconds since 1970.
     func standing(at now: Int64) -> Standing {
         if now > notAfter { return .expired }
         if now < notBefore { return .notYetValid }

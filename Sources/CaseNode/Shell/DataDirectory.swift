@@ -3,28 +3,28 @@ import Foundation
 import Glibc
 import Synchronization
 
-/// Why a data directory can't be used. Nothing was changed in it.
+/// The reasons why a data directory can't be used. The directory is left unchanged.
 package enum DataDirectoryError: Error, Equatable, Sendable, CustomStringConvertible {
-    /// There are files in it, and they are not ours.
+    /// The directory contains files that CaseCluster did not create.
     case foreign(path: String)
-    /// Made by a newer program, or by one from before the first release.
+    /// The directory was created by a newer program or by a pre-release version.
     case otherFormat(path: String, found: Int, known: Int)
-    /// Another process uses it.
+    /// Another process is using the directory.
     case inUse(path: String)
-    /// Another node's.
+    /// The directory belongs to another node.
     case otherNode(path: String, found: NodeID, expected: NodeID)
-    /// A node's of another cluster.
+    /// The directory belongs to a node of another cluster.
     case otherCluster(path: String)
-    /// The node was a member before, and the directory has nothing of it.
+    /// The node has been a member before, but its data is missing from the directory.
     case lost(path: String, node: NodeID)
-    /// Its identity can't be read.
+    /// The identity file can't be parsed.
     case damaged(path: String, reason: String)
-    /// The system said no.
+    /// A system call failed.
     case io(path: String, reason: String)
-    /// The disk failed: what was written may be gone.
+    /// A sync failed, so written data may be lost.
     case failedSync(path: String, reason: String)
 
-    /// For people: what is wrong and what to do.
+    /// Tells the operator what is wrong and what to do.
     package var description: String {
         switch self {
         case .foreign(let path):
@@ -57,28 +57,28 @@ package enum DataDirectoryError: Error, Equatable, Sendable, CustomStringConvert
     }
 }
 
-/// The directory that a node lives in: its lock, its identity, and where everything stands.
+/// A node's data directory: its lock, its identity and the paths of its files.
 ///
-///     identity        who the node is, text, written once
-///     join            where the node was last told that members are, by `--join`
-///     lock            held while a node runs
-///     admin.token     an admin's token that this node has made, mode 0600
-///     admin.token.next    one that the cluster does not know yet: see `AdminTokenRecovery`
-///     clock-step      there while a step of the machine's clock waits for a person
-///     tls/            certificates, if the node made its own
-///     log/            the replication log
-///     store/          system.sqlite, shard-0000.sqlite ...
-///     store/left-0000     the node had a replica of that shard once and gave it away: see `LeftShards`
+///     identity          the node and cluster ids as text, written once
+///     join              the member addresses last given with `--join`
+///     lock              held while a node runs
+///     admin.token       an admin token created by this node, mode 0600
+///     admin.token.next  a token that is not registered yet: see `AdminTokenRecovery`
+///     clock-step        exists while a clock jump awaits an admin's decision
+///     tls/              certificates, if the node generated its own
+///     log/              the replication log
+///     store/            system.sqlite, shard-0000.sqlite ...
+///     store/left-0000   marks a shard that was moved off this node: see `LeftShards`
 final class DataDirectory: Sendable {
-    /// The format that this program writes, and reads.
+    /// The directory format that this program reads and writes.
     static let formatVersion = 4
 
     let path: String
     let nodeID: NodeID
     let clusterID: [UInt8]
-    /// This start made the directory.
+    /// True if the directory was initialized during this start.
     let isNew: Bool
-    /// The node was taken into a cluster that there was: it begins without a vote anywhere.
+    /// True if the node joined an existing cluster. Such a node starts without a vote in any group.
     let isJoiner: Bool
     private let lock: Mutex<Int32?>
 
@@ -91,21 +91,23 @@ final class DataDirectory: Sendable {
     var joinPath: String { path + "/join" }
     var clockStepPath: String { path + "/clock-step" }
 
-    /// A shard's file without its ending.
+    /// Returns the name of a shard's file, without the extension.
     func shardStoreName(_ shard: ShardID) -> String {
         let digits = String(shard.rawValue)
         return "shard-\(String(repeating: "0", count: 4 - digits.count))\(digits)"
     }
 
-    /// Opens or makes the directory, and locks it until the process ends.
+    /// Opens or creates the directory, and locks it until the process ends.
     /// - Parameters:
-    ///   - path: made if it is not there.
-    ///   - newNodeID: the node's id, if the directory has none yet.
-    ///   - newClusterID: the cluster's, 16 bytes, if the directory has none yet.
-    ///   - joins: a new directory is that of a node that joins a cluster.
-    ///   - expectedNode: who it must belong to if it has an owner; nil for whoever it is.
-    ///   - expectedCluster: likewise.
-    /// - Throws: before anything is changed where the directory is foreign, newer, another's, damaged or in use.
+    ///   - path: the directory, which is created if missing.
+    ///   - newNodeID: the node id to use if the directory has none yet.
+    ///   - newClusterID: the 16-byte cluster id to use if the directory has none yet.
+    ///   - joins: whether a new directory is for a node that joins an existing cluster.
+    ///   - expectedNode: the node that an existing directory must belong to, or nil for any node.
+    ///   - expectedCluster: the cluster that an existing directory must belong to, or nil for any
+    ///     cluster.
+    /// - Throws: without changing anything, if the directory holds unrelated files, has a newer
+    ///   format, belongs to another node or cluster, is damaged or is in use.
     init(
         path: String,
         newNodeID: NodeID,
@@ -163,7 +165,7 @@ final class DataDirectory: Sendable {
         )
     }
 
-    /// Who a directory belongs to.
+    /// The node and cluster that a directory belongs to.
     private struct Identity {
         let node: NodeID
         let cluster: [UInt8]
@@ -187,7 +189,7 @@ final class DataDirectory: Sendable {
 
     deinit { release() }
 
-    /// Gives the lock back: another may open the directory.
+    /// Releases the lock so that the directory can be opened again.
     func release() {
         let descriptor = lock.withLock { lock in
             defer { lock = nil }
@@ -196,7 +198,8 @@ final class DataDirectory: Sendable {
         if let descriptor { close(descriptor) }
     }
 
-    /// An existing directory is ours if it has our identity, or nothing but what an interrupted first start leaves.
+    /// Returns true if the directory has no identity file and holds more than the leftovers of an
+    /// interrupted first start.
     private static func isForeign(_ path: String) throws(DataDirectoryError) -> Bool {
         let names: [String]
         do {
@@ -263,8 +266,8 @@ final class DataDirectory: Sendable {
         }
     }
 
-    /// Makes a directory, and what is missing above it, so that a power cut can't take it away again: with it
-    /// would go everything that was acknowledged in it.
+    /// Creates a directory and its missing parents, and syncs them. Otherwise a power failure could
+    /// lose the directory and all acknowledged writes in it.
     private static func makeDirectoryDurably(_ path: String) throws(DataDirectoryError) {
         var missing: [String] = []
         var next = URL(fileURLWithPath: path).standardizedFileURL.path
@@ -285,7 +288,7 @@ final class DataDirectory: Sendable {
         guard fsync(descriptor) == 0 else { throw .failedSync(path: path, reason: errorText()) }
     }
 
-    /// Makes an empty file that says something by being there, or takes it away.
+    /// Creates or removes an empty marker file.
     static func mark(_ path: String, _ isThere: Bool) throws(DataDirectoryError) {
         if isThere { return try writeDurably([], to: path, mode: 0o644) }
         guard unlink(path) == 0 || errno == ENOENT else {
@@ -293,7 +296,7 @@ final class DataDirectory: Sendable {
         }
     }
 
-    /// Writes a file so that after a crash it is there whole or not at all.
+    /// Writes a file atomically and durably, so that a crash never leaves a partial file.
     static func writeDurably(
         _ bytes: [UInt8],
         to path: String,
@@ -304,7 +307,7 @@ final class DataDirectory: Sendable {
             try write(bytes, to: temporary, mode: mode)
             guard rename(temporary, path) == 0 else { throw .io(path: path, reason: errorText()) }
         } catch {
-            // What is left of it is of no use, and takes room that may be what is missing.
+            // Remove the partial file, because the disk may be full.
             unlink(temporary)
             throw error
         }

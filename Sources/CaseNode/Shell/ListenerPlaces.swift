@@ -2,40 +2,44 @@ import Glibc
 import HTTP2Transport
 import NIOCore
 
-/// How the process's file descriptors are shared out: first what the node needs to work, the rest among its listeners.
+/// Divides the process's file descriptors. The node's own needs are reserved first, and the
+/// listeners share the rest.
 ///
-/// A node that runs out of them can't open a segment of its log or a store, whatever the disk is like: no number of
-/// connections may lead there.
+/// Connections must never use up all descriptors, because the node could then not open a log
+/// segment or a store.
 struct DescriptorShares: Equatable, Sendable {
-    /// A replica's store: a writer, two readers and a connection for checkpoints with two files each, and the memory that
-    /// they share.
+    /// Descriptors per replica. Its store has four connections (one writer, two readers, one for
+    /// checkpoints) with two files each, plus the shared-memory file.
     static let replicaMax = 9
-    /// An event loop: its selector, timer and wake-up.
+    /// Descriptors per event loop: its selector, timer and wake-up event.
     static let loopMax = 3
-    /// Everything else: segments of the log, links to other nodes, mails that leave, the desk's calls, snapshots under way,
-    /// names that are looked up.
+    /// Descriptors reserved for log segments, peer links, outgoing mail, the desk's RPCs, snapshot
+    /// transfers and DNS lookups.
     static let othersMax = 128
-    /// Probes and metrics, which are served before anything is opened.
+    /// Descriptors reserved for probes and metrics, which are served before the stores are opened.
     static let probes = 64
-    /// Memory is the next bound: a client's idle connection takes some 20 KiB.
+    /// The maximum number of client connections. It bounds memory use: an idle connection takes
+    /// about 20 KiB.
     static let callsMax = 4_096
-    /// Memory again. Two thousand browsers have three each, and one of those stands for live updates.
+    /// The maximum number of desk connections, which bounds memory use. It allows 2,000 browsers
+    /// with three connections each, one of them for live updates.
     static let deskMax = 8_192
-    /// Each node of a cluster has three to each other one.
+    /// The maximum number of peer connections. Each node opens three to every other node.
     static let peersMax = 256
-    /// Each listener works with so few.
+    /// The minimum number of descriptors that each listener gets.
     static let listenerMin = 16
 
     let peers: Int
     let calls: Int
     let desk: Int
-    /// The process may have too few for its shards: it works, and may have to wait for one.
+    /// True if the descriptor limit may be too low for the number of shards. The node still works,
+    /// but may have to wait for a free descriptor.
     let isTight: Bool
 
     /// - Parameters:
-    ///   - descriptors: that the process may have.
-    ///   - shards: of the cluster; all of them may be held here.
-    ///   - loops: event loops of the process.
+    ///   - descriptors: the process's descriptor limit.
+    ///   - shards: the number of shards in the cluster. This node may hold all of them.
+    ///   - loops: the number of event loops in the process.
     init(descriptors: Int, shards: Int, loops: Int) {
         let needed =
             (shards + 1) * Self.replicaMax + loops * Self.loopMax + Self.othersMax + Self.probes
@@ -46,8 +50,8 @@ struct DescriptorShares: Equatable, Sendable {
         desk = min(Self.deskMax, max(Self.listenerMin, rest - peers - calls))
     }
 
-    /// Lets the process have as many descriptors as it may, and says how many those are. Service managers start programs
-    /// with 1,024 and allow more, for the sake of programs that use `select`.
+    /// Raises the soft descriptor limit to the hard limit and returns the limit in effect. Service
+    /// managers set the soft limit to 1,024 for programs that use `select`.
     static func raiseLimit() -> Int {
         let resource = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
         var limit = rlimit()
@@ -59,10 +63,10 @@ struct DescriptorShares: Equatable, Sendable {
     }
 }
 
-/// The places for connections of each listener of a node.
+/// The connection slots of each of a node's listeners.
 struct ListenerPlaces: Sendable {
-    /// Time without a request after which the desk closes a browser's connection: browsers connect again by
-    /// themselves. A request has to arrive within it too, so that nobody holds a place by being slow.
+    /// The idle timeouts of the desk's connections; browsers reconnect automatically. A request
+    /// must also arrive completely within the timeout, so that a slow client can't hold a slot.
     static let deskPatience = ConnectionTable.Patience(
         strangers: .seconds(15),
         known: .seconds(120)

@@ -2,14 +2,17 @@ import Foundation
 import Glibc
 import HTTP2Transport
 
-/// The node's certificate: given, or made on the first start with an authority of its own.
+/// Provides the node's certificate. Unless one is configured, the node generates a certificate and
+/// a certificate authority (CA) on its first start.
 enum NodeTLS {
-    /// A certificate's validity in days: two years, as public authorities used to give.
+    /// A certificate's validity in days: two years, as was once usual for public certificate
+    /// authorities.
     static let certificateDays = 730
     /// The authority's validity in days.
     static let authorityDays = 3_650
 
-    /// Certificate and key: those of the configuration, or those that stand in the data directory; nil without TLS.
+    /// Returns the paths of the configured certificate and key, or by default the paths in the data
+    /// directory. Nil without TLS.
     static func files(
         _ configuration: NodeConfiguration,
         _ directory: DataDirectory
@@ -21,7 +24,8 @@ enum NodeTLS {
         return (directory.tlsPath + "/node.pem", directory.tlsPath + "/node.key")
     }
 
-    /// Loads what the configuration names, or what stands in the data directory, which is made if missing.
+    /// Loads the configured certificate. By default, loads the certificate in the data directory,
+    /// and generates it if it is missing.
     static func context(_ parts: NodeAssembly) throws -> TLSContext? {
         let (configuration, directory) = (parts.configuration, parts.directory)
         guard let (certificate, key) = files(configuration, directory) else { return nil }
@@ -39,11 +43,12 @@ enum NodeTLS {
         )
     }
 
-    /// Makes authority and certificate, or a new certificate where the node is called by another name than when it made
-    /// that one. What somebody else has put there stays.
+    /// Generates the CA and the certificate if they are missing. Reissues the certificate if the
+    /// node has new host names. Never replaces a certificate that an operator installed.
     static func makeIfMissing(_ path: String, hosts: [String]) throws {
         guard access(path + "/node.pem", F_OK) != 0 else { return try renameIfNeeded(path, hosts) }
-        // Made beside and moved into place whole: a first start that is cut short begins anew.
+        // Build in a temporary directory and rename it, so that an interrupted first start leaves
+        // no partial result.
         let temporary = path + ".new"
         let files = FileManager.default
         if files.fileExists(atPath: temporary) { try files.removeItem(atPath: temporary) }
@@ -64,7 +69,8 @@ enum NodeTLS {
         }
     }
 
-    /// The names come last: a start that is cut short makes certificate and key anew.
+    /// Issues the node's certificate. `node.names` is written last, so that the next start issues
+    /// the certificate and key again after an interruption.
     private static func issue(
         _ authority: CertificateAuthority,
         _ path: String,

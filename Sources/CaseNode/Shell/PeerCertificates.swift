@@ -4,19 +4,20 @@ import Glibc
 import HTTP2Transport
 import ShardRuntime
 
-/// How this node proves to others who it is, and whom it believes.
+/// The credentials with which this node authenticates to its peers and verifies them.
 enum PeerCertificates {
-    /// What the links are protected by.
+    /// The way in which peer links are secured.
     enum Protection {
-        /// Plain text between nodes of one machine, for tests: the hash of what all of them know.
+        /// Unencrypted links between nodes on one machine, used in tests. The value is the hash of
+        /// their shared secret.
         case secret(SHA256Digest)
         case certificates(certificate: PEMSource, key: PEMSource, roots: PEMSource)
     }
 
-    /// What the configuration names; else, on a node that made its own certificates, one that its own authority
-    /// signs for it, so that a node alone can take others in without being restarted.
-    /// - Returns: nil where this node can't speak to others: it has some, and was not given what they know it by, or its
-    ///   authority's key was taken away.
+    /// Returns the configured peer credentials. Without them, a single node issues a peer
+    /// certificate from its own CA, so that other nodes can join later without a restart.
+    /// - Returns: nil if the node can't talk to peers: either it has peers but no credentials, or
+    ///   its CA key was removed.
     static func find(
         _ configuration: NodeConfiguration,
         _ directory: DataDirectory,
@@ -67,7 +68,7 @@ enum PeerCertificates {
         return SHA256Digest(hashing: [UInt8](bytes))
     }
 
-    /// Bytes of a secret that nobody guesses.
+    /// The minimum length of the secret in bytes, so that it can't be guessed.
     private static let secretBytesMin = 32
 
     private struct Files {
@@ -91,7 +92,8 @@ enum PeerCertificates {
                 days: NodeTLS.certificateDays
             )
         )
-        // The certificate comes last: a start that is cut short makes both anew.
+        // Write the certificate last, so that the next start regenerates both files after an
+        // interruption.
         try DataDirectory.writeDurably(issued.keyPEM, to: files.key, mode: 0o600)
         try DataDirectory.writeDurably(issued.certificatePEM, to: files.certificate, mode: 0o644)
     }

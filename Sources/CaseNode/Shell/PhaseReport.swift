@@ -2,17 +2,19 @@ import Glibc
 import ReplicationLog
 import Synchronization
 
-/// How often each phase of the log began and ended, in a small shared file that outlives a `kill -9`: a crash
-/// test reads from it in which phase the process was.
+/// Counts how often each log phase began and ended, in a memory-mapped file that survives `kill
+/// -9`. A crash test reads the file to learn in which phase the process died.
 ///
-/// The file holds two little-endian 64-bit counters for each phase, begun and ended, in the order of
-/// `LogPhase.allCases`, then the same two for the stores' checkpoints.
+/// The file holds two little-endian 64-bit counters per phase (begun, ended) in the order of
+/// `LogPhase.allCases`, followed by two counters for store checkpoints.
 final class PhaseReport: @unchecked Sendable {
-    // @unchecked: the mapping never moves, each counter is written by one thread (the log's, the checkpoints').
+    // `@unchecked` is safe: the mapping never moves, and each counter has one writer (the log
+    // thread or the checkpoint thread).
     private let counters: UnsafeMutablePointer<UInt64>
     private let count = (LogPhase.allCases.count + 1) * 2
 
-    /// Maps the file, made anew; without it the report stays in memory.
+    /// Creates or truncates the file and maps it. If that fails, the counters are kept only in
+    /// memory.
     init(path: String) {
         let bytes = count * MemoryLayout<UInt64>.size
         let descriptor = open(path, O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0o644)

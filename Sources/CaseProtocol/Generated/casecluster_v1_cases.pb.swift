@@ -27,23 +27,23 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
   typealias Version = _2
 }
 
-/// What figures can be parted by.
+/// A dimension that statistics can be grouped by.
 public nonisolated enum PBFigurePart: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
-  /// Refused.
+  /// Not set. The server refuses this value.
   case unspecified // = 0
 
-  /// Where cases were.
+  /// The case's queue.
   case queue // = 1
 
   /// The queue's team.
   case team // = 2
 
-  /// Who answered, or owned the case.
+  /// The agent who replied or owned the case.
   case agent // = 3
 
-  /// How cases began.
+  /// The channel of the case's first contact.
   case channel // = 4
   case UNRECOGNIZED(Int)
 
@@ -84,7 +84,7 @@ public nonisolated enum PBFigurePart: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
-/// An order of cases.
+/// The sort order of a case list.
 public nonisolated enum PBListOrder: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
@@ -97,16 +97,16 @@ public nonisolated enum PBListOrder: SwiftProtobuf.Enum, Swift.CaseIterable {
   /// Oldest first.
   case created // = 2
 
-  /// By priority, then by turn, then by age in the queue: whoever is served next.
+  /// The order in which a queue is served: by priority, then `Case.turn`, then waiting time.
   case queue // = 3
 
-  /// Changed last first.
+  /// Most recently changed first.
   case changedDescending // = 4
 
-  /// By when an answer or a solution was promised, the first one first. Cases without a promise are left out.
+  /// Earliest reply or solution deadline first. Cases without a deadline are omitted.
   case due // = 5
 
-  /// Cases that have not ended first, the newest on top; then those that have, the last one to end on top.
+  /// Active cases, newest first, followed by ended cases, most recently ended first.
   case liveFirst // = 6
   case UNRECOGNIZED(Int)
 
@@ -159,13 +159,15 @@ public nonisolated struct PBCreateRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// At most 1,000 bytes; kept at least 24 hours. Empty: the server makes one up, and a retry is not safe.
+  /// The idempotency key: at most 1,000 bytes, kept for at least 24 hours. If it is empty, the
+  /// server generates one and retries are not safe.
   public var idempotencyKey: String = String()
 
-  /// Empty gets a default title. At most 1,024 bytes.
+  /// The title, at most 1,024 bytes. If empty, a default title is used.
   public var title: String = String()
 
-  /// Who asks. A requester's own token needs none; staff must give at least a name or an address.
+  /// The customer. A caller with a requester's token may omit it. Staff must give at least a name or
+  /// an address.
   public var requester: PBRequester {
     get {_requester ?? PBRequester()}
     set {_requester = newValue}
@@ -175,31 +177,32 @@ public nonisolated struct PBCreateRequest: Sendable {
   /// Clears the value of `requester`. Subsequent reads from it will return its default value.
   public mutating func clearRequester() {self._requester = nil}
 
-  /// How it came in; unset is API.
+  /// The channel of the first contact. Defaults to API.
   public var channel: PBChannel = .unspecified
 
-  /// The address, number, widget and the like.
+  /// Channel details, such as the address, phone number or chat widget.
   public var channelInfo: [PBNamedValue] = []
 
-  /// What was said first. At most 262,144 bytes. Required.
+  /// The first message, at most 262,144 bytes. Required.
   public var message: String = String()
 
-  /// Where it shall wait; empty for the default queue.
+  /// The queue of the new case. Empty selects the default queue.
   public var queue: String = String()
 
-  /// Unset is normal.
+  /// The priority. Defaults to normal.
   public var priority: PBPriority = .unspecified
 
-  /// At most 64.
+  /// At most 64 tags.
   public var tags: [String] = []
 
-  /// At most 64.
+  /// At most 64 custom fields.
   public var fields: [PBNamedValue] = []
 
-  /// Cases that this one continues or belongs to.
+  /// Links to cases that the new case follows up or is related to.
   public var links: [PBCaseLink] = []
 
-  /// The caller owns it and starts at once: an agent on a call, an AI agent.
+  /// If true, the caller owns the case and starts work immediately, as an agent on a call or an AI
+  /// agent does.
   public var asOwner: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -215,13 +218,15 @@ public nonisolated struct PBExecuteRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// At most 1,000 bytes; kept at least 24 hours. Empty: the server makes one up, and a retry is not safe.
+  /// The idempotency key: at most 1,000 bytes, kept for at least 24 hours. If it is empty, the
+  /// server generates one and retries are not safe.
   public var idempotencyKey: String = String()
 
-  /// 13 characters. Required.
+  /// The 13-character case ID. Required.
   public var caseID: String = String()
 
-  /// Staff: the version that the decision was made on; another one is refused with ABORTED. Absent: any.
+  /// The case version that a staff caller last read. A stale version is refused with ABORTED. If
+  /// absent, the version is not checked.
   public var expectedVersion: UInt64 {
     get {_expectedVersion ?? 0}
     set {_expectedVersion = newValue}
@@ -231,11 +236,11 @@ public nonisolated struct PBExecuteRequest: Sendable {
   /// Clears the value of `expectedVersion`. Subsequent reads from it will return its default value.
   public mutating func clearExpectedVersion() {self._expectedVersion = nil}
 
-  /// For staff, with a comment, a question or a solution: mail addresses that get it in copy, beside those whom the customer
-  /// had in copy. 20 in all at most, none of the centre's own.
+  /// CC addresses for a staff comment, question or solution, in addition to the customer's CC list.
+  /// The total is limited to 20, and the help desk's own addresses are not allowed.
   public var copyTo: [String] = []
 
-  /// Those of them who are to get it no more.
+  /// The addresses to remove from the CC list.
   public var without: [String] = []
 
   /// The action. Required. This is the table of actions: casectl's verbs, the desk's buttons, the Swift
@@ -548,7 +553,7 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .update(newValue)}
   }
 
-  /// Add a tag.
+  /// Adds a tag.
   public var addTag: PBTextAction {
     get {
       if case .addTag(let v)? = action {return v}
@@ -557,7 +562,7 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .addTag(newValue)}
   }
 
-  /// Remove a tag.
+  /// Removes a tag.
   public var removeTag: PBTextAction {
     get {
       if case .removeTag(let v)? = action {return v}
@@ -702,9 +707,9 @@ public nonisolated struct PBExecuteRequest: Sendable {
     case erase(PBReasonAction)
     /// Change a case's fields; the others keep their values.
     case update(PBUpdateAction)
-    /// Add a tag.
+    /// Adds a tag.
     case addTag(PBTextAction)
-    /// Remove a tag.
+    /// Removes a tag.
     case removeTag(PBTextAction)
     /// Link a case to another one.
     case link(PBCaseLink)
@@ -728,7 +733,7 @@ public nonisolated struct PBExecuteRequest: Sendable {
   fileprivate var _expectedVersion: UInt64? = nil
 }
 
-/// Nothing to say.
+/// An action without arguments.
 public nonisolated struct PBEmptyAction: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -753,13 +758,14 @@ public nonisolated struct PBSplitAction: Sendable {
   public init() {}
 }
 
-/// To take a case.
+/// The arguments for taking a case.
 public nonisolated struct PBTakeAction: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Its owner, from whom it is taken over: an AI agent, or somebody who is not available. Empty for a case that waits.
+  /// The current owner to take the case from: an AI agent or an unavailable person. Empty for a case
+  /// that waits in a queue.
   public var from: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -767,7 +773,7 @@ public nonisolated struct PBTakeAction: Sendable {
   public init() {}
 }
 
-/// A text.
+/// An action with a text argument.
 public nonisolated struct PBTextAction: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -781,7 +787,7 @@ public nonisolated struct PBTextAction: Sendable {
   public init() {}
 }
 
-/// A question.
+/// A question to the requester.
 public nonisolated struct PBQuestionAction: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -790,7 +796,7 @@ public nonisolated struct PBQuestionAction: Sendable {
   /// The question.
   public var text: String = String()
 
-  /// Where the queue says that silence solves a case: not this one.
+  /// Exempts this case from the queue's rule that resolves cases whose customer does not reply.
   public var keepOpen: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -798,7 +804,7 @@ public nonisolated struct PBQuestionAction: Sendable {
   public init() {}
 }
 
-/// A reason.
+/// An action that takes a reason.
 public nonisolated struct PBReasonAction: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -812,7 +818,7 @@ public nonisolated struct PBReasonAction: Sendable {
   public init() {}
 }
 
-/// An agent.
+/// An action that targets an agent.
 public nonisolated struct PBAgentAction: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -821,7 +827,7 @@ public nonisolated struct PBAgentAction: Sendable {
   /// The agent's name in the directory. Required.
   public var agent: String = String()
 
-  /// Why; may be empty.
+  /// The reason. May be empty.
   public var reason: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -829,7 +835,7 @@ public nonisolated struct PBAgentAction: Sendable {
   public init() {}
 }
 
-/// A queue.
+/// An action that targets a queue.
 public nonisolated struct PBQueueAction: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -838,7 +844,7 @@ public nonisolated struct PBQueueAction: Sendable {
   /// The queue's name in the directory. Required.
   public var queue: String = String()
 
-  /// Why; may be empty.
+  /// The reason. May be empty.
   public var reason: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -846,16 +852,16 @@ public nonisolated struct PBQueueAction: Sendable {
   public init() {}
 }
 
-/// Handing a case up.
+/// The arguments for escalating a case.
 public nonisolated struct PBEscalateAction: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Why. Required.
+  /// The reason. Required.
   public var reason: String = String()
 
-  /// To whom. Required.
+  /// The target of the escalation. Required.
   public var target: PBEscalationTarget {
     get {_target ?? PBEscalationTarget()}
     set {_target = newValue}
@@ -875,13 +881,13 @@ public nonisolated struct PBEscalateAction: Sendable {
   fileprivate var _target: PBEscalationTarget? = nil
 }
 
-/// Putting a case on hold.
+/// The arguments for putting a case on hold.
 public nonisolated struct PBParkAction: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Why. Required.
+  /// The reason. Required.
   public var reason: String = String()
 
   /// The time at which the case resumes by itself.
@@ -892,7 +898,7 @@ public nonisolated struct PBParkAction: Sendable {
   public init() {}
 }
 
-/// A solution.
+/// Proposes a solution.
 public nonisolated struct PBSolutionAction: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -901,8 +907,8 @@ public nonisolated struct PBSolutionAction: Sendable {
   /// The resolution note, for staff. Required.
   public var note: String = String()
 
-  /// The message to the customer. Required, unless they have had an answer before, in text or in a call, and their last word was not
-  /// that a solution does not help.
+  /// The message to the customer. It is optional only if the customer has already had a reply, in
+  /// writing or by phone, and their last message did not reject a solution.
   public var message: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -910,7 +916,7 @@ public nonisolated struct PBSolutionAction: Sendable {
   public init() {}
 }
 
-/// Changes of fields; absent leaves a field as it is.
+/// Changes to a case's fields. Absent fields stay unchanged.
 public nonisolated struct PBUpdateAction: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -946,7 +952,7 @@ public nonisolated struct PBUpdateAction: Sendable {
   /// Clears the value of `requesterAddress`. Subsequent reads from it will return its default value.
   public mutating func clearRequesterAddress() {self._requesterAddress = nil}
 
-  /// The requester's number.
+  /// The requester's phone number.
   public var requesterPhone: String {
     get {_requesterPhone ?? String()}
     set {_requesterPhone = newValue}
@@ -956,10 +962,10 @@ public nonisolated struct PBUpdateAction: Sendable {
   /// Clears the value of `requesterPhone`. Subsequent reads from it will return its default value.
   public mutating func clearRequesterPhone() {self._requesterPhone = nil}
 
-  /// Staff only; unset leaves it.
+  /// The new priority. Unset leaves it unchanged. Staff only.
   public var priority: PBPriority = .unspecified
 
-  /// Staff only; an empty value removes the field.
+  /// The custom fields to set. An empty value removes the field. Staff only.
   public var fields: [PBNamedValue] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -972,13 +978,13 @@ public nonisolated struct PBUpdateAction: Sendable {
   fileprivate var _requesterPhone: String? = nil
 }
 
-/// Which case.
+/// Identifies a case.
 public nonisolated struct PBGetRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 13 characters. Required.
+  /// The 13-character case ID. Required.
   public var caseID: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -986,61 +992,69 @@ public nonisolated struct PBGetRequest: Sendable {
   public init() {}
 }
 
-/// Which cases, in which order.
+/// The filter and sort order of a case list.
 public nonisolated struct PBListRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Any of these; empty for all but deleted ones. A list of work leaves archived ones out too: a list of a queue, a team or
-  /// an owner, or in the order of a queue or of promises, which looks for no words and no requester. Deleted ones, as long as
-  /// they can be restored, are for supervisors.
+  /// The statuses to match. Empty matches all except deleted, and in a work list also excludes
+  /// archived cases. A work list filters by queue, team or owner, or uses queue or due order, and
+  /// has no filter for words or requester. Only supervisors can list deleted cases, while these can
+  /// still be restored.
   public var statuses: [PBCaseStatus] = []
 
-  /// Only in this queue.
+  /// Matches only cases in this queue.
   public var queue: String = String()
 
-  /// Only of this team.
+  /// Matches only cases of this team.
   public var team: String = String()
 
-  /// Only of this owner; "me" for the caller.
+  /// Matches only cases with this owner. "me" means the caller.
   public var owner: String = String()
 
-  /// Only of this requester: a principal. An agent who sees a case of theirs gets other teams' as outlines, if nothing else
-  /// narrows the list but words; the same where the words are an address, a number or a case's id.
+  /// Matches only cases of this requester, given as a principal. An agent who can see one of the
+  /// requester's cases also gets outlines of their cases in other teams, if no other filter than
+  /// `words` is set. This also applies if `words` is an address, a phone number or a case ID.
   public var requester: String = String()
 
-  /// Only with this tag.
+  /// Matches only cases with this tag.
   public var tag: String = String()
 
-  /// The order; unset is newest first, and with words or a requester what has not ended first.
+  /// The sort order. Defaults to newest first, or to active cases first if `words` or `requester` is
+  /// set.
   public var order: PBListOrder = .unspecified
 
-  /// 1 to 500; 0 is 50.
+  /// The page size, from 1 to 500. 0 selects the default of 50.
   public var pageSize: UInt32 = 0
 
-  /// From the page before; stays valid while cases change.
+  /// The token from the previous page. It stays valid when cases change.
   public var pageToken: String = String()
 
-  /// Any of these; empty for all.
+  /// The priorities to match. Empty matches all.
   public var priorities: [PBPriority] = []
 
-  /// Only what ended with words of the customer that nobody has read: see `Case.unread`. For staff.
+  /// Matches only cases with an unread closing comment from the customer. See `Case.unread`. Staff
+  /// only.
   public var unread: Bool = false
 
-  /// Only what changed then or later.
+  /// Matches only cases changed at or after this time.
   public var changedSince: Int64 = 0
 
-  /// Only cases that call this supervisor for help; "me" for the caller. For staff.
+  /// Matches only cases that call for this supervisor's help. "me" means the caller. Staff only.
   public var needsHelpFrom: String = String()
 
-  /// Only where title, or the customer's name, address or number have all of these words, or parts of words, whatever their
-  /// case and accents; or the case with this id. A number may be written as people do. At most 256 bytes. For staff. A page
-  /// may have few cases, or none, before the end: then the answer says how far it looked, and its token goes on.
+  /// Search words or a case ID, at most 256 bytes. Staff only. Every word must occur as a substring
+  /// of the title or of the customer's name, address or phone number, ignoring letter case and
+  /// accents. Phone numbers may use common formatting.
+  ///
+  /// A page may be short or empty before the end of the list. The response then reports how far the
+  /// search got, and its token continues the search.
   public var words: String = String()
 
-  /// Only cases whose customer may want nothing more: they answered a solution, or an AI agent, or didn't answer a question. A person
-  /// reads and ends them. For staff.
+  /// Matches only cases whose customer may need no further help: the customer replied to a solution
+  /// or to an AI agent, or did not reply to a question. A human reviews and ends these cases. Staff
+  /// only.
   public var mayBeOver: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1048,13 +1062,13 @@ public nonisolated struct PBListRequest: Sendable {
   public init() {}
 }
 
-/// What to count.
+/// A request to count cases.
 public nonisolated struct PBCountRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 1 to 50 lists. Their orders, pages and tokens don't matter.
+  /// 1 to 50 list requests. Their sort orders, page sizes and page tokens are ignored.
   public var lists: [PBListRequest] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1062,13 +1076,13 @@ public nonisolated struct PBCountRequest: Sendable {
   public init() {}
 }
 
-/// How many cases there are.
+/// The numbers of matching cases.
 public nonisolated struct PBCountResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// In the order of the lists.
+  /// One count per list, in request order.
   public var counts: [UInt64] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1076,13 +1090,13 @@ public nonisolated struct PBCountResponse: Sendable {
   public init() {}
 }
 
-/// Which waiting mails.
+/// A request for the mails that await delivery.
 public nonisolated struct PBMailsRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// At most so many, 1 to 500; 0 is 100.
+  /// The maximum number of mails, from 1 to 500. 0 selects the default of 100.
   public var limit: UInt32 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1090,16 +1104,16 @@ public nonisolated struct PBMailsRequest: Sendable {
   public init() {}
 }
 
-/// Mails to customers that have not arrived yet.
+/// Mails to customers that have not been delivered yet.
 public nonisolated struct PBMailsResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Those that wait longest, in that order.
+  /// The mails that have waited longest, oldest first.
   public var mails: [PBDelivery] = []
 
-  /// How many there are in all.
+  /// The total number of waiting mails.
   public var count: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1107,13 +1121,13 @@ public nonisolated struct PBMailsResponse: Sendable {
   public init() {}
 }
 
-/// Which mails are to be tried at once.
+/// Selects the mails to retry immediately.
 public nonisolated struct PBRetryMailsRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Those of this case; empty for all.
+  /// Retries only the mails of this case. Empty selects all cases.
   public var caseID: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1121,13 +1135,13 @@ public nonisolated struct PBRetryMailsRequest: Sendable {
   public init() {}
 }
 
-/// How many mails are tried at once.
+/// The result of a request to retry mails.
 public nonisolated struct PBRetryMailsResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Mails that are tried now, as fast as the relay's rate allows.
+  /// The number of mails being retried. They are sent as fast as the relay's rate limit allows.
   public var count: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1135,13 +1149,13 @@ public nonisolated struct PBRetryMailsResponse: Sendable {
   public init() {}
 }
 
-/// Who else looks at a case.
+/// The other staff who are viewing a case.
 public nonisolated struct PBLookersResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Names in the directory.
+  /// The viewers' names in the directory.
   public var names: [String] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1149,16 +1163,17 @@ public nonisolated struct PBLookersResponse: Sendable {
   public init() {}
 }
 
-/// Which figures.
+/// A request for statistics.
 public nonisolated struct PBFiguresRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The last so many days in the cluster's zone, today included: 1 to 366; 0 is 1.
+  /// The number of recent days, including today, in the cluster's time zone: 1 to 366. 0 selects the
+  /// default of 1.
   public var days: UInt32 = 0
 
-  /// Parts each day further. At most 10,000 rows come of it.
+  /// The dimensions to group each day by. The result is limited to 10,000 rows.
   public var by: [PBFigurePart] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1166,85 +1181,87 @@ public nonisolated struct PBFiguresRequest: Sendable {
   public init() {}
 }
 
-/// Figures of a day, and of one part of it where parts were asked for.
+/// The statistics of one day, or of one group within that day if grouping was requested.
 public nonisolated struct PBFigures: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// As 2026-12-19.
+  /// The date, for example 2026-12-19.
   public var day: String {
     get {_storage._day}
     set {_uniqueStorage()._day = newValue}
   }
 
-  /// Set where figures are parted by queue.
+  /// Set if the statistics are grouped by queue.
   public var queue: String {
     get {_storage._queue}
     set {_uniqueStorage()._queue = newValue}
   }
 
-  /// Set where figures are parted by team.
+  /// Set if the statistics are grouped by team.
   public var team: String {
     get {_storage._team}
     set {_uniqueStorage()._team = newValue}
   }
 
-  /// Set where figures are parted by agent; empty for what nobody of staff did.
+  /// Set if the statistics are grouped by agent. Empty for activity that involved no staff member.
   public var agent: String {
     get {_storage._agent}
     set {_uniqueStorage()._agent = newValue}
   }
 
-  /// Set where figures are parted by channel.
+  /// Set if the statistics are grouped by channel.
   public var channel: PBChannel {
     get {_storage._channel}
     set {_uniqueStorage()._channel = newValue}
   }
 
-  /// Cases that began. One that was no more than a thank-you is none.
+  /// The number of cases created, excluding cases that were only a thank-you.
   public var created: UInt64 {
     get {_storage._created}
     set {_uniqueStorage()._created = newValue}
   }
 
-  /// Cases that were solved, again after one came back too. A call that ends its case solves it.
+  /// The number of times that cases were resolved, including again after a reopen. A phone call that
+  /// ends its case also counts.
   public var resolved: UInt64 {
     get {_storage._resolved}
     set {_uniqueStorage()._resolved = newValue}
   }
 
-  /// Cases that ended.
+  /// The number of cases that ended.
   public var closed: UInt64 {
     get {_storage._closed}
     set {_uniqueStorage()._closed = newValue}
   }
 
-  /// Cases that came back after a solution and were answered again.
+  /// The number of cases that were reopened after a solution and got another reply.
   public var reopened: UInt64 {
     get {_storage._reopened}
     set {_uniqueStorage()._reopened = newValue}
   }
 
-  /// Of those that ended: without a transfer, a second question, or a second answer of staff. A call that ended its case is an answer.
+  /// The number of ended cases that had no transfer, second question or second staff reply. A phone
+  /// call that ended its case counts as a reply.
   public var solvedAtOnce: UInt64 {
     get {_storage._solvedAtOnce}
     set {_uniqueStorage()._solvedAtOnce = newValue}
   }
 
-  /// Surveys that customers answered.
+  /// The number of surveys that customers answered.
   public var surveys: UInt64 {
     get {_storage._surveys}
     set {_uniqueStorage()._surveys = newValue}
   }
 
-  /// Their ratings together, 1 to 5 each.
+  /// The sum of the survey ratings, each from 1 to 5.
   public var ratings: UInt64 {
     get {_storage._ratings}
     set {_uniqueStorage()._ratings = newValue}
   }
 
-  /// From a case's beginning to the first answer of a person of staff; of the day of the answer.
+  /// The time from case creation to the first reply by human staff. Counted on the day of the reply.
   public var firstAnswer: PBDurations {
     get {_storage._firstAnswer ?? PBDurations()}
     set {_uniqueStorage()._firstAnswer = newValue}
@@ -1254,7 +1271,7 @@ public nonisolated struct PBFigures: @unchecked Sendable {
   /// Clears the value of `firstAnswer`. Subsequent reads from it will return its default value.
   public mutating func clearFirstAnswer() {_uniqueStorage()._firstAnswer = nil}
 
-  /// From a case's beginning to each solution; of the day of the solution.
+  /// The time from case creation to each solution. Counted on the day of the solution.
   public var solution: PBDurations {
     get {_storage._solution ?? PBDurations()}
     set {_uniqueStorage()._solution = newValue}
@@ -1264,37 +1281,37 @@ public nonisolated struct PBFigures: @unchecked Sendable {
   /// Clears the value of `solution`. Subsequent reads from it will return its default value.
   public mutating func clearSolution() {_uniqueStorage()._solution = nil}
 
-  /// Answers and solutions for which a time was promised.
+  /// The number of replies and solutions that had a service-level deadline.
   public var promised: UInt64 {
     get {_storage._promised}
     set {_uniqueStorage()._promised = newValue}
   }
 
-  /// Of those: that came in time.
+  /// The number of replies and solutions that met their deadline.
   public var inTime: UInt64 {
     get {_storage._inTime}
     set {_uniqueStorage()._inTime = newValue}
   }
 
-  /// Cases that had no owner when the day ended; for today, that have none now.
+  /// The number of cases without an owner at the end of the day. For today, the current number.
   public var waiting: UInt64 {
     get {_storage._waiting}
     set {_uniqueStorage()._waiting = newValue}
   }
 
-  /// The same for cases that are their owner's to work on: assigned and open.
+  /// The number of assigned and open cases at the end of the day. For today, the current number.
   public var `open`: UInt64 {
     get {_storage._open}
     set {_uniqueStorage()._open = newValue}
   }
 
-  /// The same for cases that wait for somebody else: parked and pending.
+  /// The number of parked and pending cases at the end of the day. For today, the current number.
   public var pending: UInt64 {
     get {_storage._pending}
     set {_uniqueStorage()._pending = newValue}
   }
 
-  /// Answers to a solution, or after the end, that were thank-yous.
+  /// The number of replies to resolved or ended cases that were only thank-yous.
   public var thanks: UInt64 {
     get {_storage._thanks}
     set {_uniqueStorage()._thanks = newValue}
@@ -1307,22 +1324,22 @@ public nonisolated struct PBFigures: @unchecked Sendable {
   fileprivate var _storage = _StorageClass.defaultInstance
 }
 
-/// Lengths of time. Averages are exact; the others are off by 3 % at most.
+/// A summary of durations. The average is exact, and the percentiles are accurate to 3%.
 public nonisolated struct PBDurations: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// How many.
+  /// The number of durations.
   public var count: UInt64 = 0
 
-  /// Their average, in milliseconds.
+  /// The average, in milliseconds.
   public var averageMs: UInt64 = 0
 
-  /// Half of them are no longer.
+  /// The median, in milliseconds.
   public var medianMs: UInt64 = 0
 
-  /// Nine of ten are no longer.
+  /// The 90th percentile, in milliseconds.
   public var p90Ms: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1330,13 +1347,13 @@ public nonisolated struct PBDurations: Sendable {
   public init() {}
 }
 
-/// What was counted.
+/// The requested statistics.
 public nonisolated struct PBFiguresResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// By day, then by part. What nothing was counted for is left out.
+  /// The rows, sorted by day and then by group. Rows without data are omitted.
   public var rows: [PBFigures] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1350,13 +1367,13 @@ public nonisolated struct PBListResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// At most page_size.
+  /// At most page_size cases.
   public var cases: [PBCase] = []
 
-  /// Empty at the end.
+  /// The token for the next page. Empty at the end of the list.
   public var nextPageToken: String = String()
 
-  /// With what has not ended first: how far the list has been looked through. Absent at its end.
+  /// How far the search got, for a list that has active cases first. Absent at the end of the list.
   public var reach: PBListReach {
     get {_reach ?? PBListReach()}
     set {_reach = newValue}
@@ -1373,16 +1390,17 @@ public nonisolated struct PBListResponse: Sendable {
   fileprivate var _reach: PBListReach? = nil
 }
 
-/// How far a list has been looked through: first what has not ended, then what has, the newest first.
+/// How far a search got. A search scans active cases and then ended cases, each newest first.
 public nonisolated struct PBListReach: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// All that has not ended was looked through, and of what has a part.
+  /// True if all active cases and some of the ended cases have been scanned.
   public var ended: Bool = false
 
-  /// Cases that were made, or have ended, then or later were looked through.
+  /// The scan has covered the cases created at or after this time. If `ended` is true, this is their
+  /// end time instead.
   public var since: Int64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1390,22 +1408,23 @@ public nonisolated struct PBListReach: Sendable {
   public init() {}
 }
 
-/// Which part of which history.
+/// A request for a page of a case's history.
 public nonisolated struct PBHistoryRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 13 characters. Required.
+  /// The 13-character case ID. Required.
   public var caseID: String = String()
 
-  /// Entries above this number.
+  /// Returns only entries with a higher number.
   public var afterNumber: UInt64 = 0
 
-  /// 1 to 500; 0 is 100.
+  /// The page size, from 1 to 500. 0 selects the default of 100.
   public var pageSize: UInt32 = 0
 
-  /// Mail with all of its text: what it quotes is folded otherwise, and the interaction says how many lines.
+  /// If true, returns the full text of mails. Otherwise quoted text is collapsed, and the
+  /// interaction reports the number of collapsed lines.
   public var wholeTexts: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1419,10 +1438,10 @@ public nonisolated struct PBHistoryResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// In the order of their numbers.
+  /// The entries, sorted by number.
   public var entries: [PBEntry] = []
 
-  /// There is more after the last one.
+  /// True if more entries follow.
   public var more: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1430,13 +1449,13 @@ public nonisolated struct PBHistoryResponse: Sendable {
   public init() {}
 }
 
-/// Which case.
+/// Identifies the case to verify.
 public nonisolated struct PBVerifyRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 13 characters. Required.
+  /// The 13-character case ID. Required.
   public var caseID: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1444,25 +1463,26 @@ public nonisolated struct PBVerifyRequest: Sendable {
   public init() {}
 }
 
-/// What the recomputation found.
+/// The result of verifying an audit chain.
 public nonisolated struct PBVerifyResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The chain is whole.
+  /// True if the chain is intact.
   public var valid: Bool = false
 
-  /// Links checked.
+  /// The number of chain links checked.
   public var links: UInt64 = 0
 
-  /// The first version whose link does not hold; 0 if valid.
+  /// The first version that fails verification, or 0 if the chain is valid.
   public var brokenVersion: UInt64 = 0
 
   /// The chain's head, 32 bytes.
   public var head: Data = Data()
 
-  /// Links whose content was erased: their hash stands, the content can't be checked.
+  /// The number of chain links whose content was erased. Their hashes remain, but their content
+  /// cannot be checked.
   public var erased: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1470,13 +1490,13 @@ public nonisolated struct PBVerifyResponse: Sendable {
   public init() {}
 }
 
-/// Which raw message.
+/// Identifies a raw message.
 public nonisolated struct PBGetRawRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 13 characters. Required.
+  /// The 13-character case ID. Required.
   public var caseID: String = String()
 
   /// An entry's number. Required.
@@ -1493,7 +1513,7 @@ public nonisolated struct PBGetRawResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// As it came, at most 4 MiB.
+  /// The message as received, at most 4 MiB.
   public var raw: Data = Data()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1501,31 +1521,32 @@ public nonisolated struct PBGetRawResponse: Sendable {
   public init() {}
 }
 
-/// From where to follow.
+/// The starting position and filter of a watch.
 public nonisolated struct PBWatchRequest: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// From an earlier event, or empty to begin with what happens from now on.
+  /// The token of an earlier event. If empty, the watch starts with the next change.
   public var resumeToken: String {
     get {_storage._resumeToken}
     set {_uniqueStorage()._resumeToken = newValue}
   }
 
-  /// Begin with the oldest change that is kept; goes with an empty token only.
+  /// Starts at the oldest retained change. Requires an empty resume token.
   public var fromStart: Bool {
     get {_storage._fromStart}
     set {_uniqueStorage()._fromStart = newValue}
   }
 
-  /// Only this case; empty for all that the caller may see.
+  /// Watches only this case. If empty, watches all cases that the caller may see.
   public var caseID: String {
     get {_storage._caseID}
     set {_uniqueStorage()._caseID = newValue}
   }
 
-  /// Only cases of this list; what leaves it is told as `gone`. Takes no order, page, tag, words or time.
+  /// Watches only the cases in this list. A case that leaves the list is reported as `gone`. The
+  /// list must not set an order, page, tag, words or time.
   public var list: PBListRequest {
     get {_storage._list ?? PBListRequest()}
     set {_uniqueStorage()._list = newValue}
@@ -1535,14 +1556,16 @@ public nonisolated struct PBWatchRequest: @unchecked Sendable {
   /// Clears the value of `list`. Subsequent reads from it will return its default value.
   public mutating func clearList() {_uniqueStorage()._list = nil}
 
-  /// Milliseconds for which changes are gathered: they come together and without tokens, and a heartbeat behind them
-  /// carries one for all. 0 for each change at once, with a token of its own. At most 1,000.
+  /// The batching interval in milliseconds, at most 1,000. Batched changes have no resume tokens; a
+  /// heartbeat after each batch carries one for the whole batch. With 0, each change is sent
+  /// immediately with its own token.
   public var gatherMs: UInt32 {
     get {_storage._gatherMs}
     set {_uniqueStorage()._gatherMs = newValue}
   }
 
-  /// A desk is open at somebody's: whoever closes the last one is gone a minute later.
+  /// True if the watch belongs to an open desk. A user counts as absent one minute after closing
+  /// their last desk.
   public var desk: Bool {
     get {_storage._desk}
     set {_uniqueStorage()._desk = newValue}
@@ -1555,13 +1578,13 @@ public nonisolated struct PBWatchRequest: @unchecked Sendable {
   fileprivate var _storage = _StorageClass.defaultInstance
 }
 
-/// Something happened to a case that the caller may see, or could see until now.
+/// A change to a case that the caller may see, or could see before the change.
 public nonisolated struct PBWatchEvent: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Resume after this event with it.
+  /// The token that resumes the watch after this event.
   public var resumeToken: String {
     get {_storage._resumeToken}
     set {_uniqueStorage()._resumeToken = newValue}
@@ -1573,55 +1596,57 @@ public nonisolated struct PBWatchEvent: @unchecked Sendable {
     set {_uniqueStorage()._caseID = newValue}
   }
 
-  /// Its version after the change.
+  /// The case's version after the change.
   public var version: UInt64 {
     get {_storage._version}
     set {_uniqueStorage()._version = newValue}
   }
 
-  /// When, by the shard's time.
+  /// The time of the change, by the shard's clock.
   public var at: Int64 {
     get {_storage._at}
     set {_uniqueStorage()._at = newValue}
   }
 
-  /// The action, as casectl spells it.
+  /// The action's name, as used by casectl.
   public var action: String {
     get {_storage._action}
     set {_uniqueStorage()._action = newValue}
   }
 
-  /// Its status after the change.
+  /// The case's status after the change.
   public var status: PBCaseStatus {
     get {_storage._status}
     set {_uniqueStorage()._status = newValue}
   }
 
-  /// Its owner after the change; empty for none.
+  /// The case's owner after the change. Empty if there is none.
   public var owner: String {
     get {_storage._owner}
     set {_uniqueStorage()._owner = newValue}
   }
 
-  /// Who did it.
+  /// The principal who made the change.
   public var actor: String {
     get {_storage._actor}
     set {_uniqueStorage()._actor = newValue}
   }
 
-  /// The case left what the caller may see, or the list that is watched; nothing else but the id and `before` is set.
+  /// True if the case left the watched list or is no longer visible to the caller. Only the ID and
+  /// `before` are then set.
   public var gone: Bool {
     get {_storage._gone}
     set {_uniqueStorage()._gone = newValue}
   }
 
-  /// No change: the token moved on, or the connection is alive.
+  /// True if the event carries no change. It only advances the token or shows that the connection is
+  /// alive.
   public var heartbeat: Bool {
     get {_storage._heartbeat}
     set {_uniqueStorage()._heartbeat = newValue}
   }
 
-  /// Where it waits, or waited, after the change. Staff only.
+  /// The case's queue after the change. Staff only.
   public var queue: String {
     get {_storage._queue}
     set {_uniqueStorage()._queue = newValue}
@@ -1633,13 +1658,15 @@ public nonisolated struct PBWatchEvent: @unchecked Sendable {
     set {_uniqueStorage()._team = newValue}
   }
 
-  /// It calls the caller for help; so a supervisor hears of it with the action call-for-help.
+  /// True if the case needs the caller's help. Together with the action call-for-help, this alerts a
+  /// supervisor.
   public var needsYourHelp: Bool {
     get {_storage._needsYourHelp}
     set {_uniqueStorage()._needsYourHelp = newValue}
   }
 
-  /// Where it stood before, if the change moved it; empty where the caller did not see it, or it was not there. Staff only.
+  /// The case's previous status and assignment, if they changed. Empty if the case did not exist or
+  /// was not visible to the caller. Staff only.
   public var before: PBWatchPlace {
     get {_storage._before ?? PBWatchPlace()}
     set {_uniqueStorage()._before = newValue}
@@ -1656,25 +1683,25 @@ public nonisolated struct PBWatchEvent: @unchecked Sendable {
   fileprivate var _storage = _StorageClass.defaultInstance
 }
 
-/// Where a case stood.
+/// A case's status and assignment before a change.
 public nonisolated struct PBWatchPlace: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Its status.
+  /// The previous status.
   public var status: PBCaseStatus = .unspecified
 
-  /// Its owner; empty for none.
+  /// The previous owner. Empty if there was none.
   public var owner: String = String()
 
-  /// Where it waited.
+  /// The previous queue.
   public var queue: String = String()
 
   /// The queue's team.
   public var team: String = String()
 
-  /// It called the caller for help.
+  /// True if the case needed the caller's help before the change.
   public var needsYourHelp: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()

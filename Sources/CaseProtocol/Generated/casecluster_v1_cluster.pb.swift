@@ -8,7 +8,7 @@
 // For information on using the generated types, please see the documentation:
 //   https://github.com/apple/swift-protobuf/
 
-/// The cluster itself.
+/// Cluster administration.
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials
@@ -27,20 +27,20 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
   typealias Version = _2
 }
 
-/// What a node is in a group.
+/// A node's role in a replication group.
 public nonisolated enum PBReplicaRole: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
-  /// Not a role.
+  /// Not set.
   case unspecified // = 0
 
-  /// No replica.
+  /// The node has no replica.
   case none // = 1
 
-  /// Receives the log, has no vote.
+  /// The node receives the log but does not vote.
   case learner // = 2
 
-  /// Votes.
+  /// The node is a voter.
   case voter // = 3
   case UNRECOGNIZED(Int)
 
@@ -95,19 +95,19 @@ public nonisolated struct PBNodeStatus: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Its id.
+  /// The node's ID.
   public var nodeID: UInt64 = 0
 
-  /// Where clients reach it.
+  /// The address that clients connect to.
   public var address: String = String()
 
-  /// Heard from within the last seconds, by the answering node.
+  /// True if the responding node has heard from this node in the last few seconds.
   public var alive: Bool = false
 
-  /// Where other nodes reach it.
+  /// The address that other nodes connect to.
   public var peerAddress: String = String()
 
-  /// The newest cluster version that its program knows, as it has reported last.
+  /// The highest cluster version that the node supports, as last reported.
   public var versionKnown: UInt32 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -115,7 +115,7 @@ public nonisolated struct PBNodeStatus: Sendable {
   public init() {}
 }
 
-/// One replication group on the answering node.
+/// One replication group on the responding node.
 public nonisolated struct PBGroupStatus: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -124,7 +124,7 @@ public nonisolated struct PBGroupStatus: Sendable {
   /// 0 is the system group; shard s is s + 1.
   public var group: UInt32 = 0
 
-  /// Its leader's node id, 0 if unknown.
+  /// The leader's node ID, or 0 if unknown.
   public var leader: UInt64 = 0
 
   /// The Raft term.
@@ -139,23 +139,23 @@ public nonisolated struct PBGroupStatus: Sendable {
   /// The last index that a completed checkpoint has made durable in SQLite.
   public var checkpointIndex: UInt64 = 0
 
-  /// The group's time: the last stamp applied, or given out since.
+  /// The group's time: the last timestamp applied, or a later one that has been issued.
   public var time: Int64 = 0
 
-  /// When its next timer is due; 0 for none.
+  /// The time at which the group's next timer is due, or 0 if there is none.
   public var nextDueAt: Int64 = 0
 
-  /// Cases by status, in the order of the statuses' numbers from new; shards only.
+  /// The case counts, in the numeric order of the statuses, starting with new. Set only for shards.
   public var casesByStatus: [UInt64] = []
 
-  /// Node ids of its voters.
+  /// The node IDs of the voters.
   public var voters: [UInt64] = []
 
-  /// Node ids of those that follow it without a vote.
+  /// The node IDs of the learners, which replicate the log but do not vote.
   public var learners: [UInt64] = []
 
-  /// The answering node has a replica of it. Without one it knows members, and the leader if it has asked it
-  /// lately; the rest is 0.
+  /// True if the responding node has a replica of the group. Otherwise it reports only the members,
+  /// and the leader if recently contacted; the other fields are 0.
   public var held: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -163,7 +163,7 @@ public nonisolated struct PBGroupStatus: Sendable {
   public init() {}
 }
 
-/// What a node knows.
+/// A node's view of the cluster.
 public nonisolated struct PBStatusResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -172,7 +172,7 @@ public nonisolated struct PBStatusResponse: Sendable {
   /// 32 hexadecimal digits.
   public var clusterID: String = String()
 
-  /// The answering node.
+  /// The responding node.
   public var nodeID: UInt64 = 0
 
   /// All members.
@@ -181,7 +181,7 @@ public nonisolated struct PBStatusResponse: Sendable {
   /// All groups.
   public var groups: [PBGroupStatus] = []
 
-  /// The node that holds the coordinator, 0 if unknown.
+  /// The node that runs the coordinator, or 0 if unknown.
   public var coordinator: UInt64 = 0
 
   /// The epoch's incarnation.
@@ -190,7 +190,7 @@ public nonisolated struct PBStatusResponse: Sendable {
   /// The program's version.
   public var version: String = String()
 
-  /// Fixed when the cluster was made.
+  /// The number of shards, fixed when the cluster was created.
   public var shardCount: UInt32 = 0
 
   /// The directory's version.
@@ -202,7 +202,7 @@ public nonisolated struct PBStatusResponse: Sendable {
   /// Milliseconds since the node started.
   public var uptimeMs: UInt64 = 0
 
-  /// Set while somebody has to say whether this node's clock is right.
+  /// Set while an admin needs to confirm or reject a jump of this node's clock.
   public var clockStep: PBClockStep {
     get {_clockStep ?? PBClockStep()}
     set {_clockStep = newValue}
@@ -222,18 +222,18 @@ public nonisolated struct PBStatusResponse: Sendable {
   fileprivate var _clockStep: PBClockStep? = nil
 }
 
-/// The clock of a node that is alone has stepped ahead by more than a day while it ran, or by more than 30 days while it
-/// did not. Time has not followed: it goes on from where it was until an admin says that the clock is right (JudgeClock),
-/// or the clock is set right.
+/// A forward jump of the clock in a single-node cluster: more than one day while the node was
+/// running, or more than 30 days while it was stopped. Cluster time ignores the jump until an admin
+/// confirms it (JudgeClock) or the clock is corrected.
 public nonisolated struct PBClockStep: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The time in force.
+  /// The current cluster time.
   public var time: Int64 = 0
 
-  /// Milliseconds by which the machine's clock is ahead of it.
+  /// How far the machine's clock is ahead of cluster time, in milliseconds.
   public var aheadMs: Int64 = 0
 
   /// An admin has said that the clock is wrong.
@@ -244,7 +244,7 @@ public nonisolated struct PBClockStep: Sendable {
   public init() {}
 }
 
-/// An admin's word on a step.
+/// An admin's decision about a clock jump.
 public nonisolated struct PBJudgeClockRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -253,7 +253,8 @@ public nonisolated struct PBJudgeClockRequest: Sendable {
   /// The machine's clock is right.
   public var right: Bool = false
 
-  /// The step's ahead_ms, as the admin saw it: another step by now is not judged. Required.
+  /// The ahead_ms of the jump that the admin saw, so that the decision cannot apply to a different
+  /// jump. Required.
   public var aheadMs: Int64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -261,13 +262,13 @@ public nonisolated struct PBJudgeClockRequest: Sendable {
   public init() {}
 }
 
-/// The time after that.
+/// The result of a decision about a clock jump.
 public nonisolated struct PBJudgeClockResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The time in force from now on.
+  /// The cluster time after the decision.
   public var time: Int64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -292,16 +293,16 @@ public nonisolated struct PBSetting: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Its name: reopen-window.
+  /// The setting's name, for example reopen-window.
   public var name: String = String()
 
-  /// Its value: 7d.
+  /// The setting's value, for example 7d.
   public var value: String = String()
 
-  /// What it is if nobody sets it.
+  /// The default value.
   public var defaultValue: String = String()
 
-  /// What it does.
+  /// A description of the setting's effect.
   public var description_p: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -323,7 +324,7 @@ public nonisolated struct PBGetSettingsResponse: Sendable {
   public init() {}
 }
 
-/// One change.
+/// A request to change one setting.
 public nonisolated struct PBSetSettingRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -332,10 +333,10 @@ public nonisolated struct PBSetSettingRequest: Sendable {
   /// See CreateRequest in cases.proto.
   public var idempotencyKey: String = String()
 
-  /// Its name. Required.
+  /// The setting's name. Required.
   public var name: String = String()
 
-  /// Its new value. Required.
+  /// The new value. Required.
   public var value: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -366,13 +367,13 @@ public nonisolated struct PBSetSettingResponse: Sendable {
   fileprivate var _setting: PBSetting? = nil
 }
 
-/// Which replicas.
+/// Selects the replicas to checksum.
 public nonisolated struct PBChecksumsRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Of which shards; empty for all.
+  /// The shards to checksum. Empty selects all.
   public var shards: [UInt32] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -380,7 +381,7 @@ public nonisolated struct PBChecksumsRequest: Sendable {
   public init() {}
 }
 
-/// What one replica holds.
+/// The checksum of one replica.
 public nonisolated struct PBShardChecksum: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -400,16 +401,16 @@ public nonisolated struct PBShardChecksum: Sendable {
   public init() {}
 }
 
-/// What this node's replicas hold.
+/// The checksums of this node's replicas.
 public nonisolated struct PBChecksumsResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The answering node.
+  /// The responding node.
   public var nodeID: UInt64 = 0
 
-  /// By shard.
+  /// One checksum per shard.
   public var shards: [PBShardChecksum] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -417,20 +418,20 @@ public nonisolated struct PBChecksumsResponse: Sendable {
   public init() {}
 }
 
-/// A node that joins.
+/// A request to add a node.
 public nonisolated struct PBAddNodeRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Its id, which no node of the cluster ever had. Required.
+  /// The new node's ID, which must never have been used in this cluster. Required.
   public var nodeID: UInt64 = 0
 
-  /// Where the others will reach it, as host:port. Required.
+  /// The host:port that other nodes will connect to. Required.
   public var peerAddress: String = String()
 
-  /// A node whose disk is lost, or that is to go: the new one takes its replicas over, and it is removed for
-  /// good. 0 for none.
+  /// The node to replace because it lost its disk or is being retired, or 0 for none. It is
+  /// permanently removed after the new node has taken over its replicas.
   public var replaces: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -438,7 +439,7 @@ public nonisolated struct PBAddNodeRequest: Sendable {
   public init() {}
 }
 
-/// What the new node has to be told.
+/// The information that the new node needs to join.
 public nonisolated struct PBAddNodeResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -447,7 +448,7 @@ public nonisolated struct PBAddNodeResponse: Sendable {
   /// 32 hexadecimal digits.
   public var clusterID: String = String()
 
-  /// All members, the new one among them.
+  /// All members, including the new node.
   public var nodes: [PBNodeStatus] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -455,16 +456,16 @@ public nonisolated struct PBAddNodeResponse: Sendable {
   public init() {}
 }
 
-/// A node's right address.
+/// A request to change a node's peer address.
 public nonisolated struct PBSetNodeRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Its id. Required.
+  /// The node's ID. Required.
   public var nodeID: UInt64 = 0
 
-  /// Where the others reach it, as host:port. Required.
+  /// The host:port that other nodes connect to. Required.
   public var peerAddress: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -472,7 +473,7 @@ public nonisolated struct PBSetNodeRequest: Sendable {
   public init() {}
 }
 
-/// As it is now.
+/// The node after the change.
 public nonisolated struct PBSetNodeResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -495,13 +496,13 @@ public nonisolated struct PBSetNodeResponse: Sendable {
   fileprivate var _node: PBNodeStatus? = nil
 }
 
-/// A join that is taken back.
+/// A request to undo the addition of a node.
 public nonisolated struct PBRemoveNodeRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Its id, which no node can have again. Required.
+  /// The node's ID, which can never be reused. Required.
   public var nodeID: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -509,7 +510,7 @@ public nonisolated struct PBRemoveNodeRequest: Sendable {
   public init() {}
 }
 
-/// The members without it.
+/// The remaining members.
 public nonisolated struct PBRemoveNodeResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -523,13 +524,13 @@ public nonisolated struct PBRemoveNodeResponse: Sendable {
   public init() {}
 }
 
-/// Which node.
+/// Identifies the node whose progress is requested.
 public nonisolated struct PBNodeProgressRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Its id. Required.
+  /// The node's ID. Required.
   public var nodeID: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -537,7 +538,7 @@ public nonisolated struct PBNodeProgressRequest: Sendable {
   public init() {}
 }
 
-/// A node's part in one group.
+/// A node's progress in one group.
 public nonisolated struct PBGroupProgress: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -546,16 +547,16 @@ public nonisolated struct PBGroupProgress: Sendable {
   /// 0 is the system group; shard s is s + 1.
   public var group: UInt32 = 0
 
-  /// What it is; unspecified while nobody who leads the group could be asked.
+  /// The node's current role. Unspecified if the group's leader could not be reached.
   public var role: PBReplicaRole = .unspecified
 
-  /// What it should be.
+  /// The node's target role.
   public var wanted: PBReplicaRole = .unspecified
 
-  /// Entries that are committed and that it is not known to hold.
+  /// The number of committed entries that the node is not known to have.
   public var lag: UInt64 = 0
 
-  /// It answers, and lacks so little that its vote would hold nothing up.
+  /// True if the node responds and lags so little that it would not delay commits as a voter.
   public var caughtUp: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -563,26 +564,27 @@ public nonisolated struct PBGroupProgress: Sendable {
   public init() {}
 }
 
-/// How far a node has come.
+/// A node's progress in catching up on its replicas.
 public nonisolated struct PBNodeProgressResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// It is heard by the answering node.
+  /// True if the responding node is receiving messages from this node.
   public var alive: Bool = false
 
-  /// By group; those that it neither has nor should have are left out.
+  /// The progress per group. Omits groups in which the node neither has nor should have a replica.
   public var groups: [PBGroupProgress] = []
 
-  /// It is what it should be, everywhere, and whom it replaces is removed.
+  /// True if the node has its target role in every group, and any node that it replaces has been
+  /// removed.
   public var done: Bool = false
 
-  /// The member that it replaces and that is not removed yet; 0 for none.
+  /// The member that this node replaces, until that member is removed. Otherwise 0.
   public var replacing: UInt64 = 0
 
-  /// With two members one votes: the loss of either of two voters would stop both. It will vote as soon as a
-  /// third one has joined.
+  /// True if the node will become a voter only once a third member joins. A two-member cluster has
+  /// one voter, because with two voters the loss of either would stop the cluster.
   public var waitsForThird: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -590,13 +592,13 @@ public nonisolated struct PBNodeProgressResponse: Sendable {
   public init() {}
 }
 
-/// Which nights.
+/// A request to list nightly runs.
 public nonisolated struct PBNightsRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 1 to 100; 0 is 10.
+  /// The number of runs, from 1 to 100. 0 selects the default of 10.
   public var count: UInt32 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -604,22 +606,22 @@ public nonisolated struct PBNightsRequest: Sendable {
   public init() {}
 }
 
-/// One night.
+/// One nightly archiving run.
 public nonisolated struct PBNight: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Its number, from 1.
+  /// The run's number, starting at 1.
   public var number: UInt64 = 0
 
-  /// What was closed before this instant is archived.
+  /// Cases closed before this time are archived.
   public var boundary: Int64 = 0
 
-  /// Shards that are through.
+  /// The number of shards that have finished.
   public var shardsDone: UInt32 = 0
 
-  /// All of them are.
+  /// True if all shards have finished.
   public var finished: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -627,13 +629,13 @@ public nonisolated struct PBNight: Sendable {
   public init() {}
 }
 
-/// Nights.
+/// A list of nightly runs.
 public nonisolated struct PBNightsResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The latest first.
+  /// The runs, newest first.
   public var nights: [PBNight] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -652,7 +654,7 @@ public nonisolated struct PBLoadRequest: Sendable {
   public init() {}
 }
 
-/// One replica of the answering node.
+/// One replica on the responding node.
 public nonisolated struct PBGroupLoad: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -661,10 +663,10 @@ public nonisolated struct PBGroupLoad: Sendable {
   /// 0 is the system group; shard s is s + 1.
   public var group: UInt32 = 0
 
-  /// Its leader's node id, 0 if unknown.
+  /// The leader's node ID, or 0 if unknown.
   public var leader: UInt64 = 0
 
-  /// The answering node leads it, and answers for it.
+  /// True if the responding node leads the group and serves its requests.
   public var leads: Bool = false
 
   /// The Raft term.
@@ -676,13 +678,14 @@ public nonisolated struct PBGroupLoad: Sendable {
   /// The last applied index.
   public var appliedIndex: UInt64 = 0
 
-  /// Entries that each other member lacks; on the leader alone.
+  /// The replication lag of each other member. Set only on the leader.
   public var lags: [PBMemberLag] = []
 
-  /// Bytes of its SQLite file and of the write-ahead log beside it.
+  /// The size of the replica's SQLite file plus its write-ahead log, in bytes.
   public var storeBytes: UInt64 = 0
 
-  /// Milliseconds since its leader was heard of; 0 on the leader, -1 if it never was.
+  /// Milliseconds since the last message from the leader. 0 on the leader itself, and -1 if no
+  /// message has arrived.
   public var silentMs: Int64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -699,7 +702,7 @@ public nonisolated struct PBMemberLag: Sendable {
   /// The member.
   public var nodeID: UInt64 = 0
 
-  /// Entries of the leader's log that it is not known to have.
+  /// The number of entries in the leader's log that the member is not known to have.
   public var entries: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -707,79 +710,79 @@ public nonisolated struct PBMemberLag: Sendable {
   public init() {}
 }
 
-/// What one node does and has. Counters grow from its start.
+/// The metrics of one node. Counters are cumulative since the node started.
 public nonisolated struct PBLoadResponse: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The answering node.
+  /// The responding node.
   public var nodeID: UInt64 {
     get {_storage._nodeID}
     set {_uniqueStorage()._nodeID = newValue}
   }
 
-  /// Its own monotonic clock in nanoseconds, for rates.
+  /// The node's monotonic clock in nanoseconds, for computing rates.
   public var clockNs: UInt64 {
     get {_storage._clockNs}
     set {_uniqueStorage()._clockNs = newValue}
   }
 
-  /// Milliseconds since it started.
+  /// Milliseconds since the node started.
   public var uptimeMs: UInt64 {
     get {_storage._uptimeMs}
     set {_uniqueStorage()._uptimeMs = newValue}
   }
 
-  /// Why calls should not be sent to it; empty if they may.
+  /// The reasons why the node should not receive calls. Empty if it is ready.
   public var objections: [String] {
     get {_storage._objections}
     set {_uniqueStorage()._objections = newValue}
   }
 
-  /// Calls of clients that have ended.
+  /// The number of completed client calls.
   public var calls: UInt64 {
     get {_storage._calls}
     set {_uniqueStorage()._calls = newValue}
   }
 
-  /// Those that have not.
+  /// The number of client calls in flight.
   public var callsOpen: UInt64 {
     get {_storage._callsOpen}
     set {_uniqueStorage()._callsOpen = newValue}
   }
 
-  /// Connections of clients.
+  /// The number of client connections.
   public var connections: UInt64 {
     get {_storage._connections}
     set {_uniqueStorage()._connections = newValue}
   }
 
-  /// Commands proposed by groups that it leads.
+  /// The number of commands proposed in the groups that the node leads.
   public var commands: UInt64 {
     get {_storage._commands}
     set {_uniqueStorage()._commands = newValue}
   }
 
-  /// Commands that were committed, and nanoseconds from proposal to commit of all of them.
+  /// The number of committed commands.
   public var commits: UInt64 {
     get {_storage._commits}
     set {_uniqueStorage()._commits = newValue}
   }
 
-  /// See commits.
+  /// The total time from proposal to commit of all committed commands, in nanoseconds.
   public var commitNs: UInt64 {
     get {_storage._commitNs}
     set {_uniqueStorage()._commitNs = newValue}
   }
 
-  /// Syncs of the log, and nanoseconds of all of them.
+  /// The number of log syncs.
   public var syncs: UInt64 {
     get {_storage._syncs}
     set {_uniqueStorage()._syncs = newValue}
   }
 
-  /// See syncs.
+  /// The total duration of all log syncs, in nanoseconds.
   public var syncNs: UInt64 {
     get {_storage._syncNs}
     set {_uniqueStorage()._syncNs = newValue}
@@ -791,13 +794,13 @@ public nonisolated struct PBLoadResponse: @unchecked Sendable {
     set {_uniqueStorage()._logBytes = newValue}
   }
 
-  /// Bytes left on the file system of its data.
+  /// The free space on the data directory's file system, in bytes.
   public var diskFreeBytes: UInt64 {
     get {_storage._diskFreeBytes}
     set {_uniqueStorage()._diskFreeBytes = newValue}
   }
 
-  /// Bytes of that file system.
+  /// The size of the data directory's file system, in bytes.
   public var diskSizeBytes: UInt64 {
     get {_storage._diskSizeBytes}
     set {_uniqueStorage()._diskSizeBytes = newValue}
@@ -815,7 +818,7 @@ public nonisolated struct PBLoadResponse: @unchecked Sendable {
     set {_uniqueStorage()._processorMs = newValue}
   }
 
-  /// Its replicas, by group.
+  /// The node's replicas, one per group.
   public var groups: [PBGroupLoad] {
     get {_storage._groups}
     set {_uniqueStorage()._groups = newValue}
@@ -837,7 +840,7 @@ public nonisolated struct PBUpgradeRequest: Sendable {
   /// At most 1,000 bytes.
   public var idempotencyKey: String = String()
 
-  /// The version to follow from now on; never lower than the current one.
+  /// The new cluster version. It must not be lower than the current one.
   public var version: UInt32 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -845,7 +848,7 @@ public nonisolated struct PBUpgradeRequest: Sendable {
   public init() {}
 }
 
-/// The version is raised.
+/// Confirms that the version was raised.
 public nonisolated struct PBUpgradeResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for

@@ -8,8 +8,8 @@
 // For information on using the generated types, please see the documentation:
 //   https://github.com/apple/swift-protobuf/
 
-/// Who exists: people, programs, teams, queues, tokens. Changes need the role admin; tokens are shown to supervisors as
-/// well, and teams, queues and colleagues to all staff.
+/// The directory of people, programs, teams, queues and tokens. Changes need the admin role.
+/// Supervisors can also list tokens, and all staff can list teams, queues and colleagues.
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials
@@ -28,21 +28,23 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
   typealias Version = _2
 }
 
-/// Whether somebody takes cases, and is there. There is who has typed, clicked, changed something, or been in a call or chat in the last
-/// 10 minutes, and hasn't closed their last desk a minute ago.
+/// Whether a person is present and accepts new cases. A person is present if they typed, clicked,
+/// changed data or were in a call or chat in the last 10 minutes. They become absent one minute
+/// after closing their last desk.
 public nonisolated enum PBPresence: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
-  /// Not said: refused.
+  /// Not set. The server refuses this value.
   case unspecified // = 0
 
-  /// Is there, and takes cases.
+  /// The person is present and accepts new cases.
   case available // = 1
 
-  /// Is there, and takes no new ones.
+  /// The person is present but accepts no new cases.
   case away // = 2
 
-  /// Is not there: colleagues may take over. Set, it also turns the switch off, and holds until they do something again.
+  /// The person is absent, so colleagues may take over their cases. Setting this value also turns
+  /// takes_cases off. The person then stays offline until their next activity.
   case offline // = 3
   case UNRECOGNIZED(Int)
 
@@ -80,29 +82,30 @@ public nonisolated enum PBPresence: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
-/// Why waiting cases are given to nobody.
+/// The reason why waiting cases cannot be assigned.
 public nonisolated enum PBObstacle: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
-  /// They are, in their turn.
+  /// There is no obstacle. The cases are assigned in order.
   case unspecified // = 0
 
-  /// The team has no agents, or the centre no supervisor.
+  /// The team has no agents, or the help desk has no supervisor.
   case nobody // = 1
 
-  /// None of them has the queue's skills.
+  /// No agent has the skills that the queue requires.
   case skills // = 2
 
-  /// None of those who could is there and takes cases.
+  /// No qualified agent is present and accepting cases.
   case absent // = 3
 
-  /// All of those have their maximum.
+  /// All available agents have reached their case limit.
   case full // = 4
 
-  /// A call or chat rings at each of those.
+  /// Every remaining agent is already being offered a call or chat.
   case offers // = 5
 
-  /// Each of the others declined them a moment ago, or could not get them. They are asked again after a minute.
+  /// Every remaining agent recently declined the cases or could not be assigned them. The offers are
+  /// repeated after a minute.
   case declined // = 6
   case UNRECOGNIZED(Int)
 
@@ -149,23 +152,23 @@ public nonisolated enum PBObstacle: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
-/// The use of a token.
+/// The purpose of a token.
 public nonisolated enum PBTokenKind: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
-  /// Not said.
+  /// Not set.
   case unspecified // = 0
 
-  /// A person's or a program's own.
+  /// An access token of a person or program.
   case access // = 1
 
-  /// The same, made by a node, which keeps it in its data directory.
+  /// An access token that a node created and keeps in its data directory.
   case node // = 2
 
-  /// Signs in at the desk, once. Revoked when it has.
+  /// A one-time token for signing in at the desk. It is revoked after use.
   case signIn // = 3
 
-  /// A browser that is signed in.
+  /// The session token of a signed-in browser.
   case session // = 4
   case UNRECOGNIZED(Int)
 
@@ -206,7 +209,7 @@ public nonisolated enum PBTokenKind: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
-/// Somebody who can act.
+/// A person or program that can perform actions.
 public nonisolated struct PBPrincipal: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -218,7 +221,7 @@ public nonisolated struct PBPrincipal: Sendable {
   /// agent, supervisor, reviewer, AI agent, admin, intake or requester. Required.
   public var role: PBRole = .unspecified
 
-  /// For people to read.
+  /// The display name.
   public var displayName: String = String()
 
   /// A human's teams.
@@ -233,32 +236,35 @@ public nonisolated struct PBPrincipal: Sendable {
   /// A requester's verified numbers, E.164.
   public var phones: [String] = []
 
-  /// Whether they take cases and are there, as of some seconds ago. Only read.
+  /// Whether the principal is present and accepts new cases. May be a few seconds stale. Output
+  /// only.
   public var presence: PBPresence = .unspecified
 
-  /// Of whom came by the link in a mail: the one case that it opens. Only in the answer to Me.
+  /// For a caller signed in through a mail link, the only case that the link opens. Returned only by
+  /// Me.
   public var onlyCase: String = String()
 
-  /// The most cases in assigned and open, of somebody who may own cases: 1 to 1,000; 0 for 20.
+  /// The maximum number of assigned and open cases that the principal may own, from 1 to 1,000. 0
+  /// selects the default of 20.
   public var maximum: UInt32 = 0
 
-  /// What they know, as queues ask for it: at most 32.
+  /// The principal's skills, which queues can require. At most 32.
   public var skills: [String] = []
 
-  /// What customers know the centre by. Only in the answer to Me.
+  /// The help desk's name as shown to customers. Returned only by Me.
   public var centre: String = String()
 
-  /// 32 bytes that are this person's alone, and always the same: a browser that others use too keeps what they have typed
-  /// and not sent encrypted with them. Only in the answer to Me.
+  /// A stable 32-byte key unique to this person. The browser encrypts their unsent drafts with it,
+  /// because other people may share the browser. Returned only by Me.
   public var draftKey: Data = Data()
 
-  /// Their switch: new cases may be given to them while they are there. Only read: SetPresence turns it.
+  /// True if the principal accepts new cases while present. Output only; change it with SetPresence.
   public var takesCases: Bool = false
 
-  /// The person who has turned it last; "system" where a call or chat was not taken in time. Only read.
+  /// The person who last changed takes_cases, or "system" after a missed call or chat. Output only.
   public var switchedBy: String = String()
 
-  /// When; 0 if it was never turned. Only read.
+  /// The time at which takes_cases last changed, or 0 if never. Output only.
   public var switchedAt: Int64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -289,7 +295,7 @@ public nonisolated struct PBPutPrincipalRequest: @unchecked Sendable {
     set {_uniqueStorage()._idempotencyKey = newValue}
   }
 
-  /// All of it. Required.
+  /// The complete principal. Required.
   public var principal: PBPrincipal {
     get {_storage._principal ?? PBPrincipal()}
     set {_uniqueStorage()._principal = newValue}
@@ -299,13 +305,15 @@ public nonisolated struct PBPutPrincipalRequest: @unchecked Sendable {
   /// Clears the value of `principal`. Subsequent reads from it will return its default value.
   public mutating func clearPrincipal() {_uniqueStorage()._principal = nil}
 
-  /// Refuse a name that somebody has: exists. Without it the entry of that name is replaced as a whole.
+  /// If true, an existing name is refused with `exists`. Otherwise the existing entry is replaced
+  /// entirely.
   public var onlyNew: Bool {
     get {_storage._onlyNew}
     set {_uniqueStorage()._onlyNew = newValue}
   }
 
-  /// Refuse unless the directory still has this version, as a list gave it: directory-changed. 0 for any.
+  /// The expected directory version, as returned by a list call. A mismatch is refused with
+  /// `directory-changed`. 0 skips the check.
   public var directoryVersion: UInt64 {
     get {_storage._directoryVersion}
     set {_uniqueStorage()._directoryVersion = newValue}
@@ -318,13 +326,14 @@ public nonisolated struct PBPutPrincipalRequest: @unchecked Sendable {
   fileprivate var _storage = _StorageClass.defaultInstance
 }
 
-/// A sign that the caller is at work.
+/// Reports that the caller is active.
 public nonisolated struct PBHereRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The case that they type on; empty for none. It stays theirs for 10 minutes, also if they close the desk.
+  /// The case on which the caller is typing, or empty. The caller keeps that case for 10 minutes,
+  /// even after closing the desk.
   public var caseID: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -332,7 +341,7 @@ public nonisolated struct PBHereRequest: Sendable {
   public init() {}
 }
 
-/// It was heard.
+/// Acknowledges the report.
 public nonisolated struct PBHereResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -343,7 +352,7 @@ public nonisolated struct PBHereResponse: Sendable {
   public init() {}
 }
 
-/// A presence to be.
+/// A request to set a principal's presence.
 public nonisolated struct PBSetPresenceRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -352,10 +361,10 @@ public nonisolated struct PBSetPresenceRequest: Sendable {
   /// See CreateRequest.
   public var idempotencyKey: String = String()
 
-  /// Whose; "me" or empty for the caller.
+  /// The principal's name. "me" or empty means the caller.
   public var name: String = String()
 
-  /// What. Required.
+  /// The new presence. Required.
   public var presence: PBPresence = .unspecified
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -363,16 +372,16 @@ public nonisolated struct PBSetPresenceRequest: Sendable {
   public init() {}
 }
 
-/// Which changes.
+/// A request for a page of directory changes.
 public nonisolated struct PBChangesRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Only those with a lower number; 0 for the latest.
+  /// Returns only changes with a lower number. 0 starts at the latest change.
   public var below: UInt64 = 0
 
-  /// At most so many, 1 to 500; 0 is 100.
+  /// The maximum number of changes, from 1 to 500. 0 selects the default of 100.
   public var limit: UInt32 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -380,13 +389,13 @@ public nonisolated struct PBChangesRequest: Sendable {
   public init() {}
 }
 
-/// The latest first.
+/// A page of directory changes, newest first.
 public nonisolated struct PBChangesResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Empty at the end.
+  /// The changes. Empty if there are no more.
   public var changes: [PBDirectoryChange] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -400,31 +409,31 @@ public nonisolated struct PBDirectoryChange: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Runs 1, 2, 3, and so on. The last 20,000 are kept.
+  /// A consecutive number, starting at 1. The last 20,000 changes are kept.
   public var number: UInt64 = 0
 
-  /// When.
+  /// The time of the change.
   public var at: Int64 = 0
 
-  /// Who.
+  /// The author of the change.
   public var by: String = String()
 
-  /// In which role.
+  /// The author's role.
   public var role: PBRole = .unspecified
 
-  /// From where: a network address.
+  /// The author's network address.
   public var origin: String = String()
 
-  /// What was changed: settings, team, queue, principal, token, reply or node.
+  /// The kind of entry that changed: settings, team, queue, principal, token, reply or node.
   public var subject: String = String()
 
-  /// Its name; empty for settings, and for what is a customer's.
+  /// The name of the changed entry. Empty for settings and for customer data.
   public var name: String = String()
 
-  /// What is another value now; nothing of what is a customer's.
+  /// The fields that changed. Customer data is omitted.
   public var fields: [PBFieldChange] = []
 
-  /// It was removed.
+  /// True if the change removed the entry.
   public var removed: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -438,13 +447,13 @@ public nonisolated struct PBFieldChange: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// As the protocol names it, or a setting's name.
+  /// The name of the protocol field or setting.
   public var name: String = String()
 
-  /// Empty where there was none.
+  /// The old value. Empty if there was none.
   public var before: String = String()
 
-  /// Empty where there is none.
+  /// The new value. Empty if there is none.
   public var after: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -463,7 +472,7 @@ public nonisolated struct PBVerifyChangesRequest: Sendable {
   public init() {}
 }
 
-/// What a check of the chain found.
+/// The result of verifying the directory's audit chain.
 public nonisolated struct PBVerifyChangesResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -472,10 +481,10 @@ public nonisolated struct PBVerifyChangesResponse: Sendable {
   /// How many changes there were.
   public var count: UInt64 = 0
 
-  /// The last one's hash: whoever keeps it can tell later that nothing before it was changed.
+  /// The hash of the last change. Keep it to verify later that no earlier change was altered.
   public var head: Data = Data()
 
-  /// The first change that doesn't hold; 0 if all do.
+  /// The number of the first change that fails verification, or 0 if all are valid.
   public var broken: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -483,7 +492,7 @@ public nonisolated struct PBVerifyChangesResponse: Sendable {
   public init() {}
 }
 
-/// What is brought back.
+/// Identifies the entry to restore.
 public nonisolated struct PBRestoreRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -495,7 +504,7 @@ public nonisolated struct PBRestoreRequest: Sendable {
   /// team, queue or principal. Required.
   public var subject: String = String()
 
-  /// Its name. Required.
+  /// The entry's name. Required.
   public var name: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -503,7 +512,7 @@ public nonisolated struct PBRestoreRequest: Sendable {
   public init() {}
 }
 
-/// One name to act on.
+/// Identifies a directory entry by name.
 public nonisolated struct PBNameRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -520,7 +529,7 @@ public nonisolated struct PBNameRequest: Sendable {
   public init() {}
 }
 
-/// What a change of the directory answers.
+/// The result of a directory change.
 public nonisolated struct PBDirectoryReceipt: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -534,16 +543,16 @@ public nonisolated struct PBDirectoryReceipt: Sendable {
   public init() {}
 }
 
-/// A page of names.
+/// A request for a page of directory entries.
 public nonisolated struct PBListDirectoryRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Names above this one; empty for the first page.
+  /// Returns only names that sort after this one. Empty for the first page.
   public var after: String = String()
 
-  /// 1 to 500; 0 is 100.
+  /// The page size, from 1 to 500. 0 selects the default of 100.
   public var pageSize: UInt32 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -560,10 +569,10 @@ public nonisolated struct PBListPrincipalsResponse: Sendable {
   /// Sorted by name.
   public var principals: [PBPrincipal] = []
 
-  /// There is more.
+  /// True if more pages follow.
   public var more: Bool = false
 
-  /// The directory's version that this is of.
+  /// The directory version at which the page was read.
   public var directoryVersion: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -580,7 +589,7 @@ public nonisolated struct PBTeam: Sendable {
   /// A unique name. Required.
   public var name: String = String()
 
-  /// For people to read.
+  /// The display name.
   public var displayName: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -597,7 +606,7 @@ public nonisolated struct PBPutTeamRequest: Sendable {
   /// See CreateRequest.
   public var idempotencyKey: String = String()
 
-  /// All of it. Required.
+  /// The complete team. Required.
   public var team: PBTeam {
     get {_team ?? PBTeam()}
     set {_team = newValue}
@@ -629,10 +638,10 @@ public nonisolated struct PBListTeamsResponse: Sendable {
   /// Sorted by name.
   public var teams: [PBTeam] = []
 
-  /// There is more.
+  /// True if more pages follow.
   public var more: Bool = false
 
-  /// The directory's version that this is of.
+  /// The directory version at which the page was read.
   public var directoryVersion: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -652,19 +661,19 @@ public nonisolated struct PBQueue: @unchecked Sendable {
     set {_uniqueStorage()._name = newValue}
   }
 
-  /// The team it belongs to. Required.
+  /// The team that the queue belongs to. Required.
   public var team: String {
     get {_storage._team}
     set {_uniqueStorage()._team = newValue}
   }
 
-  /// For people to read.
+  /// The display name.
   public var displayName: String {
     get {_storage._displayName}
     set {_uniqueStorage()._displayName = newValue}
   }
 
-  /// Mail addresses, numbers and chat widgets whose contacts wait here.
+  /// The mail addresses, phone numbers and chat widgets routed to this queue.
   public var addresses: [String] {
     get {_storage._addresses}
     set {_uniqueStorage()._addresses = newValue}
@@ -676,116 +685,130 @@ public nonisolated struct PBQueue: @unchecked Sendable {
     set {_uniqueStorage()._commentPends = newValue}
   }
 
-  /// Whoever makes a new case by mail is told at once that it has come, unless a machine wrote the mail.
+  /// If true, a mail that creates a case is acknowledged immediately, unless the mail was
+  /// machine-generated.
   public var acknowledges: Bool {
     get {_storage._acknowledges}
     set {_uniqueStorage()._acknowledges = newValue}
   }
 
-  /// Below each answer by mail. At most 4,096 bytes.
+  /// The signature appended to each mailed reply. At most 4,096 bytes.
   public var signature: String {
     get {_storage._signature}
     set {_uniqueStorage()._signature = newValue}
   }
 
-  /// Its cases are offered only to agents with all of these: at most 32.
+  /// The required skills, at most 32. The queue's cases are offered only to agents who have all of
+  /// them.
   public var skills: [String] {
     get {_storage._skills}
     set {_uniqueStorage()._skills = newValue}
   }
 
-  /// How long a call or chat rings at an agent who doesn't accept it, before the next one gets it, as 30s or 2m: 5s to 7d; empty for 1m.
-  /// Other cases are simply assigned.
+  /// How long an agent has to accept a call or chat before it is offered to the next agent, for
+  /// example 30s or 2m. The range is 5s to 7d; empty means 1m. Other cases are assigned directly.
   public var offerTime: String {
     get {_storage._offerTime}
     set {_uniqueStorage()._offerTime = newValue}
   }
 
-  /// New cases are left to the queue's AI agents that long, while one is available. Only with ai_sends_unseen.
+  /// If true, new cases are reserved for the queue's AI agents for offer_time, while one is
+  /// available. Requires ai_sends_unseen.
   public var aiFirst: Bool {
     get {_storage._aiFirst}
     set {_uniqueStorage()._aiFirst = newValue}
   }
 
-  /// What its customers are promised, in time that the queue is open: "first-answer 4h", "next-answer 8h", "solution 40h", or for one
-  /// priority "urgent first-answer 30m". 1s to 90d each, at most 15.
+  /// The service-level targets, counted in opening hours. Examples: "first-answer 4h", "next-answer
+  /// 8h", "solution 40h", or for one priority "urgent first-answer 30m". At most 15 targets, each
+  /// from 1s to 90d.
   public var serviceLevels: [String] {
     get {_storage._serviceLevels}
     set {_uniqueStorage()._serviceLevels = newValue}
   }
 
-  /// When its people work, as "mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00"; empty for always.
+  /// The opening hours, for example "mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00". Empty means
+  /// always open.
   public var hours: String {
     get {_storage._hours}
     set {_uniqueStorage()._hours = newValue}
   }
 
-  /// Days on which nobody works, as 2026-12-25. At most 200.
+  /// Non-working days, for example 2026-12-25. At most 200.
   public var holidays: [String] {
     get {_storage._holidays}
     set {_uniqueStorage()._holidays = newValue}
   }
 
-  /// The time zone of both, as Europe/Stockholm; empty for the cluster's, as it is when the queue is put.
+  /// The time zone of the hours and holidays, for example Europe/Stockholm. Empty selects the zone
+  /// that the cluster has when the queue is saved.
   public var zone: String {
     get {_storage._zone}
     set {_uniqueStorage()._zone = newValue}
   }
 
-  /// A case calls for help when an answer or a solution is late: supervisors have it in a list of their own, and it comes first among
-  /// its priority. Nobody loses it. An urgent case does so at once, in every queue.
+  /// If true, a case calls for help when a reply or solution is late. It then appears in a separate
+  /// list for supervisors and is served first within its priority. The owner keeps the case. An
+  /// urgent case calls for help immediately in every queue.
   public var callsForHelp: Bool {
     get {_storage._callsForHelp}
     set {_uniqueStorage()._callsForHelp = newValue}
   }
 
-  /// How long an owner who is not there keeps a case whose customer waits, or that is back from parking, in time that the queue is open;
-  /// then it goes back to the front of the queue. As 30m or 2h: 1s to 90d; empty for 30m.
+  /// How long an absent owner keeps a case whose customer is waiting or whose parking has ended. The
+  /// case then returns to the front of the queue. Only opening hours count. Examples: 30m, 2h. The
+  /// range is 1s to 90d; empty means 30m.
   public var absentTime: String {
     get {_storage._absentTime}
     set {_uniqueStorage()._absentTime = newValue}
   }
 
-  /// AI agents take its new cases and answer customers, in the queue's name, without a person having read what they say:
-  /// also what a model makes up, and what a customer talks it into. Without it they write drafts.
+  /// If true, AI agents take new cases and reply in the queue's name without human review. Replies
+  /// are sent even if the model invents facts or a customer manipulates it. If false, AI agents
+  /// write drafts.
   public var aiSendsUnseen: Bool {
     get {_storage._aiSendsUnseen}
     set {_uniqueStorage()._aiSendsUnseen = newValue}
   }
 
-  /// When a customer who doesn't answer a question is reminded, once: as 3d, or "never"; empty for 3d. Counted from when the question
-  /// arrived, in days on which the queue's people work; what is less than a day in time that the queue is open.
+  /// The delay before the single reminder to a customer who has not answered a question, for example
+  /// 3d or "never". Empty means 3d. It starts when the question is delivered. Whole days count as
+  /// the queue's working days, and the remainder counts in opening hours.
   public var remindAfter: String {
     get {_storage._remindAfter}
     set {_uniqueStorage()._remindAfter = newValue}
   }
 
-  /// The reminder's text: at most 1,024 bytes; empty for the usual words, in the customer's language.
+  /// The text of the reminder, at most 1,024 bytes. Empty selects the default text in the customer's
+  /// language.
   public var reminder: String {
     get {_storage._reminder}
     set {_uniqueStorage()._reminder = newValue}
   }
 
-  /// When a question that nobody answered, or what was parked without a time, is back before its owner: as 7d, 1s to 90d, counted in the
-  /// same way; empty for 7d.
+  /// The delay until a case returns to its owner after an unanswered question, or after parking
+  /// without an end time. It is counted like remind_after. The range is 1s to 90d; empty means 7d.
   public var silenceAfter: String {
     get {_storage._silenceAfter}
     set {_uniqueStorage()._silenceAfter = newValue}
   }
 
-  /// A case whose customer doesn't answer a person's question is solved then, and the customer told so.
+  /// If true, a case whose customer does not answer a human agent's question is resolved after
+  /// silence_after, and the customer is notified.
   public var silenceSolves: Bool {
     get {_storage._silenceSolves}
     set {_uniqueStorage()._silenceSolves = newValue}
   }
 
-  /// The text of that notice: at most 1,024 bytes; empty for the usual words, in the customer's language.
+  /// The notice sent when silence_solves resolves a case, at most 1,024 bytes. Empty selects the
+  /// default text in the customer's language.
   public var silenceMessage: String {
     get {_storage._silenceMessage}
     set {_uniqueStorage()._silenceMessage = newValue}
   }
 
-  /// Supervisors whom its cases call for help, at most 32; empty for all of the team.
+  /// The supervisors who receive calls for help, at most 32. Empty means all supervisors of the
+  /// team.
   public var helpers: [String] {
     get {_storage._helpers}
     set {_uniqueStorage()._helpers = newValue}
@@ -807,7 +830,8 @@ public nonisolated struct PBReply: Sendable {
   /// A unique name, at most 256 bytes. Required.
   public var name: String = String()
 
-  /// What it says; `{customer}` and `{agent}` stand for their names. At most 8,192 bytes.
+  /// The text, at most 8,192 bytes. The placeholders `{customer}` and `{agent}` are replaced with
+  /// names.
   public var text: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -824,7 +848,7 @@ public nonisolated struct PBPutReplyRequest: Sendable {
   /// See CreateRequest.
   public var idempotencyKey: String = String()
 
-  /// All of it; an empty text removes it. Required.
+  /// The complete reply. An empty text removes the reply. Required.
   public var reply: PBReply {
     get {_reply ?? PBReply()}
     set {_reply = newValue}
@@ -850,10 +874,10 @@ public nonisolated struct PBListRepliesResponse: Sendable {
   /// Sorted by name.
   public var replies: [PBReply] = []
 
-  /// There is more.
+  /// True if more pages follow.
   public var more: Bool = false
 
-  /// The directory's version that this is of.
+  /// The directory version at which the page was read.
   public var directoryVersion: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -872,16 +896,16 @@ public nonisolated struct PBBoardRequest: Sendable {
   public init() {}
 }
 
-/// Who has how many cases, and what waits, as the coordinator knows it.
+/// The coordinator's view of the agents' case loads and the waiting cases.
 public nonisolated struct PBBoardResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Everybody who may own cases, by name.
+  /// All principals who may own cases, sorted by name.
   public var agents: [PBBoardAgent] = []
 
-  /// What waits, by queue. Queues in which nothing waits are left out.
+  /// The waiting cases, grouped by queue. Queues without waiting cases are omitted.
   public var lines: [PBBoardLine] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -889,22 +913,22 @@ public nonisolated struct PBBoardResponse: Sendable {
   public init() {}
 }
 
-/// Somebody who may own cases.
+/// A principal who may own cases.
 public nonisolated struct PBBoardAgent: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Their name in the directory.
+  /// The agent's name in the directory.
   public var name: String = String()
 
-  /// Whether they take cases, and are there.
+  /// Whether the agent is present and accepts new cases.
   public var presence: PBPresence = .unspecified
 
-  /// How many cases they have in assigned and open.
+  /// The number of the agent's assigned and open cases.
   public var inHand: UInt32 = 0
 
-  /// The most that they are to have.
+  /// The agent's maximum number of cases.
   public var maximum: UInt32 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -912,7 +936,7 @@ public nonisolated struct PBBoardAgent: Sendable {
   public init() {}
 }
 
-/// Cases of one queue that wait for the same people.
+/// The waiting cases of one queue that the same group of agents can take.
 public nonisolated struct PBBoardLine: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -921,16 +945,16 @@ public nonisolated struct PBBoardLine: Sendable {
   /// The queue.
   public var queue: String = String()
 
-  /// Whose agents can have them; empty for supervisors.
+  /// The team whose agents can take the cases. Empty if the cases wait for a supervisor.
   public var team: String = String()
 
-  /// How many wait.
+  /// The number of waiting cases.
   public var waiting: UInt32 = 0
 
-  /// Since when the first of them waits.
+  /// The time at which the first of these cases began waiting.
   public var oldestAt: Int64 = 0
 
-  /// Why they go to nobody.
+  /// The reason why the cases cannot be assigned.
   public var obstacle: PBObstacle = .unspecified
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -947,7 +971,7 @@ public nonisolated struct PBPutQueueRequest: Sendable {
   /// See CreateRequest.
   public var idempotencyKey: String = String()
 
-  /// All of it. Required.
+  /// The complete queue. Required.
   public var queue: PBQueue {
     get {_queue ?? PBQueue()}
     set {_queue = newValue}
@@ -979,10 +1003,10 @@ public nonisolated struct PBListQueuesResponse: Sendable {
   /// Sorted by name.
   public var queues: [PBQueue] = []
 
-  /// There is more.
+  /// True if more pages follow.
   public var more: Bool = false
 
-  /// The directory's version that this is of.
+  /// The directory version at which the page was read.
   public var directoryVersion: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -990,22 +1014,23 @@ public nonisolated struct PBListQueuesResponse: Sendable {
   public init() {}
 }
 
-/// A token to be.
+/// A request to issue a token.
 public nonisolated struct PBIssueTokenRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// See CreateRequest. A repeated call gives the same token's id and no secret.
+  /// See CreateRequest. A repeated call returns the same token ID, but no secret.
   public var idempotencyKey: String = String()
 
-  /// Whose. Required.
+  /// The token's owner. Required.
   public var principal: String = String()
 
-  /// Good for this long, as 30d or 12h; empty for ever, or for 7d where it signs in once.
+  /// The lifetime, for example 30d or 12h. Empty means unlimited, or 7d for a one-time sign-in
+  /// token.
   public var lifetime: String = String()
 
-  /// It signs in at the desk, once, and opens nothing else.
+  /// If true, the token is valid only for a single sign-in at the desk.
   public var signsInOnce: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1019,13 +1044,13 @@ public nonisolated struct PBIssueTokenResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Names it in lists.
+  /// The ID that identifies the token in lists.
   public var tokenID: String = String()
 
-  /// What the client sends. Shown this once; only its hash is kept.
+  /// The secret that the client sends. It is returned only once, because only its hash is stored.
   public var secret: String = String()
 
-  /// When it ends; 0 for never.
+  /// The expiry time, or 0 if the token never expires.
   public var expiresAt: Int64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1033,14 +1058,15 @@ public nonisolated struct PBIssueTokenResponse: Sendable {
   public init() {}
 }
 
-/// A session to be.
+/// A request to start a session.
 public nonisolated struct PBSignInRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// A repeated call gives the same session: a token that signs in once is not lost with an answer. 16 random bytes or more, since
-  /// whoever has that token and this key has the session.
+  /// A repeated call returns the same session, so a lost response does not waste a one-time sign-in
+  /// token. Use at least 16 random bytes, because that token and this key together give access to
+  /// the session.
   public var idempotencyKey: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1057,7 +1083,8 @@ public nonisolated struct PBSignInResponse: Sendable {
   /// The session's token: the client sends it from now on.
   public var secret: String = String()
 
-  /// When it ends: after 30 days, or with the token that began it; after 12 hours for the link in a mail.
+  /// The expiry time. A session ends after 30 days, or with the token that started it. A session
+  /// from a mail link ends after 12 hours.
   public var expiresAt: Int64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1085,22 +1112,22 @@ public nonisolated struct PBToken: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Names it.
+  /// The token's ID.
   public var tokenID: String = String()
 
-  /// Whose.
+  /// The token's owner.
   public var principal: String = String()
 
-  /// When it was made.
+  /// The time at which the token was issued.
   public var createdAt: Int64 = 0
 
-  /// When it ends; 0 for never.
+  /// The expiry time, or 0 if the token never expires.
   public var expiresAt: Int64 = 0
 
-  /// It was revoked.
+  /// True if the token was revoked.
   public var revoked: Bool = false
 
-  /// Its use.
+  /// The token's purpose.
   public var kind: PBTokenKind = .unspecified
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1117,10 +1144,10 @@ public nonisolated struct PBListTokensResponse: Sendable {
   /// Sorted by id.
   public var tokens: [PBToken] = []
 
-  /// There is more.
+  /// True if more pages follow.
   public var more: Bool = false
 
-  /// The directory's version that this is of.
+  /// The directory version at which the page was read.
   public var directoryVersion: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()

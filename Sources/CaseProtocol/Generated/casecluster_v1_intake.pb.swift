@@ -8,7 +8,8 @@
 // For information on using the generated types, please see the documentation:
 //   https://github.com/apple/swift-protobuf/
 
-/// Contacts from channels. Each becomes a case, or a message on one.
+/// Intake of contacts (mails, chats and calls). Each contact creates a case or adds a message to
+/// one.
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials
@@ -27,26 +28,28 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
   typealias Version = _2
 }
 
-/// What became of a contact.
+/// The outcome of submitting a contact.
 public nonisolated enum PBSubmitOutcome: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
-  /// Never sent.
+  /// The server never sends this value.
   case unspecified // = 0
 
-  /// A case was made.
+  /// A case was created.
   case created // = 1
 
-  /// It joined a case as the requester's comment.
+  /// The contact was added to a case as the requester's comment.
   case commented // = 2
 
-  /// It joined a case as somebody else's comment, or as a note (automatic replies).
+  /// The contact was added to a case as a third party's comment, or as a note if it is an automatic
+  /// reply.
   case attached // = 3
 
-  /// It continues a case that had ended: a new case, linked.
+  /// The contact refers to an ended case, so a linked follow-up case was created.
   case followUp // = 4
 
-  /// A delivery report about no mail of ours: somebody forges our address. It has no case.
+  /// The contact is a delivery report for a mail that we did not send, which means that our address
+  /// was forged. No case was created.
   case refused // = 5
   case UNRECOGNIZED(Int)
 
@@ -90,16 +93,17 @@ public nonisolated enum PBSubmitOutcome: SwiftProtobuf.Enum, Swift.CaseIterable 
 
 }
 
-/// One contact, raw.
+/// One unparsed contact.
 public nonisolated struct PBSubmitRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Exactly one. Required.
+  /// The contact. Exactly one field must be set.
   public var contact: PBSubmitRequest.OneOf_Contact? = nil
 
-  /// A message as RFC 5322 bytes, at most 25 MiB; above 4 MiB its case keeps it without its largest files.
+  /// An RFC 5322 message of at most 25 MiB. Above 4 MiB, it is stored without its largest
+  /// attachments.
   public var mail: Data {
     get {
       if case .mail(let v)? = contact {return v}
@@ -126,14 +130,15 @@ public nonisolated struct PBSubmitRequest: Sendable {
     set {contact = .call(newValue)}
   }
 
-  /// Overrides the queue that the contact's address would choose; may be empty.
+  /// Overrides the queue that the contact's address routes to. May be empty.
   public var queue: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
-  /// Exactly one. Required.
+  /// The contact. Exactly one field must be set.
   public nonisolated enum OneOf_Contact: Equatable, Sendable {
-    /// A message as RFC 5322 bytes, at most 25 MiB; above 4 MiB its case keeps it without its largest files.
+    /// An RFC 5322 message of at most 25 MiB. Above 4 MiB, it is stored without its largest
+    /// attachments.
     case mail(Data)
     /// A web chat as JSON (Protocol/intake.md).
     case chat(Data)
@@ -145,22 +150,23 @@ public nonisolated struct PBSubmitRequest: Sendable {
   public init() {}
 }
 
-/// What became of a contact.
+/// The result of submitting a contact.
 public nonisolated struct PBSubmitResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Its case; empty where it has none.
+  /// The contact's case. Empty if it has none.
   public var caseID: String = String()
 
-  /// What was done. For a duplicate what was done the first time, where COMMENTED also stands for ATTACHED.
+  /// The outcome. A duplicate reports the original outcome, except that ATTACHED is reported as
+  /// COMMENTED.
   public var outcome: PBSubmitOutcome = .unspecified
 
-  /// It had been taken before; nothing was done now.
+  /// True if the contact had already been accepted, so this call changed nothing.
   public var duplicate: Bool = false
 
-  /// The key it was recognised by.
+  /// The key that identifies the contact.
   public var externalKey: String = String()
 
   /// The case's status now.
@@ -177,7 +183,7 @@ public nonisolated struct PBRefusedRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// At most so many, 1 to 500; 0 for 100.
+  /// The maximum number of mails, from 1 to 500. 0 selects the default of 100.
   public var limit: UInt32 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -185,16 +191,16 @@ public nonisolated struct PBRefusedRequest: Sendable {
   public init() {}
 }
 
-/// A mail that became no case.
+/// A refused mail, for which no case was created.
 public nonisolated struct PBRefusedMail: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// When it came, in milliseconds since 1970.
+  /// The arrival time, in milliseconds since 1970.
   public var at: Int64 = 0
 
-  /// The address of the mail system that sent it; may be empty.
+  /// The address of the sending mail system. May be empty.
   public var from: String = String()
 
   /// The reason.
@@ -211,7 +217,7 @@ public nonisolated struct PBRefusedResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The latest first.
+  /// The mails, newest first.
   public var mails: [PBRefusedMail] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()

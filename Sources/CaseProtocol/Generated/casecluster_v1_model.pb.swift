@@ -8,11 +8,11 @@
 // For information on using the generated types, please see the documentation:
 //   https://github.com/apple/swift-protobuf/
 
-/// The case and what belongs to it, as clients see them.
+/// The case and its related types, as clients see them.
 ///
-/// Times are milliseconds since 1970-01-01 UTC; 0 means "not set". Texts are UTF-8. Enumerations have
-/// an UNSPECIFIED zero that is never stored: a request that leaves one unset, or sends a number that the
-/// server does not know, is refused with INVALID_ARGUMENT and the field's name.
+/// Times are milliseconds since 1970-01-01 UTC; 0 means "not set". Texts are UTF-8. Enumerations
+/// have an UNSPECIFIED zero value that is never stored. A request with an unset or unknown
+/// enumeration value is refused with INVALID_ARGUMENT and the field's name.
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials
@@ -31,23 +31,23 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
   typealias Version = _2
 }
 
-/// Where a case stands.
+/// The lifecycle status of a case.
 public nonisolated enum PBCaseStatus: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
-  /// Not said.
+  /// Not set.
   case unspecified // = 0
 
-  /// Waits in a queue for an owner.
+  /// The case waits in a queue for an owner.
   case new // = 1
 
-  /// Handed up to a human who has not yet taken it; no owner.
+  /// The case was escalated and has no owner until a human takes it.
   case escalated // = 2
 
-  /// Has an owner who has not started.
+  /// The case has an owner who has not started work yet.
   case assigned // = 3
 
-  /// Its owner works on it.
+  /// The owner is working on the case.
   case `open` // = 4
 
   /// On hold for internal input.
@@ -56,7 +56,7 @@ public nonisolated enum PBCaseStatus: SwiftProtobuf.Enum, Swift.CaseIterable {
   /// Waits for the customer or an external party.
   case pending // = 6
 
-  /// Solution sent; waits for the customer until due_at.
+  /// A solution was sent. The case waits for the customer until due_at.
   case resolved // = 7
 
   /// Finished.
@@ -65,7 +65,8 @@ public nonisolated enum PBCaseStatus: SwiftProtobuf.Enum, Swift.CaseIterable {
   /// Moved to the archive in the night after closing.
   case archived // = 9
 
-  /// In the bin until due_at, for supervisors alone; then its content is erased, and the audit chain stays.
+  /// The case is in the bin, visible only to supervisors. At due_at its content is erased, but the
+  /// audit chain is kept.
   case deleted // = 10
   case UNRECOGNIZED(Int)
 
@@ -124,11 +125,11 @@ public nonisolated enum PBCaseStatus: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
-/// In which capacity somebody acts.
+/// The role in which a principal acts.
 public nonisolated enum PBRole: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
-  /// Not said.
+  /// Not set.
   case unspecified // = 0
 
   /// The customer.
@@ -143,16 +144,16 @@ public nonisolated enum PBRole: SwiftProtobuf.Enum, Swift.CaseIterable {
   /// Reads everything in its teams, changes nothing.
   case reviewer // = 4
 
-  /// A program that handles incoming cases; never has the final say.
+  /// A program that handles incoming cases. It never makes the final decision.
   case aiAgent // = 5
 
   /// Manages the cluster and its directory; no rights on cases.
   case admin // = 6
 
-  /// The coordinator; never given to a token.
+  /// The coordinator's role. No token ever has it.
   case system // = 7
 
-  /// A channel that takes contacts in.
+  /// A channel that submits incoming contacts.
   case intake // = 8
   case UNRECOGNIZED(Int)
 
@@ -205,23 +206,23 @@ public nonisolated enum PBRole: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
-/// How urgent.
+/// The urgency of a case.
 public nonisolated enum PBPriority: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
-  /// Not said: normal for a new case.
+  /// Not set. A new case defaults to normal.
   case unspecified // = 0
 
-  /// Can wait.
+  /// Served after normal cases.
   case low // = 1
 
   /// The default.
   case normal // = 2
 
-  /// Before normal.
+  /// Served before normal cases.
   case high // = 3
 
-  /// Before all.
+  /// Served before all other cases.
   case urgent // = 4
   case UNRECOGNIZED(Int)
 
@@ -262,11 +263,11 @@ public nonisolated enum PBPriority: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
-/// The way a contact came in.
+/// The channel through which a contact arrived.
 public nonisolated enum PBChannel: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
-  /// Not said: a program through this protocol.
+  /// Not set. Treated as API.
   case unspecified // = 0
 
   /// E-mail.
@@ -278,7 +279,7 @@ public nonisolated enum PBChannel: SwiftProtobuf.Enum, Swift.CaseIterable {
   /// Telephone.
   case call // = 3
 
-  /// A program through this protocol, or a form in front of it.
+  /// A program or web form that uses this protocol.
   case api // = 4
   case UNRECOGNIZED(Int)
 
@@ -319,17 +320,17 @@ public nonisolated enum PBChannel: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
-/// How a case points at another.
+/// The relation between two linked cases.
 public nonisolated enum PBLinkKind: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
-  /// Not said: refused.
+  /// Not set. The server refuses this value.
   case unspecified // = 0
 
   /// This case continues the other, which had ended.
   case followUpOf // = 1
 
-  /// Something to do with each other.
+  /// The two cases are related.
   case relatedTo // = 2
 
   /// The other case continues this one.
@@ -370,23 +371,26 @@ public nonisolated enum PBLinkKind: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
-/// The part that a sender other than the customer plays in one case. None of them gives access to anything.
+/// The role that a sender other than the customer has in one case. No such role grants any access.
 public nonisolated enum PBSenderKind: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
-  /// Not said: refused.
+  /// Not set. The server refuses this value.
   case unspecified // = 0
 
-  /// Unmarked: their mails move the case only if they answer one of ours.
+  /// An unclassified sender. Their mails change the case's status only if they reply to one of our
+  /// mails.
   case other // = 1
 
-  /// The customer at another address: their mails move the case, and follow it up under the customer's name.
+  /// The customer, writing from another address. Their mails change the case's status, and create
+  /// follow-up cases in the customer's name.
   case customer // = 2
 
-  /// A person who belongs to the matter: their mails move the case, and they get answers in copy.
+  /// A person involved in the case. Their mails change the case's status, and they are copied on
+  /// replies.
   case participant // = 3
 
-  /// A machine: its mails are kept as notes and move nothing.
+  /// An automated sender. Its mails are stored as notes and never change the status.
   case machine // = 4
   case UNRECOGNIZED(Int)
 
@@ -431,16 +435,16 @@ public nonisolated enum PBSenderKind: SwiftProtobuf.Enum, Swift.CaseIterable {
 public nonisolated enum PBHelpReason: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
-  /// Not said: a server newer than this file.
+  /// An unknown reason, from a server newer than this file.
   case unspecified // = 0
 
-  /// The customer was promised an answer by now.
+  /// The deadline for a reply has passed.
   case answerLate // = 1
 
-  /// They were promised a solution by now.
+  /// The deadline for a solution has passed.
   case solutionLate // = 2
 
-  /// It is urgent.
+  /// The case is urgent.
   case urgent // = 3
   case UNRECOGNIZED(Int)
 
@@ -478,14 +482,14 @@ public nonisolated enum PBHelpReason: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
-/// What kind an entry of the history is.
+/// The kind of a history entry.
 public nonisolated enum PBEntryKind: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
-  /// Not said: a server newer than this file.
+  /// An unknown kind, from a server newer than this file.
   case unspecified // = 0
 
-  /// The case was made; the text is the first message.
+  /// The case was created. The text is the first message.
   case created // = 1
 
   /// A public comment.
@@ -512,14 +516,14 @@ public nonisolated enum PBEntryKind: SwiftProtobuf.Enum, Swift.CaseIterable {
   /// Content was erased.
   case erased // = 9
 
-  /// What became of the mail for the entry in `from`: the text says why it did not reach `to`, and is empty if it did.
-  /// Staff only.
+  /// The delivery outcome of a mail. `from` identifies the mailed entry, and `to` is the recipient.
+  /// The text is the failure reason, or empty on success. Staff only.
   case delivery // = 10
 
   /// An AI agent's draft of an answer. Staff only.
   case draft // = 15
 
-  /// A review: the mark in `to`, the remarks as the text. Staff only.
+  /// A review. `to` holds the rating, and the text holds the remarks. Staff only.
   case review // = 16
   case UNRECOGNIZED(Int)
 
@@ -610,13 +614,13 @@ public nonisolated struct PBRequester: Sendable {
   /// A directory entry's name, or mailto:…, tel:…, visitor:…
   public var principal: String = String()
 
-  /// As the person calls themselves; may be empty.
+  /// The name that the customer gave. May be empty.
   public var name: String = String()
 
-  /// Where to answer by mail; may be empty.
+  /// The mail address for replies. May be empty.
   public var address: String = String()
 
-  /// E.164; may be empty.
+  /// The phone number in E.164 format. May be empty.
   public var phone: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -624,19 +628,19 @@ public nonisolated struct PBRequester: Sendable {
   public init() {}
 }
 
-/// A pointer to another case.
+/// A link to another case.
 public nonisolated struct PBCaseLink: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// What it means.
+  /// The relation between the cases.
   public var kind: PBLinkKind = .unspecified
 
   /// The other case's id, 13 characters.
   public var caseID: String = String()
 
-  /// In answers: the entry of this case that was split off as the other case; else 0.
+  /// The number of this case's entry that was split off to create the other case, or 0. Output only.
   public var entry: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -644,19 +648,19 @@ public nonisolated struct PBCaseLink: Sendable {
   public init() {}
 }
 
-/// By whom, why and to whom a case was handed up. Shown to staff only.
+/// The author, reason and target of an escalation. Shown to staff only.
 public nonisolated struct PBEscalation: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The principal who handed the case up.
+  /// The principal who escalated the case.
   public var by: String = String()
 
-  /// Why.
+  /// The reason for the escalation.
   public var reason: String = String()
 
-  /// To whom.
+  /// The target of the escalation.
   public var target: PBEscalationTarget {
     get {_target ?? PBEscalationTarget()}
     set {_target = newValue}
@@ -673,13 +677,13 @@ public nonisolated struct PBEscalation: Sendable {
   fileprivate var _target: PBEscalationTarget? = nil
 }
 
-/// To whom a case is handed up.
+/// The target of an escalation.
 public nonisolated struct PBEscalationTarget: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Exactly one.
+  /// Exactly one field must be set.
   public var target: PBEscalationTarget.OneOf_Target? = nil
 
   /// Any human of this queue's team.
@@ -711,7 +715,7 @@ public nonisolated struct PBEscalationTarget: Sendable {
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
-  /// Exactly one.
+  /// Exactly one field must be set.
   public nonisolated enum OneOf_Target: Equatable, Sendable {
     /// Any human of this queue's team.
     case queue(String)
@@ -725,16 +729,16 @@ public nonisolated struct PBEscalationTarget: Sendable {
   public init() {}
 }
 
-/// What a pending case waits for, where that is not the requester.
+/// The external party that a pending case waits for.
 public nonisolated struct PBExternalWait: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Who, as an address where known.
+  /// The party, as an address if one is known.
   public var party: String = String()
 
-  /// Why. Shown to staff only.
+  /// The reason for waiting. Shown to staff only.
   public var reason: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -742,16 +746,16 @@ public nonisolated struct PBExternalWait: Sendable {
   public init() {}
 }
 
-/// The requester's word after the end.
+/// The requester's feedback after the case has ended.
 public nonisolated struct PBSurvey: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 1 to 5.
+  /// The rating, from 1 to 5.
   public var rating: UInt32 = 0
 
-  /// May be empty.
+  /// An optional comment.
   public var text: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -759,16 +763,16 @@ public nonisolated struct PBSurvey: Sendable {
   public init() {}
 }
 
-/// A mail address that staff have marked on a case.
+/// A mail address that staff have classified on a case.
 public nonisolated struct PBSender: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The bare address.
+  /// The address, without a display name.
   public var address: String = String()
 
-  /// Its part.
+  /// The sender's role in the case.
   public var kind: PBSenderKind = .unspecified
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -776,7 +780,8 @@ public nonisolated struct PBSender: Sendable {
   public init() {}
 }
 
-/// A reviewer's judgement of a conversation. Customers never see it, and nobody's work depends on it.
+/// A reviewer's assessment of a conversation. Customers never see it, and it does not affect the
+/// workflow.
 public nonisolated struct PBReview: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -805,19 +810,19 @@ public nonisolated struct PBCase: @unchecked Sendable {
     set {_uniqueStorage()._id = newValue}
   }
 
-  /// One more with every accepted command.
+  /// Increases by one with every accepted command.
   public var version: UInt64 {
     get {_storage._version}
     set {_uniqueStorage()._version = newValue}
   }
 
-  /// Where it stands.
+  /// The current status.
   public var status: PBCaseStatus {
     get {_storage._status}
     set {_uniqueStorage()._status = newValue}
   }
 
-  /// What it is about.
+  /// The case's title.
   public var title: String {
     get {_storage._title}
     set {_uniqueStorage()._title = newValue}
@@ -833,37 +838,37 @@ public nonisolated struct PBCase: @unchecked Sendable {
   /// Clears the value of `requester`. Subsequent reads from it will return its default value.
   public mutating func clearRequester() {_uniqueStorage()._requester = nil}
 
-  /// How the first contact came in.
+  /// The channel of the first contact.
   public var channel: PBChannel {
     get {_storage._channel}
     set {_uniqueStorage()._channel = newValue}
   }
 
-  /// The address, number, widget and the like of the first contact.
+  /// Details of the first contact, such as the address, phone number or chat widget.
   public var channelInfo: [PBNamedValue] {
     get {_storage._channelInfo}
     set {_uniqueStorage()._channelInfo = newValue}
   }
 
-  /// When it was made.
+  /// The creation time.
   public var createdAt: Int64 {
     get {_storage._createdAt}
     set {_uniqueStorage()._createdAt = newValue}
   }
 
-  /// When it last changed.
+  /// The time of the last change.
   public var updatedAt: Int64 {
     get {_storage._updatedAt}
     set {_uniqueStorage()._updatedAt = newValue}
   }
 
-  /// Responsible; empty where nobody is.
+  /// The responsible agent. Empty if there is none.
   public var owner: String {
     get {_storage._owner}
     set {_uniqueStorage()._owner = newValue}
   }
 
-  /// Where it waits, or waited.
+  /// The queue that the case belongs to.
   public var queue: String {
     get {_storage._queue}
     set {_uniqueStorage()._queue = newValue}
@@ -875,13 +880,13 @@ public nonisolated struct PBCase: @unchecked Sendable {
     set {_uniqueStorage()._team = newValue}
   }
 
-  /// How urgent.
+  /// The case's priority.
   public var priority: PBPriority {
     get {_storage._priority}
     set {_uniqueStorage()._priority = newValue}
   }
 
-  /// Sorted.
+  /// The tags, sorted.
   public var tags: [String] {
     get {_storage._tags}
     set {_uniqueStorage()._tags = newValue}
@@ -893,13 +898,13 @@ public nonisolated struct PBCase: @unchecked Sendable {
     set {_uniqueStorage()._fields = newValue}
   }
 
-  /// Links, in the order made.
+  /// Links to other cases, in creation order.
   public var links: [PBCaseLink] {
     get {_storage._links}
     set {_uniqueStorage()._links = newValue}
   }
 
-  /// While escalated or assigned from there. Staff only.
+  /// Set while the case is escalated, or assigned after an escalation. Staff only.
   public var escalation: PBEscalation {
     get {_storage._escalation ?? PBEscalation()}
     set {_uniqueStorage()._escalation = newValue}
@@ -909,13 +914,13 @@ public nonisolated struct PBCase: @unchecked Sendable {
   /// Clears the value of `escalation`. Subsequent reads from it will return its default value.
   public mutating func clearEscalation() {_uniqueStorage()._escalation = nil}
 
-  /// Why it is parked. Staff only.
+  /// The reason for parking the case. Staff only.
   public var parkedReason: String {
     get {_storage._parkedReason}
     set {_uniqueStorage()._parkedReason = newValue}
   }
 
-  /// Whom it waits for, if not the requester. Staff only.
+  /// The external party that the case waits for, if any. Staff only.
   public var externalWait: PBExternalWait {
     get {_storage._externalWait ?? PBExternalWait()}
     set {_uniqueStorage()._externalWait = newValue}
@@ -925,37 +930,38 @@ public nonisolated struct PBCase: @unchecked Sendable {
   /// Clears the value of `externalWait`. Subsequent reads from it will return its default value.
   public mutating func clearExternalWait() {_uniqueStorage()._externalWait = nil}
 
-  /// The instant of the resolve that still stands; 0 if none.
+  /// The time at which the current solution was proposed, or 0 if there is none.
   public var resolvedAt: Int64 {
     get {_storage._resolvedAt}
     set {_uniqueStorage()._resolvedAt = newValue}
   }
 
-  /// When the coordinator closes or resumes it, takes an offer back, or stops waiting for an answer; 0 if never.
+  /// The time at which the coordinator closes or resumes the case, withdraws an offer, or stops
+  /// waiting for a reply. 0 if no timer is set.
   public var dueAt: Int64 {
     get {_storage._dueAt}
     set {_uniqueStorage()._dueAt = newValue}
   }
 
-  /// When it closed; 0 if not.
+  /// The time at which the case was closed, or 0.
   public var closedAt: Int64 {
     get {_storage._closedAt}
     set {_uniqueStorage()._closedAt = newValue}
   }
 
-  /// When it was archived; 0 if not.
+  /// The time at which the case was archived, or 0.
   public var archivedAt: Int64 {
     get {_storage._archivedAt}
     set {_uniqueStorage()._archivedAt = newValue}
   }
 
-  /// How often it came back from resolved.
+  /// The number of times that the case was reopened after being resolved.
   public var reopenCount: UInt32 {
     get {_storage._reopenCount}
     set {_uniqueStorage()._reopenCount = newValue}
   }
 
-  /// The requester's word after the end; absent if none.
+  /// The requester's feedback after the case ended, if any.
   public var survey: PBSurvey {
     get {_storage._survey ?? PBSurvey()}
     set {_uniqueStorage()._survey = newValue}
@@ -965,7 +971,7 @@ public nonisolated struct PBCase: @unchecked Sendable {
   /// Clears the value of `survey`. Subsequent reads from it will return its default value.
   public mutating func clearSurvey() {_uniqueStorage()._survey = nil}
 
-  /// Entries of the history so far.
+  /// The number of history entries.
   public var entryCount: UInt64 {
     get {_storage._entryCount}
     set {_uniqueStorage()._entryCount = newValue}
@@ -977,13 +983,13 @@ public nonisolated struct PBCase: @unchecked Sendable {
     set {_uniqueStorage()._firstResponseAt = newValue}
   }
 
-  /// Answers that are on their way by mail. Only in the answer to Get. Staff only.
+  /// The replies that await mail delivery. Returned only by Get. Staff only.
   public var deliveries: [PBDelivery] {
     get {_storage._deliveries}
     set {_uniqueStorage()._deliveries = newValue}
   }
 
-  /// What was said last. Staff only.
+  /// The last public message. Staff only.
   public var lastMessage: PBLastMessage {
     get {_storage._lastMessage ?? PBLastMessage()}
     set {_uniqueStorage()._lastMessage = newValue}
@@ -993,69 +999,76 @@ public nonisolated struct PBCase: @unchecked Sendable {
   /// Clears the value of `lastMessage`. Subsequent reads from it will return its default value.
   public mutating func clearLastMessage() {_uniqueStorage()._lastMessage = nil}
 
-  /// What the caller may do now, as casectl spells it: "comment", "propose-solution". Only in the answer to Get.
+  /// The actions that the caller may perform now, by their casectl names, such as "comment" or
+  /// "propose-solution". Returned only by Get.
   public var actions: [String] {
     get {_storage._actions}
     set {_uniqueStorage()._actions = newValue}
   }
 
-  /// Where answers go by mail; empty where they stand on the customer's page alone. Only in the answer to Get. Staff only.
+  /// The address that replies are mailed to. Empty if replies appear only on the customer's page.
+  /// Returned only by Get. Staff only.
   public var answersTo: String {
     get {_storage._answersTo}
     set {_uniqueStorage()._answersTo = newValue}
   }
 
-  /// No answer reaches the customer: neither a mail address nor a page of their own is known. Only in the answer to Get. Staff
-  /// only.
+  /// True if replies cannot reach the customer, who has neither a known mail address nor a customer
+  /// page. Returned only by Get. Staff only.
   public var noWay: Bool {
     get {_storage._noWay}
     set {_uniqueStorage()._noWay = newValue}
   }
 
-  /// Its customer wrote something when they accepted the solution, and nobody has read it yet. Staff only.
+  /// True if the customer added a comment when accepting the solution, and staff have not read it
+  /// yet. Staff only.
   public var unread: Bool {
     get {_storage._unread}
     set {_uniqueStorage()._unread = newValue}
   }
 
-  /// Mail addresses that get answers in copy. Only in the answer to Get. Staff only.
+  /// The CC addresses for replies. Returned only by Get. Staff only.
   public var copies: [String] {
     get {_storage._copies}
     set {_uniqueStorage()._copies = newValue}
   }
 
-  /// By when the customer was promised an answer; 0 if they wait for none, or nothing was promised. Staff only.
+  /// The service-level deadline for the next reply. 0 if the customer awaits no reply or no service
+  /// level applies. Staff only.
   public var answerDue: Int64 {
     get {_storage._answerDue}
     set {_uniqueStorage()._answerDue = newValue}
   }
 
-  /// By when they were promised a solution; 0 while it is parked or pending too. Staff only.
+  /// The service-level deadline for a solution. 0 if there is none, or while the case is parked or
+  /// pending. Staff only.
   public var solutionDue: Int64 {
     get {_storage._solutionDue}
     set {_uniqueStorage()._solutionDue = newValue}
   }
 
-  /// Since when it waits in its queue, which is its turn there. Staff only.
+  /// The time at which the case entered its queue, which determines its position. Staff only.
   public var queuedAt: Int64 {
     get {_storage._queuedAt}
     set {_uniqueStorage()._queuedAt = newValue}
   }
 
-  /// Which of two waiting cases of the same priority comes first: the one with the greater number. 4 calls for help, 3 came back
-  /// from an owner who was not there, 2 is escalated, 1 any other. Staff only.
+  /// The rank among waiting cases of equal priority; higher ranks are served first. The rank is 4 if
+  /// the case calls for help, 3 if it returned from an absent owner, 2 if it is escalated, and 1
+  /// otherwise. Staff only.
   public var turn: UInt32 {
     get {_storage._turn}
     set {_uniqueStorage()._turn = newValue}
   }
 
-  /// Its calls for help, in the order in which they came, until what was promised is done or a supervisor says so. Staff only.
+  /// The active calls for help, oldest first. A call ends when the awaited reply or solution is
+  /// given, or when a supervisor ends it. Staff only.
   public var helpCalls: [PBHelpCall] {
     get {_storage._helpCalls}
     set {_uniqueStorage()._helpCalls = newValue}
   }
 
-  /// An AI agent's latest draft, until an answer is sent; absent if there is none. Only in the answer to Get.
+  /// An AI agent's latest draft, if any. It is cleared when a reply is sent. Returned only by Get.
   /// Staff only.
   public var draft: PBDraft {
     get {_storage._draft ?? PBDraft()}
@@ -1066,38 +1079,40 @@ public nonisolated struct PBCase: @unchecked Sendable {
   /// Clears the value of `draft`. Subsequent reads from it will return its default value.
   public mutating func clearDraft() {_uniqueStorage()._draft = nil}
 
-  /// Another team's case of a customer whom the caller serves: only id, title, requester and the times of its beginning and end
-  /// are there.
+  /// True for another team's case, shown because the caller serves the same customer. Only the ID,
+  /// title, requester, and creation and end times are set.
   public var isOutline: Bool {
     get {_storage._isOutline}
     set {_uniqueStorage()._isOutline = newValue}
   }
 
-  /// It came back since no answer came, and nobody has said anything since. Staff only.
+  /// True if the case became active again because no answer arrived, and there has been no message
+  /// since. Staff only.
   public var noAnswer: Bool {
     get {_storage._noAnswer}
     set {_uniqueStorage()._noAnswer = newValue}
   }
 
-  /// If no answer comes it is solved at due_at. Staff only.
+  /// True if the case will be resolved at due_at unless the customer replies. Staff only.
   public var silenceSolves: Bool {
     get {_storage._silenceSolves}
     set {_uniqueStorage()._silenceSolves = newValue}
   }
 
-  /// Its customer may want nothing more: see ListRequest. Staff only.
+  /// True if the customer may need no further help. See ListRequest. Staff only.
   public var mayBeOver: Bool {
     get {_storage._mayBeOver}
     set {_uniqueStorage()._mayBeOver = newValue}
   }
 
-  /// A solution needs no message: the customer has had an answer, and did not say last that a solution doesn't help. Staff only.
+  /// True if a solution needs no message, because the customer has had a reply and their last
+  /// message did not reject a solution. Staff only.
   public var messageIsOptional: Bool {
     get {_storage._messageIsOptional}
     set {_uniqueStorage()._messageIsOptional = newValue}
   }
 
-  /// The senders that staff have marked. Staff only.
+  /// The senders that staff have classified. Staff only.
   public var senders: [PBSender] {
     get {_storage._senders}
     set {_uniqueStorage()._senders = newValue}
@@ -1120,16 +1135,16 @@ public nonisolated struct PBCase: @unchecked Sendable {
   fileprivate var _storage = _StorageClass.defaultInstance
 }
 
-/// A case's call for help, by a rule.
+/// A call for a supervisor's help, raised by a rule.
 public nonisolated struct PBHelpCall: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Why.
+  /// The reason for the call.
   public var reason: PBHelpReason = .unspecified
 
-  /// Since when.
+  /// The time at which the call was raised.
   public var since: Int64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1143,13 +1158,13 @@ public nonisolated struct PBDraft: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The answer that it would give.
+  /// The suggested reply.
   public var text: String = String()
 
-  /// Its author: a principal.
+  /// The principal who wrote the draft.
   public var by: String = String()
 
-  /// When.
+  /// The time at which the draft was written.
   public var at: Int64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1157,23 +1172,23 @@ public nonisolated struct PBDraft: Sendable {
   public init() {}
 }
 
-/// The last public word on a case.
+/// The last public message of a case.
 public nonisolated struct PBLastMessage: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Its first words, in one line of at most 160 bytes.
+  /// The start of the message, as one line of at most 160 bytes.
   public var text: String = String()
 
-  /// The speaker: a principal; of somebody else's mail the bare address, of staff in a chat their name there. Empty for what
-  /// staff have written down of the customer's words.
+  /// The author: a principal, the bare address for a third party's mail, or the chat name for staff
+  /// in a chat. Empty if staff wrote down the customer's words.
   public var from: String = String()
 
-  /// It counts as the customer's, and is not staff's.
+  /// True if the message counts as coming from the customer rather than from staff.
   public var customers: Bool = false
 
-  /// When.
+  /// The time of the message.
   public var at: Int64 = 0
 
   /// The display name of a member of staff; empty for customers.
@@ -1184,31 +1199,33 @@ public nonisolated struct PBLastMessage: Sendable {
   public init() {}
 }
 
-/// A mail to the customer that has not arrived yet.
+/// A mail to the customer that has not been delivered yet.
 public nonisolated struct PBDelivery: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The entry whose text it is.
+  /// The number of the history entry being mailed.
   public var number: UInt64 = 0
 
-  /// How often it was tried.
+  /// The number of delivery attempts so far.
   public var tries: UInt32 = 0
 
-  /// When it is tried next.
+  /// The time of the next attempt.
   public var nextAt: Int64 = 0
 
-  /// Why the last try failed; empty if there was none, and while one is under way.
+  /// The reason why the last attempt failed. Empty before the first attempt and while an attempt is
+  /// in flight.
   public var problem: String = String()
 
-  /// Whose text it is.
+  /// The case that the mail belongs to.
   public var caseID: String = String()
 
   /// When the text was written.
   public var since: Int64 = 0
 
-  /// 0 for the mail to the customer; else the place, from 1, of an address among those who get the text in copy.
+  /// 0 for the mail to the customer. Otherwise the recipient's position in the CC list, starting at
+  /// 1.
   public var copy: UInt32 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1222,7 +1239,7 @@ public nonisolated struct PBAttachment: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// As named by the sender.
+  /// The file name given by the sender.
   public var fileName: String = String()
 
   /// A media type.
@@ -1245,55 +1262,57 @@ public nonisolated struct PBEntry: @unchecked Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Its number within the case, from 1. Numbers that a requester may not see are missing.
+  /// The entry's number within the case, starting at 1. A requester sees gaps where entries are
+  /// hidden.
   public var number: UInt64 {
     get {_storage._number}
     set {_uniqueStorage()._number = newValue}
   }
 
-  /// The case's version that it belongs to.
+  /// The case version that created the entry.
   public var version: UInt64 {
     get {_storage._version}
     set {_uniqueStorage()._version = newValue}
   }
 
-  /// What kind.
+  /// The kind of entry.
   public var kind: PBEntryKind {
     get {_storage._kind}
     set {_uniqueStorage()._kind = newValue}
   }
 
-  /// When, by the shard's time.
+  /// The time of the entry, by the shard's clock.
   public var at: Int64 {
     get {_storage._at}
     set {_uniqueStorage()._at = newValue}
   }
 
-  /// Who.
+  /// The principal who performed the action.
   public var actor: String {
     get {_storage._actor}
     set {_uniqueStorage()._actor = newValue}
   }
 
-  /// In which role.
+  /// The actor's role.
   public var role: PBRole {
     get {_storage._role}
     set {_uniqueStorage()._role = newValue}
   }
 
-  /// The action that moved the case, as casectl spells it; empty where nothing moved.
+  /// The casectl name of the action that changed the case's status. Empty if the status did not
+  /// change.
   public var action: String {
     get {_storage._action}
     set {_uniqueStorage()._action = newValue}
   }
 
-  /// Only staff may read it.
+  /// True if only staff may read the entry.
   public var staffOnly: Bool {
     get {_storage._staffOnly}
     set {_uniqueStorage()._staffOnly = newValue}
   }
 
-  /// What was said, or the reason.
+  /// The message text, or the reason for the action.
   public var text: String {
     get {_storage._text}
     set {_uniqueStorage()._text = newValue}
@@ -1305,25 +1324,25 @@ public nonisolated struct PBEntry: @unchecked Sendable {
     set {_uniqueStorage()._field = newValue}
   }
 
-  /// The value before; for a status its name.
+  /// The old value. A status is given by name.
   public var from: String {
     get {_storage._from}
     set {_uniqueStorage()._from = newValue}
   }
 
-  /// The value after.
+  /// The new value.
   public var to: String {
     get {_storage._to}
     set {_uniqueStorage()._to = newValue}
   }
 
-  /// Files that came with it.
+  /// The files attached to the message.
   public var attachments: [PBAttachment] {
     get {_storage._attachments}
     set {_uniqueStorage()._attachments = newValue}
   }
 
-  /// Channel, Message-ID and the like of the contact that brought it.
+  /// Details of the contact that carried the message, such as its channel and Message-ID.
   public var interaction: [PBNamedValue] {
     get {_storage._interaction}
     set {_uniqueStorage()._interaction = newValue}
@@ -1335,19 +1354,20 @@ public nonisolated struct PBEntry: @unchecked Sendable {
     set {_uniqueStorage()._hasRaw_p = newValue}
   }
 
-  /// What people call the actor, where that is one of staff with such a name.
+  /// The actor's display name, if the actor is a staff member who has one.
   public var actorName: String {
     get {_storage._actorName}
     set {_uniqueStorage()._actorName = newValue}
   }
 
-  /// The address that the link was sent to, where it came through the link in a mail: by whoever has that mail. Empty otherwise.
+  /// If the actor used a mail link, the address that the link was sent to; otherwise empty. The
+  /// actor may be anyone who has that mail.
   public var linkSentTo: String {
     get {_storage._linkSentTo}
     set {_uniqueStorage()._linkSentTo = newValue}
   }
 
-  /// The lines of a chat, of which the text is the transcript.
+  /// The individual lines of a chat. `text` holds the same chat as a transcript.
   public var chat: [PBChatLine] {
     get {_storage._chat}
     set {_uniqueStorage()._chat = newValue}
@@ -1366,16 +1386,16 @@ public nonisolated struct PBChatLine: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// When.
+  /// The time of the line.
   public var at: Int64 = 0
 
-  /// The speaker's name there.
+  /// The speaker's name in the chat.
   public var name: String = String()
 
   /// ROLE_REQUESTER, ROLE_AGENT or ROLE_AI_AGENT for a program.
   public var role: PBRole = .unspecified
 
-  /// Their words.
+  /// The text of the line.
   public var text: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1383,7 +1403,7 @@ public nonisolated struct PBChatLine: Sendable {
   public init() {}
 }
 
-/// What a client learns of an accepted command.
+/// The result of an accepted command.
 public nonisolated struct PBReceipt: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1392,19 +1412,19 @@ public nonisolated struct PBReceipt: Sendable {
   /// The case.
   public var caseID: String = String()
 
-  /// Its version after the command.
+  /// The case's version after the command.
   public var version: UInt64 = 0
 
-  /// Its status after the command.
+  /// The case's status after the command.
   public var status: PBCaseStatus = .unspecified
 
-  /// Its owner after the command; empty for none.
+  /// The case's owner after the command. Empty if there is none.
   public var owner: String = String()
 
-  /// When, by the shard's time.
+  /// The time of the command, by the shard's clock.
   public var at: Int64 = 0
 
-  /// The key under which this answer is remembered: the caller's, or the one that the server made up.
+  /// The key under which this result is stored. The caller provided it, or the server generated it.
   public var idempotencyKey: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1418,25 +1438,25 @@ public nonisolated struct PBErrorDetail: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// What happened, as a stable word: wrong-status, stale-version, key-reused, not-leader ...
+  /// A stable error identifier, such as wrong-status, stale-version, key-reused or not-leader.
   public var kind: String = String()
 
-  /// The field or action it is about, or empty.
+  /// The field or action that the error refers to, or empty.
   public var field: String = String()
 
   /// For stale-version: the current version.
   public var currentVersion: UInt64 = 0
 
-  /// The outcome may be carried out all the same: repeat with the same idempotency key.
+  /// True if the command may still take effect. Retry with the same idempotency key.
   public var outcomeUnknown: Bool = false
 
-  /// Committed and remembered: the same request gets the same refusal.
+  /// True if the refusal is committed and stored, so that the same request gets the same refusal.
   public var refused: Bool = false
 
   /// For not-leader: the address of the leader, if known.
   public var leader: String = String()
 
-  /// Wait this long before a retry, in milliseconds; 0 for no advice.
+  /// The suggested delay before a retry, in milliseconds. 0 if there is no suggestion.
   public var retryAfterMs: UInt32 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()

@@ -8,8 +8,8 @@
 // For information on using the generated types, please see the documentation:
 //   https://github.com/apple/swift-protobuf/
 
-/// What the nodes of a cluster say to each other, on a port of their own. Not for clients: no node
-/// answers this where clients reach it, and reflection does not show it. Protocol/peer.md has the rules.
+/// The node-to-node protocol, served on a separate port. It is not available on the client port or
+/// through reflection. See Protocol/peer.md for the rules.
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials
@@ -28,7 +28,7 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
   typealias Version = _2
 }
 
-/// Who speaks to whom. Checked before anything else is looked at.
+/// Identifies the sender and the receiver. It is validated before any other field.
 public nonisolated struct PBPeerHello: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -37,16 +37,16 @@ public nonisolated struct PBPeerHello: Sendable {
   /// 16 bytes.
   public var clusterID: Data = Data()
 
-  /// The speaker; over TLS its certificate must name it.
+  /// The sending node. Over TLS, its certificate must name this node.
   public var from: UInt64 = 0
 
-  /// Whom it means.
+  /// The intended receiver.
   public var to: UInt64 = 0
 
-  /// The newest version of this service that it speaks.
+  /// The newest version of this service that the sender supports.
   public var versionNewest: UInt32 = 0
 
-  /// The oldest one; the two sides' ranges must overlap.
+  /// The oldest version that the sender supports. The version ranges of both sides must overlap.
   public var versionOldest: UInt32 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -54,13 +54,13 @@ public nonisolated struct PBPeerHello: Sendable {
   public init() {}
 }
 
-/// One step of a link.
+/// One frame of a Link stream.
 public nonisolated struct PBPeerFrame: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// In the first frame, and in no other.
+  /// Set only in the first frame.
   public var hello: PBPeerHello {
     get {_hello ?? PBPeerHello()}
     set {_hello = newValue}
@@ -70,8 +70,8 @@ public nonisolated struct PBPeerFrame: Sendable {
   /// Clears the value of `hello`. Subsequent reads from it will return its default value.
   public mutating func clearHello() {self._hello = nil}
 
-  /// Messages of any groups, one behind the other: the group's number, the message's length (both
-  /// LEB128), the message in the canonical form that Protocol/peer.md describes.
+  /// Concatenated messages for any groups. Each consists of the group number and the message length
+  /// (both LEB128), followed by the message in the canonical form of Protocol/peer.md.
   public var messages: Data = Data()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -81,13 +81,13 @@ public nonisolated struct PBPeerFrame: Sendable {
   fileprivate var _hello: PBPeerHello? = nil
 }
 
-/// One step of a snapshot.
+/// One frame of a snapshot transfer.
 public nonisolated struct PBSnapshotFrame: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// In the first frame, and in no other.
+  /// Set only in the first frame.
   public var head: PBSnapshotHead {
     get {_head ?? PBSnapshotHead()}
     set {_head = newValue}
@@ -97,13 +97,13 @@ public nonisolated struct PBSnapshotFrame: Sendable {
   /// Clears the value of `head`. Subsequent reads from it will return its default value.
   public mutating func clearHead() {self._head = nil}
 
-  /// Where these bytes go; the next chunk begins where they end.
+  /// The chunk's offset in the file. Chunks are contiguous.
   public var offset: UInt64 = 0
 
   /// At most 256 KiB.
   public var data: Data = Data()
 
-  /// CRC-32C of everything up to the end of these bytes.
+  /// CRC-32C of the file from its start to the end of this chunk.
   public var checksum: UInt32 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -113,13 +113,13 @@ public nonisolated struct PBSnapshotFrame: Sendable {
   fileprivate var _head: PBSnapshotHead? = nil
 }
 
-/// What comes.
+/// Describes the snapshot that follows.
 public nonisolated struct PBSnapshotHead: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Who sends it.
+  /// Identifies the sender.
   public var hello: PBPeerHello {
     get {_hello ?? PBPeerHello()}
     set {_hello = newValue}
@@ -145,7 +145,7 @@ public nonisolated struct PBSnapshotHead: Sendable {
   fileprivate var _hello: PBPeerHello? = nil
 }
 
-/// The receiver has the file and has handed it to its replica.
+/// Confirms that the receiver has the file and has passed it to its replica.
 public nonisolated struct PBSnapshotReceipt: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -156,13 +156,13 @@ public nonisolated struct PBSnapshotReceipt: Sendable {
   public init() {}
 }
 
-/// A command on its way to its leader.
+/// A command forwarded to the group's leader.
 public nonisolated struct PBProposeRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Who sends it.
+  /// Identifies the sender.
   public var hello: PBPeerHello {
     get {_hello ?? PBPeerHello()}
     set {_hello = newValue}
@@ -175,10 +175,11 @@ public nonisolated struct PBProposeRequest: Sendable {
   /// The group.
   public var group: UInt32 = 0
 
-  /// The stamped command in its canonical form, with no time: the leader stamps it.
+  /// The command in canonical stamped form, with the timestamp unset. The leader sets it.
   public var command: Data = Data()
 
-  /// Milliseconds within which it is proposed, or not at all.
+  /// The time limit for proposing the command, in milliseconds. After that, the receiver does not
+  /// propose it.
   public var withinMs: UInt32 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -188,7 +189,7 @@ public nonisolated struct PBProposeRequest: Sendable {
   fileprivate var _hello: PBPeerHello? = nil
 }
 
-/// What became of it.
+/// The outcome of a proposal.
 public nonisolated struct PBProposeResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -207,7 +208,8 @@ public nonisolated struct PBProposeResponse: Sendable {
   /// Clears the value of `failure`. Subsequent reads from it will return its default value.
   public mutating func clearFailure() {self._failure = nil}
 
-  /// The leader's applied index after the command: where the sender waits to see it.
+  /// The leader's applied index after the command. The sender waits for this index to see the
+  /// command's effect.
   public var appliedIndex: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -217,7 +219,7 @@ public nonisolated struct PBProposeResponse: Sendable {
   fileprivate var _failure: PBPeerFailure? = nil
 }
 
-/// Why a command or a question ended without a result.
+/// The reason why a command or query produced no result.
 public nonisolated struct PBPeerFailure: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -229,37 +231,37 @@ public nonisolated struct PBPeerFailure: Sendable {
   /// For not-leader: the leader, 0 if unknown.
   public var leader: UInt64 = 0
 
-  /// For overloaded and too-large: how much there is.
+  /// For overloaded and too-large: the actual amount.
   public var found: UInt64 = 0
 
-  /// For overloaded and too-large: how much there may be.
+  /// For overloaded and too-large: the allowed amount.
   public var limit: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
-  /// The reasons. All but the last two mean: surely not proposed.
+  /// The failure reasons. All except the last two guarantee that the command was not proposed.
   public nonisolated enum Kind: SwiftProtobuf.Enum, Swift.CaseIterable {
     public typealias RawValue = Int
 
-    /// Not a reason.
+    /// Not set.
     case unspecified // = 0
 
-    /// Does not lead; `leader` is who does, as far as it knows.
+    /// The receiver is not the leader. `leader` names the leader, if known.
     case notLeader // = 1
 
-    /// Too much in flight.
+    /// Too many requests are in flight.
     case overloaded // = 2
 
-    /// Larger than the log takes.
+    /// The command exceeds the log's size limit.
     case tooLarge // = 3
 
-    /// Its disk is full.
+    /// The receiver's disk is full.
     case diskFull // = 4
 
-    /// It may be carried out all the same.
+    /// The command may still take effect.
     case outcomeUnknown // = 5
 
-    /// The node stops; it may be carried out all the same.
+    /// The node is shutting down. The command may still take effect.
     case stopping // = 6
     case UNRECOGNIZED(Int)
 
@@ -309,13 +311,13 @@ public nonisolated struct PBPeerFailure: Sendable {
   public init() {}
 }
 
-/// A question for the read index.
+/// A request for the read index.
 public nonisolated struct PBReadIndexRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Who asks.
+  /// Identifies the sender.
   public var hello: PBPeerHello {
     get {_hello ?? PBPeerHello()}
     set {_hello = newValue}
@@ -335,16 +337,16 @@ public nonisolated struct PBReadIndexRequest: Sendable {
   fileprivate var _hello: PBPeerHello? = nil
 }
 
-/// The answer.
+/// The read index, or a failure.
 public nonisolated struct PBReadIndexResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// What has been applied at this index may be read.
+  /// A replica may serve the read once it has applied this index.
   public var index: UInt64 = 0
 
-  /// Why there is none.
+  /// The reason why there is no read index.
   public var failure: PBPeerFailure {
     get {_failure ?? PBPeerFailure()}
     set {_failure = newValue}
@@ -361,13 +363,13 @@ public nonisolated struct PBReadIndexResponse: Sendable {
   fileprivate var _failure: PBPeerFailure? = nil
 }
 
-/// A question to a shard's store.
+/// A query to a shard's store.
 public nonisolated struct PBReadRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Who asks.
+  /// Identifies the sender.
   public var hello: PBPeerHello {
     get {_hello ?? PBPeerHello()}
     set {_hello = newValue}
@@ -380,7 +382,7 @@ public nonisolated struct PBReadRequest: Sendable {
   /// The group.
   public var group: UInt32 = 0
 
-  /// The question in its canonical form; Protocol/peer.md has the forms.
+  /// The query in canonical form. See Protocol/peer.md.
   public var question: Data = Data()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -390,16 +392,16 @@ public nonisolated struct PBReadRequest: Sendable {
   fileprivate var _hello: PBPeerHello? = nil
 }
 
-/// Its answer.
+/// The response to a query.
 public nonisolated struct PBReadResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// In its canonical form; absent if there is a failure.
+  /// The result in canonical form. Absent on failure.
   public var answer: Data = Data()
 
-  /// Why there is none.
+  /// The reason why there is no result.
   public var failure: PBPeerFailure {
     get {_failure ?? PBPeerFailure()}
     set {_failure = newValue}
@@ -416,13 +418,13 @@ public nonisolated struct PBReadResponse: Sendable {
   fileprivate var _failure: PBPeerFailure? = nil
 }
 
-/// A look at another node.
+/// A request for another node's clock and health.
 public nonisolated struct PBLookRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Who asks.
+  /// Identifies the sender.
   public var hello: PBPeerHello {
     get {_hello ?? PBPeerHello()}
     set {_hello = newValue}
@@ -439,22 +441,23 @@ public nonisolated struct PBLookRequest: Sendable {
   fileprivate var _hello: PBPeerHello? = nil
 }
 
-/// What there is to see.
+/// The responding node's clock and health.
 public nonisolated struct PBLookResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The wall clock as the system gives it, in milliseconds since 1970.
+  /// The system wall clock, in milliseconds since 1970.
   public var wallMs: Int64 = 0
 
-  /// The caller has run as a member of this cluster before, with data that it must still have.
+  /// True if the caller has run as a member of this cluster before, and must therefore still have
+  /// its data.
   public var knowsCaller: Bool = false
 
-  /// The nodes that answer the sender's own messages now, ascending.
+  /// The nodes that currently respond to this node's messages, in ascending order.
   public var hears: [UInt64] = []
 
-  /// Leadership may be given to the sender: it is not about to stop, and its disk takes more.
+  /// True if this node can accept leadership: it is not shutting down, and its disk is not full.
   public var takesLeadership: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -462,13 +465,13 @@ public nonisolated struct PBLookResponse: Sendable {
   public init() {}
 }
 
-/// Whatever the receiver leads.
+/// A request for the groups that the receiver leads.
 public nonisolated struct PBLedRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Who asks.
+  /// Identifies the sender.
   public var hello: PBPeerHello {
     get {_hello ?? PBPeerHello()}
     set {_hello = newValue}
@@ -494,13 +497,14 @@ public nonisolated struct PBMemberProgress: Sendable {
   /// The node.
   public var node: UInt64 = 0
 
-  /// It is known to hold everything up to here.
+  /// The highest log index known to be replicated on the member.
   public var match: UInt64 = 0
 
-  /// It votes.
+  /// True if the member is a voter.
   public var votes: Bool = false
 
-  /// It was heard of lately, and lacks so little that its vote would hold nothing up.
+  /// True if the member responded recently and lags so little that it would not delay commits as a
+  /// voter.
   public var caughtUp: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -514,13 +518,13 @@ public nonisolated struct PBLedGroup: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Its number.
+  /// The group's number.
   public var group: UInt32 = 0
 
-  /// Its commit index.
+  /// The group's commit index.
   public var commit: UInt64 = 0
 
-  /// Its members, by node.
+  /// The group's members, one entry per node.
   public var members: [PBMemberProgress] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -528,13 +532,13 @@ public nonisolated struct PBLedGroup: Sendable {
   public init() {}
 }
 
-/// What the receiver leads.
+/// The groups that the receiver leads.
 public nonisolated struct PBLedResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// By group.
+  /// One entry per group.
   public var groups: [PBLedGroup] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -542,13 +546,13 @@ public nonisolated struct PBLedResponse: Sendable {
   public init() {}
 }
 
-/// What the coordinator has to know of a shard's changes.
+/// Notifies the coordinator of relevant changes in a shard.
 public nonisolated struct PBAnnounceRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Who says so.
+  /// Identifies the sender.
   public var hello: PBPeerHello {
     get {_hello ?? PBPeerHello()}
     set {_hello = newValue}
@@ -564,7 +568,7 @@ public nonisolated struct PBAnnounceRequest: Sendable {
   /// The earliest due time that was set, in milliseconds since 1970; 0 for none.
   public var dueAt: Int64 = 0
 
-  /// Cases began, or changed in what decides who gets them.
+  /// True if cases were created, or changed in a way that affects their assignment.
   public var movesCases: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -574,7 +578,7 @@ public nonisolated struct PBAnnounceRequest: Sendable {
   fileprivate var _hello: PBPeerHello? = nil
 }
 
-/// Heard.
+/// Acknowledges the announcement.
 public nonisolated struct PBAnnounceResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for

@@ -4,7 +4,7 @@ import CaseModel
 import ClusterPrimitives
 import CoordinatorCore
 
-/// In which order a list comes.
+/// The sort order of a case list.
 package enum CaseSort: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
 
@@ -12,53 +12,56 @@ package enum CaseSort: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case created = 1
     /// The newest first.
     case createdDescending = 2
-    /// Changed the longest ago first.
+    /// Least recently changed first.
     case updated = 3
-    /// Changed last first.
+    /// Most recently changed first.
     case updatedDescending = 4
-    /// As a queue is served: by priority, then by `CaseRecord.turn`, then by the time of waiting. Waiting cases only.
+    /// The order in which a queue is served: by priority, then `CaseRecord.turn`, then waiting time.
+    /// Lists only waiting cases.
     case queue = 5
-    /// By the first promise that is due. Only cases with a running promise.
+    /// Earliest service-level deadline first. Lists only cases with a running service-level clock.
     case due = 6
-    /// Cases that have not ended, the newest first; then those that have, the last one to end first.
+    /// Active cases, newest first, followed by ended cases, most recently ended first.
     case liveFirst = 7
 }
 
-/// Which cases, in which order.
+/// The filter and sort order of a case list.
 package struct CaseQuery: Hashable, Sendable, ProtoMessage {
-    /// The caller: the list holds only cases that they may see, redacted for a requester. Nil for the node's own purposes.
+    /// The caller. The list holds only cases that the caller may see, and is redacted for a requester.
+    /// Nil for the node's internal queries.
     package var scope: Actor?
-    /// These; empty for all but deleted ones.
+    /// The statuses to match. Empty matches all except deleted.
     package var statuses: [CaseStatus]
     package var queue: QueueID?
-    /// Of this team.
+    /// Matches only cases of this team.
     package var team: TeamID?
-    /// Of this owner.
+    /// Matches only cases with this owner.
     package var owner: PrincipalID?
-    /// Of any of these requesters; empty for all.
+    /// The requesters to match. Empty matches all.
     package var requesters: [PrincipalID]
-    /// Any of these; empty for all.
+    /// The priorities to match. Empty matches all.
     package var priorities: [Priority]
-    /// Only those that call for help, in one of these queues; nil for all.
+    /// Matches only cases that call for help in one of these queues. Nil disables the filter.
     package var needsHelpIn: QueueList?
-    /// Only cases whose first contact came this way.
+    /// Matches only cases whose first contact arrived through this channel.
     package var channel: Channel?
     package var tag: String?
-    /// Only those whose customer's last words nobody has read.
+    /// Matches only cases with an unread closing comment from the customer.
     package var isUnread: Bool
-    /// With all of these in title, or the customer's name, address or number.
+    /// Matches cases that have all of these words in the title or in the customer's name, address or
+    /// phone number.
     package var words: CaseWords?
-    /// Only those whose customer may want nothing more: `CaseRecord.mayBeOver`.
+    /// Matches only cases whose customer may need no further help. See `CaseRecord.mayBeOver`.
     package var mayBeOver: Bool
-    /// Changed at or after this instant.
+    /// Matches only cases changed at or after this time.
     package var updatedSince: Timestamp?
-    /// Also what `scope` may not see: whoever asks so shows no more of it than they may.
+    /// Also returns cases that `scope` may not see. The calling code must redact them.
     package var includesOthers: Bool
-    /// In this order.
+    /// The sort order.
     package var sort: CaseSort
-    /// After this place: the key that the page before ended with.
+    /// The last sort key of the previous page. The list continues after it.
     package var after: CaseSortKey?
-    /// 1...`StoreLimits.readPageMax`; others are brought into this range.
+    /// The page size, clamped to 1...`StoreLimits.readPageMax`.
     package var limit: Int
 
     package init(
@@ -166,11 +169,11 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A case's place in a list: what a page token carries, and what a merge over shards compares.
+/// A case's position in a list. Page tokens carry it, and the merge across shards compares it.
 ///
-/// Ascending in the list's order, whichever that is: descending parts are kept negated.
+/// Keys ascend in every sort order, because descending components are stored negated.
 package struct CaseSortKey: Hashable, Sendable, ProtoMessage {
-    /// The parts, the most significant first.
+    /// The key's components, most significant first.
     package var parts: [Int64]
 
     package init(
@@ -190,9 +193,10 @@ package struct CaseSortKey: Hashable, Sendable, ProtoMessage {
 
 /// One page of a list.
 package struct CasePage: Hashable, Sendable, ProtoMessage {
-    /// In the query's order.
+    /// The cases, in the query's sort order.
     package var records: [CaseRecord]
-    /// Where to go on; nil at the end. A page that is not full may still have a next one.
+    /// The key at which the next page continues, or nil at the end. Even a partial page may have a
+    /// next page.
     package var next: CaseSortKey?
 
     package init(
@@ -222,11 +226,11 @@ package struct CasePage: Hashable, Sendable, ProtoMessage {
 
 /// The state of an idempotency key.
 package enum KeyLookup: Hashable, Sendable, ProtoMessage {
-    /// Not used, or expired.
+    /// The key is unused or has expired.
     case unknown
-    /// Used with this content: the first answer.
+    /// The key was used for the same request. Holds the original result.
     case remembered(ShardResult)
-    /// Used with other content.
+    /// The key was used for a different request.
     case otherContent
 
     /// The number of the member that is set.
@@ -283,28 +287,29 @@ package enum KeyLookup: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// One accepted command, as those who watch learn of it. Carries no content: they read what they may see.
+/// Notifies watchers of one accepted command. It carries no content; watchers separately read the
+/// content that they may see.
 package struct FeedItem: Hashable, Sendable, ProtoMessage {
-    /// Its place in the shard's feed: one more than the item before.
+    /// The item's position in the shard's feed. Positions are consecutive.
     package var position: UInt64
-    /// When, by the shard's time.
+    /// The time of the command, by the shard's clock.
     package var at: Timestamp
     package var caseID: CaseID
-    /// Its version after the command.
+    /// The case's version after the command.
     package var version: UInt64
     package var action: ActionName
     package var by: PrincipalID
     package var role: Role
-    /// The number of the first history entry that it made.
+    /// The number of the first history entry that the command created.
     package var firstEntry: UInt64
-    /// How many it made.
+    /// The number of history entries that the command created.
     package var entryCount: UInt32
-    /// How many of those a requester may read.
+    /// The number of created entries that a requester may read.
     package var publicEntryCount: UInt32
-    /// The case before, where the command changed its outline; nil for a creation.
+    /// The previous outline, if the command changed it. Nil if the command created the case.
     package var before: CaseOutline?
     package var after: CaseOutline
-    /// When the coordinator has something to do here, after the command.
+    /// The time at which the coordinator must next act on the case, as of this command.
     package var dueAt: Timestamp?
 
     package init(
@@ -376,13 +381,15 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A page of the feed, or why there is none.
+/// A page of the feed, or the reason why it cannot be read.
 package enum FeedPage: Hashable, Sendable, ProtoMessage {
-    /// Items in the order of their positions; empty at the end. Go on after the last one's position.
+    /// Items in position order, or none at the end of the feed. Continue after the last item's
+    /// position.
     case items([FeedItem])
-    /// The position is no longer kept: read lists anew, then follow from `last`.
+    /// The position is no longer retained. Reload the lists, then follow the feed from `last`.
     case tooOld(last: UInt64)
-    /// The position was not given out by this history of the shard (a restored backup, a lagging replica).
+    /// The position is ahead of this replica's feed, because the replica lags or a backup was
+    /// restored.
     case ahead(last: UInt64)
 
     /// The number of the member that is set.
@@ -446,23 +453,24 @@ package enum FeedPage: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Which figures, and by what they are parted.
+/// Selects statistics and the dimensions to group them by.
 package struct FigureQuery: Hashable, Sendable, ProtoMessage {
-    /// A dimension that figures are grouped by, beside time.
+    /// A dimension that statistics are grouped by, in addition to time.
     package enum Part: UInt8, CaseIterable, Sendable, ProtoWrapper {
         package typealias RawValue = UInt8
 
-        /// Where cases were.
+        /// The case's queue.
         case queue = 1
         /// The queue's team.
         case team = 2
         /// The agent who answered, or owned the case.
         case agent = 3
-        /// How cases began.
+        /// The channel of the case's first contact.
         case channel = 4
     }
 
-    /// Where each period begins, ascending, and where the last one ends: quarters of an hour since 1970.
+    /// The start of each period in ascending order, followed by the end of the last period. The unit
+    /// is quarter hours since 1970.
     package var bounds: [Int64]
     package var parts: [FigureQuery.Part]
 
@@ -485,17 +493,18 @@ package struct FigureQuery: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Figures of one period, and of one part where the query has parts.
+/// Identifies a row of statistics: one period, and one value for each dimension of the query.
 package struct FigureGroup: Hashable, Sendable, ProtoMessage {
-    /// Which of the query's periods, from 0. One more than those stands for the present: how large the backlog is.
+    /// The zero-based index of the query's period. The index after the last period denotes the present
+    /// and holds the current backlog.
     package var period: Int
-    /// Nil where the query is not parted by it.
+    /// Nil unless the query groups by queue.
     package var queue: QueueID?
-    /// The same.
+    /// Nil unless the query groups by team.
     package var team: TeamID?
-    /// The same; empty for what nobody of staff did.
+    /// Nil unless the query groups by agent. Empty for activity that involved no staff member.
     package var agent: PrincipalID?
-    /// The same.
+    /// Nil unless the query groups by channel.
     package var channel: Channel?
 
     package init(
@@ -532,7 +541,7 @@ package struct FigureGroup: Hashable, Sendable, ProtoMessage {
 /// A queue that is being removed.
 package struct ClosedQueue: Hashable, Sendable, ProtoMessage {
     package var queue: QueueID
-    /// From then on it is open again.
+    /// The time at which the queue reopens.
     package var until: Timestamp
 
     package init(
@@ -554,7 +563,7 @@ package struct ClosedQueue: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The queues that a shard takes no cases for, in the order in which they were closed.
+/// The queues for which a shard accepts no cases, in the order in which they were closed.
 package struct ClosedQueues: Hashable, Sendable, ProtoMessage {
     package var queues: [ClosedQueue]
 
@@ -573,7 +582,7 @@ package struct ClosedQueues: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A shard's cases by status: each count stands at the number of its status.
+/// A shard's case counts, indexed by the numeric value of the status.
 package struct StatusCounts: Hashable, Sendable, ProtoMessage {
     package var counts: [UInt64]
 
@@ -592,7 +601,7 @@ package struct StatusCounts: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Some queues.
+/// A list of queues.
 package struct QueueList: Hashable, Sendable, ProtoMessage {
     package var queues: [QueueID]
 

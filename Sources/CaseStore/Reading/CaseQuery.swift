@@ -2,7 +2,7 @@ import CaseModel
 import ClusterPrimitives
 
 extension CaseSortKey: Comparable {
-    /// A record's place in a list of an order.
+    /// Creates a record's sort key for the given order.
     package init(of record: CaseRecord, in sort: CaseSort) {
         let id = Int64(record.id.rawValue)
         let updatedAt = record.updatedAt.rawValue
@@ -21,17 +21,18 @@ extension CaseSortKey: Comparable {
         }
     }
 
-    /// The place of a case that ended then, or has not ended, in a list with what has not ended first.
+    /// Creates a key for the `liveFirst` order. `endedAt` is nil for a case that has not ended.
     init(endedAt: Timestamp?, _ id: CaseID) {
         let id = Int64(id.rawValue)
         parts = endedAt.map { [1, -$0.rawValue, -id] } ?? [0, -id]
     }
 
-    /// In a list with what has not ended first: the place of a case that has.
+    /// True if this `liveFirst` key belongs to a case that has ended.
     var isEnded: Bool { parts.first == 1 }
 
-    /// In such a list: whether all that has not ended stands before this place, and since when cases were made, or have ended,
-    /// that do.
+    /// How far a `liveFirst` list has been read at this key. If `hasEnded` is false, it covers the
+    /// live cases created since `since`. If true, it covers all live cases and the cases that ended
+    /// since `since`.
     package var reach: (hasEnded: Bool, since: Timestamp) {
         guard !isEnded else { return (true, Timestamp(rawValue: -parts[1])) }
         let id = parts.count > 1 ? CaseID(rawValue: UInt64(bitPattern: -parts[1])) : nil
@@ -42,14 +43,14 @@ extension CaseSortKey: Comparable {
         (1...4).contains(parts.count) ? nil : "a sort key has 1 to 4 parts"
     }
 
-    /// By the parts.
+    /// Compares `parts` lexicographically.
     package static func < (left: CaseSortKey, right: CaseSortKey) -> Bool {
         left.parts.lexicographicallyPrecedes(right.parts)
     }
 }
 
 extension CaseQuery {
-    /// Whether a case that stands so belongs to the list, as far as an outline can tell.
+    /// Returns whether a case matches the query, checking only the fields that an outline has.
     package func admits(_ outline: CaseOutline) -> Bool {
         (statuses.isEmpty || statuses.contains(outline.status))
             && (priorities.isEmpty || priorities.contains(outline.priority))
@@ -62,13 +63,14 @@ extension CaseQuery {
                 ?? true)
     }
 
-    /// Its words are looked for in an index of all texts. A customer's few cases are read instead.
+    /// True if the search scans the index of all case texts. A search within one customer's few
+    /// cases reads their records instead.
     var looksThroughTexts: Bool {
         words != nil && sort == .liveFirst && requesters.isEmpty && scope?.role != .requester
     }
 
-    /// Columns say of every case whether it belongs to the list, but for what was sent or handed up to other teams, and for
-    /// what requesters have withdrawn.
+    /// True if SQL columns alone decide whether a case matches. The exceptions are cases shared
+    /// with or escalated to other teams, and cases withdrawn by their requesters.
     package var isByColumns: Bool {
         tag == nil && words == nil && !mayBeOver && scope?.onlyCase == nil
             && scope?.role != .requester

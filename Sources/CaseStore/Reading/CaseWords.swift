@@ -1,23 +1,26 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Words that somebody looks for: a case has all of them, or parts of words, in its title or in its customer's name,
-/// address or number; or they are the case's id.
+/// Search terms. A case matches if every term is a substring of its title or of its customer's
+/// name, address or phone number. It also matches if the search text is its id.
 package struct CaseWords: Hashable, Sendable {
-    /// As they were typed.
+    /// The search text as typed.
     package let text: String
     private let parts: [[UInt8]]
-    /// The digits of a telephone number, as it is dialled inside its country, without the leading zero; empty for other words.
+    /// The digits of the search text without leading zeros, if it is a phone number. Otherwise
+    /// empty.
     private let number: [UInt8]
     private let id: CaseID?
 
-    /// They name a customer by address or number, or a case by its id.
+    /// True if the search text is a mail address, a phone number or a case id.
     package var isName: Bool { id != nil || !number.isEmpty || ContactURI.mail(text) != nil }
 
-    /// Fewer digits are no telephone number, but perhaps a part of an order's.
+    /// The minimum number of digits in a phone number. A shorter number may be part of an order
+    /// number.
     private static let digitsMin = 5
 
-    /// Splits at spaces. A number may have spaces, brackets and lines in it, a country or none.
+    /// Splits the text into terms at spaces. A phone number may contain spaces, brackets, dashes
+    /// and a country code.
     package init(_ text: String) {
         self.text = text
         parts = text.split(separator: " ").map { TextFold.fold(Array($0.utf8)) }
@@ -27,7 +30,8 @@ package struct CaseWords: Hashable, Sendable {
         do throws(CaseIDError) { id = try CaseID(parsing: text) } catch { id = nil }
     }
 
-    /// The text of a case that is looked through, as its row keeps it: a line each for title, name, address and number.
+    /// Returns the searchable text stored in a case's row: title, name, address and phone number,
+    /// one per line.
     static func text(of record: CaseRecord) -> String {
         let requester = record.requester
         let isNamed = !(requester.name + requester.address + requester.phone).isEmpty
@@ -37,7 +41,7 @@ package struct CaseWords: Hashable, Sendable {
 
     func fit(_ record: CaseRecord) -> Bool { fit(record.id, Array(Self.text(of: record).utf8)) }
 
-    /// The same by the text that `text(of:)` gave.
+    /// Returns whether a case matches, given its id and the result of `text(of:)`.
     func fit(_ id: CaseID, _ text: [UInt8]) -> Bool {
         if id == self.id { return true }
         let folded = TextFold.fold(text)
@@ -48,7 +52,7 @@ package struct CaseWords: Hashable, Sendable {
         let phone = text[((text.lastIndex(of: UInt8(ascii: "\n")) ?? -1) + 1)...]
         let digits = Array(phone.filter(Self.isDigit).drop { $0 == UInt8(ascii: "0") })
         guard digits.count >= Self.digitsMin else { return false }
-        // Either may lack the country.
+        // Either number may lack the country code.
         return digits.hasPart(number) || number.suffix(digits.count).elementsEqual(digits)
     }
 
@@ -58,7 +62,7 @@ package struct CaseWords: Hashable, Sendable {
 }
 
 extension [UInt8] {
-    /// Whether these bytes stand in it in a row.
+    /// Returns whether the array contains `part` as a contiguous sequence.
     fileprivate func hasPart(_ part: [UInt8]) -> Bool {
         guard let first = part.first else { return true }
         return withUnsafeBufferPointer { bytes in
@@ -76,7 +80,8 @@ extension [UInt8] {
     }
 }
 
-/// Texts, in UTF-8, without case and accents: whoever hears a name on the telephone does not know how it is written.
+/// Lowercases UTF-8 text and strips accents, because an agent who hears a name on the phone does
+/// not know its exact spelling.
 enum TextFold {
     static func fold(_ text: [UInt8]) -> [UInt8] {
         var folded = text
@@ -94,14 +99,14 @@ enum TextFold {
         for scalar in String(decoding: folded, as: UTF8.self).unicodeScalars {
             switch scalar.value {
             case ..<0x80: letters.append(UInt8(scalar.value))
-            case 0x300...0x36F: continue  // An accent that stands behind its letter.
+            case 0x300...0x36F: continue  // Skip combining accents.
             default: letters += plain[scalar] ?? Array(scalar.properties.lowercaseMapping.utf8)
             }
         }
         return letters
     }
 
-    /// The letters of Europe's languages that have one of ASCII's in them.
+    /// Maps accented and special letters of European languages to ASCII.
     private static let plain: [Unicode.Scalar: [UInt8]] = {
         let rows = [
             "a": "àáâãäåāăąǎ", "ae": "æ", "c": "çćĉċč", "d": "ďđð", "e": "èéêëēĕėęě", "g": "ĝğġģ",

@@ -2,12 +2,13 @@ import CaseModel
 import ClusterPrimitives
 import CoordinatorCore
 
-/// What the dispatcher reads: first all cases that wait or are in hand, then what the feed says of those that move.
+/// Reads for the dispatcher. It first scans all cases that are waiting or being worked on, then
+/// follows their changes in the feed.
 extension ShardReader {
-    /// Cases, or items of the feed, on one page.
+    /// The maximum number of cases or feed items per page.
     private static let dispatchPageMax = 500
 
-    /// The page behind a place.
+    /// Returns the page after the given cursor.
     package func dispatch(from place: DispatchPlace) throws(StoreError) -> DispatchPage {
         switch place {
         case .start: try dispatch(after: nil, feed: try state().feedPosition)
@@ -20,7 +21,7 @@ extension ShardReader {
         let records = try dispatchable(after: id, limit: Self.dispatchPageMax)
         let cases = records.map { DispatchCase($0) }
         guard records.count == Self.dispatchPageMax, let last = records.last else {
-            // What moved while the pages were read stands in the feed.
+            // Changes made during the scan are read from the feed next.
             let isLast = try state().feedPosition == feed
             return DispatchPage(cases: cases, next: .feed(through: feed), isLast: isLast)
         }
@@ -67,7 +68,7 @@ extension ShardReader {
 }
 
 extension FeedItem {
-    /// The case began, or something changed that decides who gets it.
+    /// True if the case was created, or changed in a way that affects its assignment.
     package var movesCase: Bool { before != nil || version == 1 }
 }
 
@@ -90,7 +91,8 @@ extension DispatchCase {
     }
 
     fileprivate init(_ item: AuditEntry) {
-        // An offer that ran out is no refusal: whoever is back gets the case again.
+        // An expired offer does not count as declined: the agent may be offered the case again
+        // after returning.
         let (owner, isMissed) = (item.before?.owner, item.role == .system)
         let isBack = item.action == .decline
         self.init(

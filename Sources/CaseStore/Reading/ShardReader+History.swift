@@ -1,13 +1,14 @@
 import CaseModel
 import ClusterPrimitives
 
-/// A case's history and its chain of evidence, both read from its rows of `changes`.
+/// Reads a case's history and audit chain from the `changes` table.
 extension ShardReader {
-    /// A case's entries in the order of their numbers.
+    /// Returns a page of a case's entries in ascending order.
     ///
-    /// `after` is the last number already read, 0 for the first page. `limit` is brought into
-    /// 1...`StoreLimits.readPageMax`; a page also ends after `StoreLimits.readPageBytesMax`, so only an
-    /// empty one is the end. `includeStaff` is false for a requester: the staff's column is not even selected then.
+    /// `after` is the last number already read, or 0 for the first page. `limit` is clamped to
+    /// 1...`StoreLimits.readPageMax`. A page is also limited to `StoreLimits.readPageBytesMax`, so
+    /// only an empty page marks the end. For a requester, pass false as `includeStaff`; the `staff`
+    /// column is then not selected.
     package func entries(
         of id: CaseID,
         after: UInt64 = 0,
@@ -40,7 +41,8 @@ extension ShardReader {
         return Array(found.prefix(Self.page(limit)))
     }
 
-    /// The raw message that came with an entry; nil if none did, it was erased, or it is not for requesters.
+    /// Returns an entry's raw message. Nil if there is none, it was erased, or it is staff-only and
+    /// `includeStaff` is false.
     package func raw(
         of id: CaseID,
         entry number: UInt64,
@@ -98,7 +100,7 @@ extension ShardReader {
             guard try select.step() else { return row }
             (row.names, row.salt) = (select.bytes(0), select.bytes(1))
             (row.publicContents, row.staffContents) = (select.bytes(2), select.bytes(3))
-            // Only an erasure explains an empty row.
+            // An empty row is valid only if the case was erased.
             let isEmpty =
                 row.salt.isEmpty && row.publicContents.isEmpty && row.staffContents.isEmpty
             return isEmpty && record.isErased ? nil : row
@@ -109,7 +111,8 @@ extension ShardReader {
         return .broken(version: version, fault: .changedContent)
     }
 
-    /// The first version of a case that names a raw message which is missing, or has another digest.
+    /// Returns the first version of a case whose raw message is missing or does not match its
+    /// digest.
     private func firstChangedRaw(of id: CaseID) throws(StoreError) -> UInt64? {
         var after: UInt64 = 0
         while true {

@@ -3,7 +3,8 @@ import ClusterPrimitives
 import GRDB
 import Synchronization
 
-/// Lists. SQL narrows by columns and index; what a column doesn't hold (tags, rights) is asked of the record.
+/// List queries. SQL filters by column. Conditions without a column (tags, permissions) are checked
+/// on the decoded record.
 extension ShardReader {
     package func list(_ query: CaseQuery) throws(StoreError) -> CasePage {
         guard query.scope.map({ $0.role != .admin }) ?? true else { return CasePage() }
@@ -18,7 +19,7 @@ extension ShardReader {
         return page
     }
 
-    /// A page of some parts of the shard, merged.
+    /// Reads a page from each given part of the shard and merges the pages.
     private func page(
         of parts: [CaseSelection.Part],
         _ query: CaseQuery,
@@ -36,10 +37,12 @@ extension ShardReader {
         return Self.merge(pages, sort: query.sort, limit: limit)
     }
 
-    /// How many cases lists would have, whatever their order, place and limit. At most `examinedMax` are looked at one by
-    /// one, where no column says whether they belong to a list: of more, so many count.
+    /// Counts the cases that match each query, ignoring its order, cursor and limit. If a filter
+    /// needs the decoded record, only the first `examinedMax` candidates are checked, so the count
+    /// may be too low.
     ///
-    /// Lists that differ in nothing but their queue are counted together: a desk shows dozens of them.
+    /// Queries that differ only in their queue are counted together, because the desk shows dozens
+    /// of them.
     package func counts(_ queries: [CaseQuery]) throws(StoreError) -> [UInt64] {
         var counts = [UInt64](repeating: 0, count: queries.count)
         var groups: [CaseQuery: [Int]] = [:]
@@ -51,7 +54,7 @@ extension ShardReader {
         }
         for (group, places) in groups {
             let queues = places.compactMap { group.queue == nil ? queries[$0].queue : nil }
-            // One of them wants all queues: it is counted by itself.
+            // A query for all queues needs a separate count.
             let isMixed = queues.count < places.count && !queues.isEmpty
             let found = queues.isEmpty ? [:] : try count(group, in: queues)
             let all = queues.isEmpty || isMixed ? try count(group, in: [])[Self.all] ?? 0 : 0
@@ -65,7 +68,8 @@ extension ShardReader {
 
     private static let all = QueueID("")
 
-    /// By queue; all together under `all` if none is named.
+    /// Counts matching cases per queue. If `queues` is empty, returns the total under the key
+    /// `all`.
     private func count(
         _ query: CaseQuery,
         in queues: [QueueID]
@@ -129,7 +133,8 @@ extension ShardReader {
             let record = try select.value(0, as: CaseRecord.self)
             examined += 1
             if selection.admits(record) { page.records.append(record) }
-            // A rare tag must not keep a snapshot open: the page ends, and the next one goes on.
+            // Limit the rows examined, so that a search for a rare tag can't hold the read
+            // transaction open for long. The next page continues here.
             if page.records.count >= limit || examined >= Self.examinedMax {
                 page.next = CaseSortKey(of: record, in: query.sort)
                 break
@@ -141,10 +146,11 @@ extension ShardReader {
         return page
     }
 
-    /// Records that one page decodes at most: about 50 ms.
+    /// The maximum number of records decoded for one page (about 50 ms).
     private static let examinedMax = 10_000
 
-    /// Merges the two tables' pages. What lies behind a place where one page broke off is left for the next.
+    /// Merges the pages of the two tables. Records after the earliest `next` cursor are left for
+    /// the next page.
     private static func merge(_ pages: [CasePage], sort: CaseSort, limit: Int) -> CasePage {
         var keyed: [(key: CaseSortKey, record: CaseRecord)] = []
         for page in pages {
@@ -161,9 +167,11 @@ extension ShardReader {
     }
 }
 
-/// Which lists' statements connections keep: compiling one takes longer than most lists do.
+/// Decides which list statements are cached. Compiling a statement takes longer than running most
+/// list queries.
 ///
-/// The first texts that came, and no others: a caller can choose their parts, and a connection forgets none.
+/// Only the first `textsMax` distinct SQL strings are cached, because callers can produce many
+/// variants and a connection's cache never evicts.
 enum ListTexts {
     static let textsMax = 64
     private static let kept = Mutex<Set<String>>([])
@@ -178,7 +186,8 @@ enum ListTexts {
     }
 }
 
-/// A query as SQL over one of the two tables, and the rest of it as a test of records.
+/// Translates a query into SQL for the `cases` or `archived` table, plus a filter on records for
+/// the conditions that SQL can't check.
 struct CaseSelection {
     enum Value: Hashable {
         case integer(Int64)
@@ -186,39 +195,43 @@ struct CaseSelection {
     }
 
     private(set) var sql = ""
-    /// Counts the same rows: a queue, or nothing for all of them, and how many.
+    /// SQL that counts the matching rows. Each result row has a queue name (empty for the total)
+    /// and a count.
     private(set) var countSQL = ""
     private(set) var values: [Value] = []
     private var conditions: [String] = []
-    /// The texts that words are looked for in, in the list's order, from its place on: each with its case's id and end.
+    /// SQL that selects each case's id, closing time and searchable text, in list order from the
+    /// cursor on.
     private(set) var textSQL = ""
     private(set) var textValues: [Value] = []
-    /// The case with an id, which comes after `values`, if it belongs to the list.
+    /// SQL that selects one case if it matches the query. Bind the case's id after `values`.
     private(set) var oneSQL = ""
     private let query: CaseQuery
     private let part: Part
 
-    /// A part of the shard.
+    /// A subset of the shard's cases.
     enum Part {
-        /// All but archived cases.
+        /// All cases that are not archived.
         case all
-        /// The same, as far as it has not ended.
+        /// Cases that have not ended.
         case live
-        /// The same, as far as it has.
+        /// Cases that have ended but are not archived.
         case ended
         case archived
 
         var table: String { self == .archived ? "archived" : "cases" }
     }
 
-    /// Which of an agent's rows: all, those that the columns give them, or those of which only the record tells.
+    /// Selects rows by their visibility to an agent. For `sure` rows, the columns prove visibility.
+    /// For `doubtful` rows, the record must be checked.
     enum Rows {
         case all
         case sure
         case doubtful
     }
 
-    /// Nil where the table can't have any. Of several queues if `queues` names some, else of the query's.
+    /// Returns nil if `part` can't contain a match. A non-empty `queues` replaces the query's queue
+    /// filter.
     init?(
         _ query: CaseQuery,
         in queues: [QueueID] = [],
@@ -255,7 +268,7 @@ struct CaseSelection {
 
     private static func concerns(_ query: CaseQuery, _ part: Part) -> Bool {
         if part == .live, query.after?.isEnded == true { return false }
-        // An archived case that is erased later stays in its table.
+        // An archived case stays in the `archived` table even if it is erased later.
         guard part == .archived else { return true }
         guard query.sort != .queue, query.sort != .due, query.needsHelpIn == nil else {
             return false
@@ -266,7 +279,7 @@ struct CaseSelection {
 
     private mutating func addFilters() {
         if query.sort == .queue {
-            // As in the partial index, so that SQLite may use it.
+            // This must match the partial index's condition, so that SQLite can use the index.
             conditions.append("status IN (1, 2)")
         }
         if query.sort == .due { conditions.append("promised_at IS NOT NULL") }
@@ -275,7 +288,8 @@ struct CaseSelection {
         } else {
             add("status", query.statuses.map(\.rawValue))
         }
-        // A list of deleted cases is the bin: what was erased names no requester, and can't be brought back.
+        // The bin lists deleted cases. Exclude erased cases, which have no requester and can't be
+        // restored.
         if query.statuses.contains(.deleted) { conditions.append("requester <> ''") }
         if query.isUnread { conditions.append("unread = 1") }
         if !query.priorities.isEmpty { add("priority", query.priorities.map(\.rawValue)) }
@@ -283,7 +297,7 @@ struct CaseSelection {
         add("owner = ?", query.owner?.rawValue)
         if !query.requesters.isEmpty { addAny("requester", query.requesters.map(\.rawValue)) }
         if let queues = query.needsHelpIn?.queues {
-            // As in the partial index, so that SQLite may use it.
+            // This must match the partial index's condition, so that SQLite can use the index.
             conditions.append("turn = \(CaseRecord.needsHelpTurn)")
             addAny("queue", queues.map(\.rawValue))
         }
@@ -296,7 +310,7 @@ struct CaseSelection {
         }
     }
 
-    /// In one order, so that the same question has the same text.
+    /// Adds an `IN` condition. The values are sorted so that equal queries produce the same SQL.
     private mutating func add(_ column: String, _ numbers: [UInt8]) {
         let list = Set(numbers).sorted().map(String.init).joined(separator: ", ")
         conditions.append("\(column) IN (\(list))")
@@ -314,7 +328,8 @@ struct CaseSelection {
         values += texts.map { .text($0) }
     }
 
-    /// Never narrower than `CaseMachine.maySee`, which has the last word on each record.
+    /// Adds the actor's visibility conditions. They must never be stricter than
+    /// `CaseMachine.maySee`, which makes the final decision for each record.
     private mutating func addScope(isArchived: Bool, _ rows: Rows) {
         guard let actor = query.scope else { return }
         if query.statuses.contains(.deleted), ![.supervisor, .system, .intake].contains(actor.role)
@@ -326,9 +341,10 @@ struct CaseSelection {
         case .requester:
             addAny("requester", ([actor.id] + actor.aliases).map(\.rawValue))
         case .agent:
-            // Handed up to another team: only while escalated, or offered from there. Sent to it as well: while new.
+            // An agent may also see another team's case: an escalated case while it waits or is
+            // offered, and a shared case while it is new.
             let places = actor.teams.map { _ in "?" }.joined(separator: ", ")
-            // As in the partial index, so that SQLite may use it.
+            // This must match the partial index's condition, so that SQLite can use the index.
             let others = "(status IN (2, 3)\(isArchived ? "" : " OR shared = 1"))"
             switch rows {
             case .all: conditions.append("(team IN (\(places)) OR owner = ? OR \(others))")
@@ -356,7 +372,7 @@ struct CaseSelection {
         case .queue: conditions.append("(-priority, -turn, queued_at, id) > (?, ?, ?, ?)")
         case .due: conditions.append("(promised_at, id) > (?, ?)")
         case .liveFirst:
-            // All that ended comes behind all that has not.
+            // Ended cases sort after all live cases, so a cursor applies only to its own part.
             guard after.isEnded == (part != .live) else { return }
             parts.removeFirst()
             conditions.append(after.isEnded ? "(\(endedAt), id) < (?, ?)" : "id < ?")
@@ -387,12 +403,13 @@ struct CaseSelection {
         }
     }
 
-    /// The column, marked where no index may be taken for it: a customer's few cases are found by the customer.
+    /// The `closed_at` column. In a query for one customer, a unary `+` disables this column's
+    /// index, so that SQLite uses the more selective requester index.
     private var endedAt: String {
         query.requesters.isEmpty && query.scope?.role != .requester ? "closed_at" : "+closed_at"
     }
 
-    /// What no column says.
+    /// Checks the conditions that SQL columns can't express.
     func admits(_ record: CaseRecord) -> Bool {
         if let actor = query.scope, !query.includesOthers, !CaseMachine.maySee(actor, record) {
             return false

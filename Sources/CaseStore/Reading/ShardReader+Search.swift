@@ -1,10 +1,11 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Searches by words: an index that holds nothing but the texts is looked through, from the newest case on, and only what fits
-/// is read.
+/// Text search. Scans an index of the searchable texts, newest case first, and reads only the
+/// matching records.
 extension ShardReader {
-    /// Texts that one page looks through at most, and how many of them a case counts for that is read: about 50 ms.
+    /// The maximum number of texts scanned for one page (about 50 ms). Reading a record counts as
+    /// `textsPerRecord` texts.
     private static let textsMax = 100_000
     private static let textsPerRecord = 10
 

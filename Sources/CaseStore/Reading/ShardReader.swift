@@ -2,19 +2,21 @@ import CaseModel
 import ClusterPrimitives
 import GRDB
 
-/// Reads of a shard on one snapshot of its file. Valid within the closure that got it.
+/// Reads from one snapshot of a shard's file. Valid only inside the closure that received it.
 ///
-/// Why a closure with many reads: taking a snapshot costs more than a small read does.
+/// Several reads share one snapshot, because opening a snapshot costs more than a small read.
 package struct ShardReader {
     let db: Database
 
-    /// The shard's state as of this snapshot; its applied index says how old the answers are.
+    /// Returns the shard's state in this snapshot. Its applied index shows how fresh the results
+    /// are.
     package func state() throws(StoreError) -> ShardState {
         guard let (_, state) = try StateTable.load(db) else { return ShardState() }
         return state
     }
 
-    /// A case in any status, archived and deleted ones too; nil if the shard has none of this id.
+    /// Returns a case in any status, including archived and deleted, or nil if the shard does not
+    /// have it.
     package func record(_ id: CaseID) throws(StoreError) -> CaseRecord? {
         try stored(id)?.record
     }
@@ -29,7 +31,7 @@ package struct ShardReader {
         return nil
     }
 
-    /// When the coordinator has something to do here next.
+    /// Returns the time of the shard's earliest timer, when the coordinator must sweep next.
     package func nextDueAt() throws(StoreError) -> Timestamp? {
         let select = try PreparedStatement(db, TimerTable.firstSQL)
         defer { select.reset() }
@@ -37,7 +39,8 @@ package struct ShardReader {
         return select.instant(0)
     }
 
-    /// What a key is known for. `byIntake`: the key is a contact's, whose results don't expire.
+    /// Looks up the result stored for an idempotency key. If `byIntake` is true, searches the keys
+    /// of contacts, which never expire.
     package func keyResult(
         _ scope: IdempotencyScope,
         byIntake: Bool = false
@@ -48,14 +51,14 @@ package struct ShardReader {
         return try KeyTable.lookUp(select, scope.digest, scope.requestHash)
     }
 
-    /// A contact's claim: from a Message-ID to its case.
+    /// Returns a contact's claim, which maps a key such as a Message-ID to its case.
     package func claim(key: String, channel: PrincipalID) throws(StoreError) -> Claim? {
         let select = try PreparedStatement(db, ClaimTable.selectSQL)
         defer { select.reset() }
         return try ClaimTable.find(select, Claim.digest(key: key, channel: channel))?.claim
     }
 
-    /// The feed's items after a position, in order: at most `limit`, which is brought into
+    /// Returns up to `limit` feed items after a position, in order. `limit` is clamped to
     /// 1...`StoreLimits.readPageMax`.
     package func feed(after position: UInt64, limit: Int) throws(StoreError) -> FeedPage {
         let state = try state()
@@ -76,7 +79,7 @@ package struct ShardReader {
         return .items(items)
     }
 
-    /// A case's mails that are on their way, by entry.
+    /// Returns a case's undelivered mails, ordered by entry.
     package func deliveries(of id: CaseID) throws(StoreError) -> [Delivery] {
         let select = try PreparedStatement(db, DeliveryTable.selectSQL)
         defer { select.reset() }
@@ -84,7 +87,7 @@ package struct ShardReader {
         return try deliveries(select)
     }
 
-    /// Mails that are to be tried by now, the longest due first.
+    /// Returns the mails that are due for a delivery attempt, most overdue first.
     package func deliveries(
         dueAt instant: Timestamp,
         limit: Int
@@ -96,7 +99,7 @@ package struct ShardReader {
         return try deliveries(select)
     }
 
-    /// The mails that wait longest, and how many there are.
+    /// Returns the oldest undelivered mails and the total number of undelivered mails.
     package func waitingDeliveries(limit: Int) throws(StoreError) -> ([Delivery], count: Int) {
         let select = try PreparedStatement(db, DeliveryTable.selectAllSQL)
         defer { select.reset() }
@@ -106,7 +109,7 @@ package struct ShardReader {
         return (try deliveries(select), try count.step() ? Int(count.integer(0)) : 0)
     }
 
-    /// Mails that became no case, the latest first, with the time of each.
+    /// Returns the refused incoming mails with their times, newest first.
     package func refusedMails(limit: Int) throws(StoreError) -> [(at: Timestamp, RefusedMail)] {
         let select = try PreparedStatement(db, RefusedTable.selectSQL)
         defer { select.reset() }

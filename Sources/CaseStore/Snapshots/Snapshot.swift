@@ -1,13 +1,14 @@
 import ClusterPrimitives
 import GRDB
 
-/// What a snapshot holds: the state up to an entry of the log, that entry included.
+/// A snapshot's metadata. The snapshot holds the state up to and including one log entry.
 package struct SnapshotInfo: Hashable, Sendable {
-    /// The last entry in it.
+    /// The index of the last entry in the snapshot.
     package let index: LogIndex
-    /// That entry's term.
+    /// The term of the last entry in the snapshot.
     package let term: Term
-    /// The membership that it keeps, as the replica encodes it; empty before the first change.
+    /// The group's membership in the snapshot, as encoded by the replica. Empty before the first
+    /// membership change.
     package let configuration: [UInt8]
 
     package init(index: LogIndex, term: Term, configuration: [UInt8] = []) {
@@ -34,11 +35,11 @@ package struct SnapshotInfo: Hashable, Sendable {
 }
 
 extension ShardStore {
-    /// Copies the shard's file, as one snapshot of it, to a place where there is none.
+    /// Copies a consistent snapshot of the shard to `destination`, which must not exist.
     ///
-    /// `apply` goes on meanwhile; only the write-ahead log can't be started anew until the copy is done.
-    /// The copy is durable, closed, and stands by itself: one file without a write-ahead log.
-    /// - Throws: `.diskFull`: remove the part that was written; input and output errors.
+    /// `apply` can continue meanwhile, but the WAL can't be reset until the copy is done. The
+    /// result is a single, closed, durable file without a WAL.
+    /// - Throws: `.diskFull`, after which the caller must remove the partial copy, or an I/O error.
     package func snapshot(to destination: StoreLocation) throws(StoreError) -> SnapshotInfo {
         let shard = self.shard
         return try file.copy(to: destination) { db throws(StoreError) in
@@ -55,11 +56,9 @@ extension ShardStore {
     }
 }
 
-/// What a snapshot's file must be.
+/// The kind of store that a snapshot file is expected to contain.
 package enum StoreKind: Hashable, Sendable {
-    /// The system group's.
     case system
-    /// A shard's.
     case shard(ShardID)
 
     var format: FileFormat {
@@ -69,7 +68,7 @@ package enum StoreKind: Hashable, Sendable {
         }
     }
 
-    /// Reads from a file what it holds; fails if it is of another kind, or contradicts itself.
+    /// Reads a snapshot file's metadata. Throws if the file is of another kind or is corrupt.
     func inspect(_ location: StoreLocation) throws(StoreError) -> SnapshotInfo {
         var settings = Configuration()
         settings.readonly = true

@@ -1,25 +1,27 @@
 import ClusterPrimitives
 
-/// Puts a received snapshot in the place of a store's file, so that a crash at any point leaves either the
+/// Replaces a store's file with a received snapshot, so that a crash at any point leaves either the
 /// old store or the new one.
 ///
-/// The steps, and what a restart finds after each (`recover` is called before the store is opened):
+/// After a restart, `recover` runs before the store is opened. The steps are:
 ///
-/// 1. `begin` gives a path; the caller writes the received bytes there. — A leftover is removed.
-/// 2. `prepare` checks the file, syncs it and gives it a name that says its index and term; the directory
-///    is synced. — The log doesn't name it: it is removed, the old store stands.
-/// 3. The caller makes the log durably name the snapshot. From here on the old store is of no use, since the
-///    log before the snapshot may go. — `recover` goes on with step 4.
-/// 4. `swap`, with the store closed: removes the old write-ahead log and syncs the directory; then renames
-///    the new file over the old one and syncs the directory. — The prepared name is still there: `recover`
-///    does it again. It is gone: it was done.
+/// 1. `begin` returns a path, and the caller writes the received bytes there. After a crash,
+///    `recover` removes the file.
+/// 2. `prepare` checks and syncs the file, renames it to include its index and term, and syncs the
+///    directory. After a crash, `recover` removes the file and keeps the old store, because the log
+///    does not refer to the snapshot yet.
+/// 3. The caller durably records the snapshot in the log. The old store is now unusable, because
+///    earlier log entries may be deleted. After a crash, `recover` continues with step 4.
+/// 4. With the store closed, `swap` removes the old WAL and syncs the directory. It then renames
+///    the new file over the old one and syncs the directory again. After a crash, `recover` repeats
+///    this step if the prepared file still exists.
 ///
-/// Why the old write-ahead log goes first, durably: SQLite would replay a leftover one into the new file,
-/// since nothing in it says to which file it belongs.
+/// The old WAL must be durably removed first. A WAL does not identify its database, so SQLite would
+/// replay it into the new file.
 package struct SnapshotInstaller: Sendable {
     /// The store whose file is replaced.
     package let location: StoreLocation
-    /// What it must be.
+    /// The kind of store that the snapshot must contain.
     package let kind: StoreKind
     private let files: any StoreFiles
 
@@ -37,21 +39,21 @@ package struct SnapshotInstaller: Sendable {
         location.named("\(preparedPrefix)\(info.index)-\(info.term)")
     }
 
-    /// Removes what an earlier attempt left, and says where to write the received bytes.
+    /// Removes leftovers of an earlier attempt and returns the path for the received bytes.
     package func begin() throws(StoreError) -> String {
         try removeWithSidecars(incoming.path)
         return incoming.path
     }
 
-    /// Checks the received file and makes it durable under a name that says what it is.
+    /// Checks the received file and makes it durable under a name that contains its index and term.
     ///
-    /// `applied` is how far the store is that would be replaced. A snapshot that is not beyond it is removed: the
-    /// same one may come twice, and prepared again after it was installed it would stand under the very name
-    /// that the log still has. A crash before it is discarded, and `recover` would put it over a store that has
-    /// gone on since.
-    /// - Returns: what it holds: the entry expected, and the membership there; nil if it was removed so.
-    /// - Throws: `.foreignFile`, `.wrongShard`, `.otherFormat`, `.corrupt`: ask for the snapshot again; input
-    ///   and output errors: stop the node.
+    /// `applied` is the current store's applied index. A snapshot that is not newer is removed.
+    /// Otherwise a duplicate of an installed snapshot would get the name that the log still refers
+    /// to, and after a crash `recover` would install it over newer data.
+    /// - Returns: the snapshot's metadata, including its membership, or nil if the snapshot was
+    ///   removed as outdated.
+    /// - Throws: `.foreignFile`, `.wrongShard`, `.otherFormat` or `.corrupt`, after which the
+    ///   caller should request the snapshot again. After an I/O error, stop the node.
     @discardableResult
     package func prepare(
         _ expected: SnapshotInfo,
@@ -76,28 +78,31 @@ package struct SnapshotInstaller: Sendable {
         return found
     }
 
-    /// Removes a prepared file that turned out to be of no use. Never one that the log names.
+    /// Removes a prepared file that is not needed. Never call this for a snapshot recorded in the
+    /// log.
     package func discard(_ info: SnapshotInfo) throws(StoreError) {
         try removeWithSidecars(prepared(info).path)
     }
 
-    /// Removes what was received and not prepared.
+    /// Removes a received file that has not been prepared.
     package func abandon() throws(StoreError) { try removeWithSidecars(incoming.path) }
 
-    /// A place for the `number`th copy that this run makes for another node; nothing stands there.
+    /// Returns the location for this process's outgoing snapshot with the given number, and removes
+    /// any old file there.
     package func outgoing(_ number: UInt64) throws(StoreError) -> StoreLocation {
         let place = location.named("\(outgoingPrefix)\(number)")
         try removeWithSidecars(place.path)
         return place
     }
 
-    /// Removes such a copy.
+    /// Removes an outgoing snapshot file.
     package func removeOutgoing(_ place: StoreLocation) throws(StoreError) {
         precondition(place.name.hasPrefix(outgoingPrefix), "only copies made for others")
         try removeWithSidecars(place.path)
     }
 
-    /// Removes the store and everything beside it. It is closed, and the log has forgotten its group.
+    /// Removes the store and all its related files. The store must be closed, and its group must
+    /// already be removed from the log.
     package func removeStore() throws(StoreError) {
         for name in try files.names(in: location.directory)
         where name.hasPrefix("\(location.name).") {
@@ -106,8 +111,8 @@ package struct SnapshotInstaller: Sendable {
         try files.syncDirectory(location.directory)
     }
 
-    /// Puts the prepared file in the store's place. The store is closed, and the log durably names the
-    /// snapshot.
+    /// Replaces the store's file with the prepared file. The store must be closed, and the snapshot
+    /// must be durably recorded in the log.
     package func swap(_ info: SnapshotInfo) throws(StoreError) {
         #if CASECLUSTER_FAULTS
         let keepsLog = DeliberateFault.leavesOldWriteAheadLog.isOn
@@ -122,10 +127,11 @@ package struct SnapshotInstaller: Sendable {
         try files.syncDirectory(location.directory)
     }
 
-    /// Finishes or undoes what a crash interrupted. Called before the store is opened.
+    /// Completes or rolls back an installation that a crash interrupted. Call this before opening
+    /// the store.
     ///
-    /// `named` is the newest snapshot of this group that the log names, if any. Returns whether a prepared
-    /// file took the store's place now.
+    /// `named` is the group's newest snapshot recorded in the log, if any. Returns true if this
+    /// call replaced the store's file.
     package func recover(named: SnapshotInfo?) throws(StoreError) -> Bool {
         let wanted = named.map { "\(prepared($0).name).sqlite" }
         var isPrepared = false

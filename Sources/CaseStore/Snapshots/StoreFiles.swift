@@ -8,27 +8,25 @@ import Musl
 import Darwin
 #endif
 
-/// The few operations on whole files that installing a snapshot needs. A simulator has its own.
+/// The file operations needed to install a snapshot. The simulator provides its own implementation.
 package protocol StoreFiles: Sendable {
     /// The names in a directory, sorted by their bytes.
     func names(in directory: String) throws(StoreError) -> [String]
-    /// Whether there is a file.
     func exists(_ path: String) throws(StoreError) -> Bool
-    /// Makes an empty file; one that is there is fine.
+    /// Creates an empty file unless the file exists.
     func make(_ path: String) throws(StoreError)
-    /// Removes a file; none is fine.
+    /// Removes a file if it exists.
     func remove(_ path: String) throws(StoreError)
-    /// Gives a file another name, in place of what had it: as a whole or not at all.
+    /// Renames a file atomically, replacing any file at the destination.
     func rename(_ path: String, to other: String) throws(StoreError)
     /// Makes a file's content durable.
     func syncFile(_ path: String) throws(StoreError)
-    /// Makes a directory's names durable.
+    /// Makes a directory's entries durable.
     func syncDirectory(_ path: String) throws(StoreError)
 }
 
-/// The operating system's files.
+/// Implements `StoreFiles` on the real file system.
 package struct SystemFiles: StoreFiles {
-    /// There is nothing to set.
     package init() {}
 
     /// The names in a directory, sorted by their bytes.
@@ -45,14 +43,13 @@ package struct SystemFiles: StoreFiles {
         return names.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
     }
 
-    /// Whether there is a file.
     package func exists(_ path: String) throws(StoreError) -> Bool {
         guard access(path, F_OK) != 0 else { return true }
         guard errno == ENOENT else { throw failure("look for", path) }
         return false
     }
 
-    /// Makes an empty file; one that is there is fine.
+    /// Creates an empty file unless the file exists.
     package func make(_ path: String) throws(StoreError) {
         let flags = O_WRONLY | O_CREAT | O_CLOEXEC
         let descriptor = casecluster_open_when_possible(path, flags, 0o644)
@@ -60,12 +57,12 @@ package struct SystemFiles: StoreFiles {
         close(descriptor)
     }
 
-    /// Removes a file; none is fine.
+    /// Removes a file if it exists.
     package func remove(_ path: String) throws(StoreError) {
         guard unlink(path) == 0 || errno == ENOENT else { throw failure("remove", path) }
     }
 
-    /// Gives a file another name, in place of what had it.
+    /// Renames a file, replacing any file at the destination.
     package func rename(_ path: String, to other: String) throws(StoreError) {
         #if canImport(Glibc)
         let code = Glibc.rename(path, other)
@@ -80,7 +77,7 @@ package struct SystemFiles: StoreFiles {
     /// Makes a file's content durable.
     package func syncFile(_ path: String) throws(StoreError) { try sync(path, O_RDWR) }
 
-    /// Makes a directory's names durable.
+    /// Makes a directory's entries durable.
     package func syncDirectory(_ path: String) throws(StoreError) {
         try sync(path, O_RDONLY | O_DIRECTORY)
     }

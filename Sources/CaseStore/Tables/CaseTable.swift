@@ -2,8 +2,8 @@ import CaseModel
 import ClusterPrimitives
 import GRDB
 
-/// A case as it is stored, and in which of the two tables. An object, since a record has some twenty parts whose
-/// references a copy would count one by one.
+/// A case record and the table that holds it. This is a class because copying a record retains
+/// about twenty references.
 final class StoredCase: Sendable {
     let record: CaseRecord
     let isArchived: Bool
@@ -14,15 +14,16 @@ final class StoredCase: Sendable {
     }
 }
 
-/// A column of `cases` and `archived` that repeats a part of the record, for lists and indexes.
+/// A column of `cases` and `archived` that duplicates a field of the record, for list queries and
+/// indexes.
 private struct CaseColumn: Sendable {
     enum Value: Equatable {
         case integer(Int64?)
         case text(String?)
-        /// Joined only when it is written.
+        /// The parts of the searchable text. They are concatenated only when the row is written.
         case words(title: String, Requester)
 
-        /// Texts by their bytes, as SQLite compares them.
+        /// Compares strings byte by byte, as SQLite does.
         static func == (left: Value, right: Value) -> Bool {
             switch (left, right) {
             case (.integer(let left), .integer(let right)): left == right
@@ -59,7 +60,7 @@ private struct CaseColumn: Sendable {
 
 /// The rows of live, ended and archived cases.
 final class CaseTable {
-    /// The version whose columns the statements name.
+    /// The cluster version whose columns the prepared statements use.
     let version: ClusterVersion
     private let columns: [CaseColumn]
     private let select: PreparedStatement
@@ -76,7 +77,8 @@ final class CaseTable {
 
     private let countQueued: PreparedStatement
 
-    /// Cases that have not ended, or may come back from the bin. Spelled as in `cases_of_queue`, so that SQLite uses that index.
+    /// Matches cases that have not ended or can be restored from the bin. The text must equal the
+    /// condition of `cases_of_queue`, so that SQLite uses that index.
     private static let notEnded = "(status BETWEEN 1 AND 7 OR status = 10 AND requester <> '')"
     static let selectSQL = "SELECT record FROM cases WHERE id = ?"
     static let selectArchivedSQL = "SELECT record FROM archived WHERE id = ?"
@@ -149,15 +151,16 @@ final class CaseTable {
         try run(insert, stored, columns)
     }
 
-    /// Puts a case in the place of `old`, the row as it is.
+    /// Updates a case's row. `old` must be the row's current content.
     func update(_ stored: StoredCase, over old: StoredCase) throws(StoreError) {
         guard !stored.isArchived else { return try run(updateArchived, stored, columns) }
-        // SQLite rewrites the index of each column that an update names, changed or not. A comment changes none.
+        // SQLite rewrites the index of every column that an UPDATE sets, even if the value is
+        // unchanged. So omit these columns when none has changed, as after a comment.
         let isUnmoved = columns.allSatisfy { $0.value(stored) == $0.value(old) }
         try run(isUnmoved ? touch : update, stored, isUnmoved ? [] : columns)
     }
 
-    /// Moves a case's record to the archive. Its history stays where it was written.
+    /// Moves a case's record to the `archived` table. Its history stays in `changes`.
     func archive(_ stored: StoredCase) throws(StoreError) {
         delete.bind(1, stored.record.id)
         try delete.run()
@@ -182,28 +185,30 @@ final class CaseTable {
         try statement.run()
     }
 
-    /// How many cases of a queue have not ended, or may come back from the bin.
+    /// Counts a queue's cases that have not ended or can be restored from the bin.
     func countLive(in queue: QueueID) throws(StoreError) -> UInt32 {
         countQueued.bind(1, queue.rawValue)
         defer { countQueued.reset() }
         return try countQueued.step() ? UInt32(clamping: countQueued.integer(0)) : 0
     }
 
-    /// The first cases that were closed before an instant, in the order of their closing.
+    /// Returns up to `limit` cases closed before `instant`, earliest first.
     func closed(before instant: Timestamp, limit: Int) throws(StoreError) -> [CaseID] {
         selectClosed.bind(1, instant)
         selectClosed.bind(2, Int64(limit))
         return try ids(selectClosed)
     }
 
-    /// The first cases that a principal owns and that a release concerns: assigned to pending.
+    /// Returns up to `limit` of a principal's cases that can be released (statuses `assigned`
+    /// through `pending`).
     func owned(by principal: PrincipalID, limit: Int) throws(StoreError) -> [CaseID] {
         selectOwned.bind(1, principal.rawValue)
         selectOwned.bind(2, Int64(limit))
         return try ids(selectOwned)
     }
 
-    /// The first cases of a queue that belong to a team, and have not ended or may come back from the bin.
+    /// Returns up to `limit` cases of the given queue and team that have not ended or can be
+    /// restored from the bin.
     func live(in queue: QueueID, of team: TeamID, limit: Int) throws(StoreError) -> [CaseID] {
         selectOfQueue.bind(1, queue.rawValue)
         selectOfQueue.bind(2, team.rawValue)

@@ -2,7 +2,8 @@ import CaseModel
 import ClusterPrimitives
 import GRDB
 
-/// One row for each change of a case, and the raw messages that rows name. The table only grows; its key is the feed's position.
+/// Stores one row per change of a case, plus the raw messages that the rows refer to. The rows are
+/// keyed by feed position and are never deleted.
 struct ChangeTable {
     private let insert: PreparedStatement
     private let insertRaw: PreparedStatement
@@ -55,7 +56,8 @@ struct ChangeTable {
         }
     }
 
-    /// Drops a case's contents, salts and raw messages. The heads stay.
+    /// Erases a case's contents, salts and raw messages. The audit entries in the `head` column are
+    /// kept.
     func erase(_ id: CaseID) throws(StoreError) {
         for statement in [emptyContents, deleteRaws] {
             statement.bind(1, id)
@@ -69,7 +71,7 @@ struct ChangeTable {
         try emptyNames.run()
     }
 
-    /// The time of the first row behind a position; nil without one.
+    /// Returns the time of the first row after `position`, or nil if there is none.
     func time(after position: UInt64) throws(StoreError) -> Timestamp? {
         selectTimes.bind(1, position)
         selectTimes.bind(2, UInt64(1))
@@ -77,7 +79,8 @@ struct ChangeTable {
         return try selectTimes.step() ? selectTimes.instant(1) : nil
     }
 
-    /// The last position behind `floor`, within `limit` rows, that was written at `instant` or before; `floor` if none was.
+    /// Scans up to `limit` rows after `floor` and returns the last position written at or before
+    /// `instant`. Returns `floor` if there is none.
     func last(
         through instant: Timestamp,
         after floor: UInt64,

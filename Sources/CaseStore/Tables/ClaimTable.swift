@@ -2,16 +2,16 @@ import CaseModel
 import ClusterPrimitives
 import GRDB
 
-/// A contact's claimed key.
+/// Records that an incoming contact's key, such as a Message-ID, has been seen.
 package struct Claim: Hashable, Sendable {
     /// SHA-256 of the contact's bytes.
     package var contentHash: SHA256Digest
-    /// When it was claimed, by the shard's time.
+    /// The shard's time when the key was claimed.
     package var at: Timestamp
-    /// The case that the contact went to, once recorded.
+    /// The case that the contact was added to, or nil until that is recorded.
     package var caseID: CaseID?
 
-    /// Under which a claim is kept: SHA-256 over channel and key, each with its length.
+    /// Returns a claim's lookup key: the SHA-256 of the length-prefixed channel and key.
     package static func digest(key: String, channel: PrincipalID) -> SHA256Digest {
         var writer = ByteWriter(reserving: 256)
         writer.write(channel.rawValue)
@@ -20,7 +20,7 @@ package struct Claim: Hashable, Sendable {
     }
 }
 
-/// Claimed keys of contacts. Kept as long as the store: the index from a Message-ID to its case.
+/// Maps contact keys, such as Message-IDs, to their cases. The rows never expire.
 struct ClaimTable {
     static let selectSQL =
         "SELECT digest, content_hash, at, case_id, seq FROM claims WHERE prefix = ?"

@@ -2,26 +2,27 @@ import CaseModel
 import ClusterPrimitives
 import GRDB
 
-/// A text that has yet to reach the customer by mail.
+/// An outgoing mail that has not been delivered yet.
 package struct Delivery: Hashable, Sendable {
     package var caseID: CaseID
-    /// The entry whose text it is.
+    /// The number of the history entry that holds the mail's text.
     package var entry: UInt64
-    /// As `SentMail.copy`: 0 for the customer's mail.
+    /// The copy's number, or 0 for the customer's own mail. See `SentMail.copy`.
     package var copy: UInt32 = 0
-    /// When it is to be tried next: while a try is under way, when that counts as given up.
+    /// The time of the next attempt. While an attempt is in flight, this is its deadline.
     package var nextAt: Timestamp
     /// When the text was written.
     package var since: Timestamp
-    /// Tries so far, one under way among them.
+    /// The number of attempts so far, including any attempt in flight.
     package var tries: UInt32
-    /// The case waits for it: an answer of staff.
+    /// True if the case waits for this delivery, as it does for a staff reply.
     package var isAwaited: Bool
-    /// Why the last try failed; empty before, and while one is under way.
+    /// The reason why the last attempt failed. Empty before the first attempt and while one is in
+    /// flight.
     package var problem: String
 }
 
-/// Mails that are on their way. A row goes when its mail has arrived, or was given up.
+/// The queue of outgoing mails. A row is removed when its mail is delivered or fails permanently.
 struct DeliveryTable {
     private static let columns =
         "case_id, number, copy, next_at, since, tries, awaited, problem"
@@ -90,7 +91,7 @@ struct DeliveryTable {
         return try select.step() ? try Self.read(select) : nil
     }
 
-    /// Those whose last try failed and that are not due yet.
+    /// Returns the deliveries whose last attempt failed and whose retry is not due yet.
     func failed(
         of id: CaseID?,
         after now: Timestamp,
@@ -130,7 +131,7 @@ struct DeliveryTable {
         try deleteAll.run()
     }
 
-    /// When the next one is to be tried.
+    /// Returns the time of the next delivery attempt.
     func first() throws(StoreError) -> Timestamp? {
         defer { selectFirst.reset() }
         guard try selectFirst.step(), !selectFirst.isNull(0) else { return nil }
@@ -138,8 +139,8 @@ struct DeliveryTable {
     }
 }
 
-/// How many automatic texts addresses have got in this hour. The addresses themselves are not kept: an erasure would not
-/// find them here.
+/// Counts the automatic mails sent to each address in the current hour. Addresses are stored only
+/// as hashes, because erasing a case does not clean this table.
 struct AutomaticTable {
     private let select: PreparedStatement
     private let replace: PreparedStatement
@@ -157,7 +158,7 @@ struct AutomaticTable {
         expire = try PreparedStatement(db, "DELETE FROM automatic WHERE hour < ?")
     }
 
-    /// Counts one more, unless the address has got as many as it may.
+    /// Counts one mail to the address. Returns false if the address has reached its limit.
     func take(_ address: String, at now: Timestamp, limit: UInt32) throws(StoreError) -> Bool {
         let address = Hex.encode(SHA256Digest(hashing: Array(address.utf8)).bytes)
         let hour = now.rawValue / 3_600_000

@@ -2,7 +2,7 @@ import CaseModel
 import ClusterPrimitives
 import GRDB
 
-/// What was counted of the shard's cases, by quarter of an hour and whom it concerns.
+/// The shard's case statistics per quarter hour, queue, team, agent and channel.
 struct FigureTable {
     private let select: PreparedStatement
     private let replace: PreparedStatement
@@ -24,13 +24,13 @@ struct FigureTable {
         )
     }
 
-    /// Forgets what is older than anybody can ask for.
+    /// Removes statistics that are too old to be queried.
     func remove(before quarter: Int64) throws(StoreError) {
         delete.bind(1, quarter)
         try delete.run()
     }
 
-    /// Adds to what stands there; a row that says nothing any more goes.
+    /// Adds to the stored statistics. Removes the row if all its values become zero.
     func add(_ more: CaseFigures, _ key: FigureKey) throws(StoreError) {
         var figures = CaseFigures()
         bind(key, select)
@@ -56,7 +56,8 @@ struct FigureTable {
 }
 
 extension ShardReader {
-    /// Figures by period and part; nil for more than `groupsMax`. What nothing was counted for is left out.
+    /// Returns statistics grouped by period and by the requested dimensions, omitting groups
+    /// without data. Returns nil if there are more than `groupsMax` groups.
     package func figures(
         _ query: FigureQuery,
         groupsMax: Int = .max

@@ -2,10 +2,10 @@ import CaseModel
 import ClusterPrimitives
 import GRDB
 
-/// Remembered results, by the digest of their scope.
+/// Stores command results by the digest of their idempotency scope.
 ///
-/// The rows stand in the order of arrival, so that expiry takes them from the front; an index on the
-/// digest's first 8 bytes finds one, and the whole digest is compared.
+/// Rows are in arrival order, so expiry removes them from the front. A lookup uses an index on the
+/// digest's first 8 bytes, then compares the whole digest.
 struct KeyTable {
     private let select: PreparedStatement
     private let insert: PreparedStatement
@@ -16,7 +16,7 @@ struct KeyTable {
         "SELECT digest, request_hash, result FROM \(name) WHERE prefix = ?"
     }
 
-    /// The table is `keys`, or `contact_keys`, whose rows never expire.
+    /// `name` is `keys` or `contact_keys`. Rows in `contact_keys` never expire.
     init(_ db: Database, name: String) throws(StoreError) {
         select = try PreparedStatement(db, Self.selectSQL(name))
         insert = try PreparedStatement(
@@ -82,13 +82,13 @@ struct KeyTable {
         try insert.run()
     }
 
-    /// When the oldest row was made.
+    /// Returns the creation time of the oldest row.
     func oldest() throws(StoreError) -> Timestamp? {
         defer { selectOldest.reset() }
         return try selectOldest.step() ? selectOldest.instant(0) : nil
     }
 
-    /// Removes at most `limit` rows, the oldest first, that were made at `instant` or before.
+    /// Removes up to `limit` rows created at or before `instant`, oldest first.
     func expire(through instant: Timestamp, limit: Int) throws(StoreError) {
         expire.bind(1, Int64(limit))
         expire.bind(2, instant)

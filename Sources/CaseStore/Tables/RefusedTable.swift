@@ -2,12 +2,13 @@ import CaseModel
 import ClusterPrimitives
 import GRDB
 
-/// Mails that became no case. Whoever forges the centre's address decides how many come: only the latest are kept.
+/// Lists refused incoming mails. Only the newest are kept, because an attacker who forges the
+/// centre's address can cause any number of them.
 struct RefusedTable {
     static let selectSQL = "SELECT at, mail FROM refused ORDER BY seq DESC LIMIT ?"
-    /// Rows that a shard keeps.
+    /// The maximum number of rows per shard.
     static let rowsMax: Int64 = 200
-    /// For how long: addresses of strangers are not the centre's to collect.
+    /// How long rows are kept. The centre should not retain the addresses of unknown senders.
     static let lifetime = TimeSpan.days(30)
 
     private let select: PreparedStatement
@@ -29,7 +30,7 @@ struct RefusedTable {
         )
     }
 
-    /// False for one that stands there.
+    /// Adds a mail. Returns false if its key is already listed.
     func add(
         _ mail: RefusedMail,
         key: String,

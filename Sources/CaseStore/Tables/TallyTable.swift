@@ -2,7 +2,7 @@ import CaseModel
 import ClusterPrimitives
 import GRDB
 
-/// Where a case stands, as far as it is counted.
+/// The attributes by which cases are counted.
 struct TallyKey: Hashable, Comparable {
     let queue: QueueID
     let team: TeamID
@@ -25,7 +25,8 @@ struct TallyKey: Hashable, Comparable {
     }
 }
 
-/// How many cases stand where: every desk asks for it at every change, and a long queue is not to be counted each time.
+/// Maintains the number of cases per queue, team and status. Every desk requests these counts after
+/// every change, so counting rows each time would be too slow.
 struct TallyTable {
     private let add: PreparedStatement
     private let tidy: PreparedStatement
@@ -53,13 +54,15 @@ struct TallyTable {
         }
         add.bind(4, more)
         try add.run()
-        // Transactions end elsewhere on each replica: what comes to nothing must leave nothing.
+        // Delete rows whose count is zero. Replicas commit at different entries, so another replica
+        // may never have written the row.
         if more < 0 { try tidy.run() }
     }
 }
 
 extension CaseQuery {
-    /// Nothing but queue, team and status matters, and nobody owns its cases.
+    /// True if the `tallies` table can count this query: it filters only by queue, team and status,
+    /// and matches only unowned cases.
     var isTallied: Bool {
         let waiting: Set<CaseStatus> = [.new, .escalated]
         return isByColumns && owner == nil && requesters.isEmpty && priorities.isEmpty
@@ -70,8 +73,8 @@ extension CaseQuery {
 }
 
 extension ShardReader {
-    /// How many cases a tallied list has, by queue; all together under an empty name if none is named. Of an agent's list those of
-    /// their teams.
+    /// Counts matching cases per queue from the `tallies` table. If `queues` is empty, returns the
+    /// total under an empty name. For an agent, counts only the cases of the agent's teams.
     func tallies(
         _ query: CaseQuery,
         in queues: [QueueID]

@@ -2,7 +2,8 @@ import CaseModel
 import ClusterPrimitives
 import GRDB
 
-/// When the coordinator has something to do about live cases: a row a timer, in the order of their instants.
+/// The case timers that the coordinator's sweep fires. There is one row per timer, ordered by due
+/// time.
 struct TimerTable {
     static let firstSQL = "SELECT min(at) FROM timers"
     private let insert: PreparedStatement
@@ -26,7 +27,7 @@ struct TimerTable {
         selectFirst = try PreparedStatement(db, Self.firstSQL)
     }
 
-    /// Puts a case's timers in the place of those that it had.
+    /// Replaces a case's timers.
     func replace(
         _ old: [CaseTimer],
         with new: [CaseTimer],
@@ -52,7 +53,7 @@ struct TimerTable {
         try statement.run()
     }
 
-    /// The first ones that have come.
+    /// Returns up to `limit` timers that are due, earliest first.
     func due(
         asOf instant: Timestamp,
         limit: Int
@@ -70,7 +71,7 @@ struct TimerTable {
         return found
     }
 
-    /// When the next one comes.
+    /// Returns the due time of the earliest timer.
     func first() throws(StoreError) -> Timestamp? {
         defer { selectFirst.reset() }
         guard try selectFirst.step(), !selectFirst.isNull(0) else { return nil }

@@ -1,24 +1,25 @@
-/// Reads the canonical form that `ProtoWriter` writes; callers ask for fields in ascending order.
+/// Reads the canonical form that `ProtoWriter` writes. Callers must read fields in ascending order.
 ///
-/// Total: no input traps. A strict reader takes only bytes that the value would encode to again, so equal values have equal
-/// digests.
+/// Malformed input never causes a trap. With `.refuse`, the reader accepts only the canonical
+/// encoding, so equal values have equal digests.
 public struct ProtoReader: ~Copyable {
-    /// The reader's way with a field that this program does not know.
+    /// The policy for fields that this program does not know.
     public enum UnknownFields: Sendable {
-        /// For requests, commands and rows: acting on half of one would be wrong.
+        /// Throws an error. Used for requests, commands and rows, which must be understood
+        /// completely.
         case refuse
-        /// For answers: a newer node may say more than was asked.
+        /// Skips the field. Used for responses, because a newer node may send additional fields.
         case skip
     }
 
-    /// The enclosing message's end and field, while a nested one is read.
+    /// The enclosing message's end offset and current field, saved while a nested message is read.
     public typealias Outer = (end: Int, field: UInt64)
 
-    /// The way that this reader was given.
+    /// This reader's policy for unknown fields.
     public let unknownFields: UnknownFields
     @usableFromInline let bytes: UnsafeBufferPointer<UInt8>
     @usableFromInline var position = 0
-    /// The end of the current message; never behind that of `bytes`.
+    /// The end offset of the current message. Never exceeds `bytes.count`.
     @usableFromInline var end: Int
     @usableFromInline var wireType: UInt64 = 0
     /// The number of the field whose value comes next; `.max` at the message's end.
@@ -30,7 +31,7 @@ public struct ProtoReader: ~Copyable {
         end = bytes.count
     }
 
-    /// Reads one message that takes up all of `bytes`; `fields` asks for those that it knows.
+    /// Reads one message that spans all of `bytes`. The `fields` closure reads the known fields.
     public static func read<Value>(
         _ bytes: [UInt8],
         unknownFields: UnknownFields,
@@ -45,17 +46,17 @@ public struct ProtoReader: ~Copyable {
         }
     }
 
-    /// A fault at the current offset.
+    /// Creates a decoding error at the current offset.
     public func fault(_ reason: String) -> DecodingFault {
         DecodingFault(offset: position, reason: reason)
     }
 
-    /// The fault for a current field that is not among those expected.
+    /// The error to throw if the current field is not an expected one.
     public var unexpected: DecodingFault {
         fault(field == .max ? "no field is set" : "field \(field) is unknown to this program")
     }
 
-    /// Reads the current field: the member of a `oneof`.
+    /// Reads the current field's value, for example a member of a `oneof`.
     @inlinable public mutating func take<Value: ProtoValue>() throws(DecodingFault) -> Value {
         try expect(Value.wireType)
         let value = try Value(from: &self)
@@ -63,7 +64,8 @@ public struct ProtoReader: ~Copyable {
         return value
     }
 
-    /// Reads a plain field. A missing one has its default, and is a fault where its type has none.
+    /// Reads a singular field. If the field is missing, returns the type's default, or throws if
+    /// the type has none.
     @inlinable public mutating func plain<Value: ProtoValue>(
         _ number: UInt64
     ) throws(DecodingFault) -> Value {
@@ -102,7 +104,7 @@ public struct ProtoReader: ~Copyable {
         return values
     }
 
-    /// Goes into the message that is the current field's value.
+    /// Starts reading the nested message in the current field.
     public mutating func enter() throws(DecodingFault) -> Outer {
         try expect(.delimited)
         let outer = try narrow()
@@ -111,7 +113,7 @@ public struct ProtoReader: ~Copyable {
         return outer
     }
 
-    /// Comes back from `enter`, behind the nested message.
+    /// Finishes the nested message started by `enter` and returns to the enclosing message.
     public mutating func leave(_ outer: Outer) throws(DecodingFault) {
         _ = try reaches(.max)
         (end, field) = outer
@@ -125,7 +127,8 @@ public struct ProtoReader: ~Copyable {
         (field, wireType) = (tag &>> 3, tag & 7)
     }
 
-    /// Passes all fields below `number`, which the caller does not know, and says whether that one comes next.
+    /// Treats all fields below `number` as unknown and moves past them. Returns true if field
+    /// `number` is next.
     @inlinable mutating func reaches(_ number: UInt64) throws(DecodingFault) -> Bool {
         while field < number { try skip() }
         return field == number
@@ -172,7 +175,7 @@ public struct ProtoReader: ~Copyable {
         return UnsafeBufferPointer(rebasing: bytes[position..<position + length])
     }
 
-    /// Reads a length, and moves `end` there.
+    /// Reads a length prefix and sets `end` to the end of that value.
     @usableFromInline mutating func narrow() throws(DecodingFault) -> Outer {
         let length = try fitting(try varint())
         defer { end = position + length }

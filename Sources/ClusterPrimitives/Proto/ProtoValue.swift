@@ -1,7 +1,7 @@
 // The conformances below are documented by their protocols.
 // swift-format-ignore-file: AllPublicDeclarationsHaveDocumentation
 
-/// The layout of a field's value, as its tag says.
+/// The Protobuf wire type, which is part of a field's tag.
 @frozen public enum WireType: UInt64, Sendable {
     case varint = 0
     case fixed64 = 1
@@ -12,25 +12,27 @@
 /// A type that a field of a message can have.
 public protocol ProtoValue {
     static var wireType: WireType { get }
-    /// The value of a missing field; nil where the field must be there: messages, enumerations, case ids, digests.
+    /// The value of a missing field. Nil for types whose fields are required: messages, enums, case
+    /// ids and digests.
     static var protoDefault: Self? { get }
     /// True if the value equals `protoDefault`.
     var isProtoDefault: Bool { get }
     /// Writes the value without its tag.
     func write(to writer: inout ProtoWriter)
-    /// Reads the value behind its tag.
+    /// Reads the value. Its tag has already been read.
     init(from reader: inout ProtoReader) throws(DecodingFault)
 }
 
 /// A message of `Protocol/casecluster/node`. `Protocol/generate` writes all conformances.
 public protocol ProtoMessage: ProtoValue {
-    /// Writes the fields, the last one first.
+    /// Writes the fields in descending order of field number.
     func writeFields(to writer: inout ProtoWriter)
-    /// Reads the fields, the first one first.
+    /// Reads the fields in ascending order of field number.
     init(fields reader: inout ProtoReader) throws(DecodingFault)
-    /// The first cluster version that knows all that is set in this value.
+    /// The oldest cluster version that supports every field set in this value.
     var versionNeeded: ClusterVersion { get }
-    /// An invariant that the fields' types can't express and this value breaks. Decoding refuses such a value.
+    /// Describes an invariant that this value violates, or is nil if the value is valid. Decoding
+    /// rejects invalid values. Use it for rules that the field types can't express.
     var brokenInvariant: String? { get }
 }
 
@@ -60,7 +62,8 @@ extension ProtoMessage {
         return writer.bytes
     }
 
-    /// Reads a message that takes up all of `bytes`. A fault names the field, and the messages that lead to it.
+    /// Decodes a message that spans all of `bytes`. An error names the field and its enclosing
+    /// messages.
     @inlinable public init(
         decoding bytes: [UInt8],
         unknownFields: ProtoReader.UnknownFields = .refuse
@@ -88,7 +91,8 @@ extension DecodingFault {
     }
 }
 
-/// A type of its own that is encoded as a plainer one: ids, times, enumerations. A `.proto` file names it with the option `swift`.
+/// A type that is encoded as its raw value, such as an id, a time or an enum. A `.proto` field
+/// selects the type with the option `swift`.
 public protocol ProtoWrapper: ProtoValue {
     associatedtype RawValue: ProtoValue
     var rawValue: RawValue { get }
@@ -160,7 +164,8 @@ extension String: ProtoValue {
 
     public init(from reader: inout ProtoReader) throws(DecodingFault) {
         let bytes = try reader.delimited()
-        // Repairing and comparing is faster than `String(validating:)`, which looks up generic types at run time.
+        // Decode leniently and compare with the input. This is faster than `String(validating:)`,
+        // which looks up generic types at run time.
         self.init(decoding: bytes, as: UTF8.self)
         let isIntact = withUTF8 {
             UnsafeRawBufferPointer($0).hasSameBytes(as: UnsafeRawBufferPointer(bytes))

@@ -5,12 +5,12 @@
 /// Source: protobuf.dev, "Encoding".
 public struct ProtoWriter: ~Copyable {
     @usableFromInline var buffer: UnsafeMutablePointer<UInt8>
-    /// Bytes of the buffer; at first enough for a command or a record.
+    /// The buffer's size in bytes. The initial size fits a typical command or record.
     @usableFromInline var capacity = 1_024
     /// Unused bytes at the buffer's front.
     @usableFromInline var free: Int
 
-    /// An empty writer.
+    /// Creates an empty writer.
     public init() {
         buffer = .allocate(capacity: capacity)
         free = capacity
@@ -24,13 +24,13 @@ public struct ProtoWriter: ~Copyable {
     /// A copy of the bytes written so far.
     public var bytes: [UInt8] { Array(UnsafeBufferPointer(start: buffer + free, count: count)) }
 
-    /// Writes a field, also one that has its default: the member of a `oneof`.
+    /// Writes a field even if it has its default value, as a member of a `oneof` requires.
     @inlinable public mutating func put<Value: ProtoValue>(_ number: UInt64, _ value: Value) {
         value.write(to: &self)
         varint(number << 3 | Value.wireType.rawValue)
     }
 
-    /// Writes a plain field, unless it has its default.
+    /// Writes a singular field, unless it has its default value.
     @inlinable public mutating func plain(_ number: UInt64, _ value: some ProtoValue) {
         if !value.isProtoDefault { put(number, value) }
     }
@@ -51,7 +51,8 @@ public struct ProtoWriter: ~Copyable {
         if isPacked { nest(number, since: end) }
     }
 
-    /// Makes one field of all that was written since `count` was `end`.
+    /// Wraps the most recently written bytes in one length-delimited field. `end` is the value of
+    /// `count` before they were written.
     @inlinable public mutating func nest(_ number: UInt64, since end: Int) {
         varint(UInt64(count - end))
         varint(number << 3 | WireType.delimited.rawValue)
@@ -75,7 +76,7 @@ public struct ProtoWriter: ~Copyable {
         varint(UInt64(bytes.count))
     }
 
-    /// Returns room for `length` bytes in front of those written.
+    /// Reserves `length` bytes in front of the written data and returns a pointer to them.
     @inlinable mutating func claim(_ length: Int) -> UnsafeMutablePointer<UInt8> {
         if length > free { grow(by: length) }
         free &-= length

@@ -2,19 +2,19 @@ import CaseModel
 import ClusterPrimitives
 
 extension ClusterFounding {
-    /// Bytes of a cluster's id.
+    /// The size of a cluster id in bytes.
     package static let idBytes = 16
 
-    /// Bytes of a cluster's secret.
+    /// The size of a cluster secret in bytes.
     package static let secretBytes = 32
 
-    /// The number of shards where nobody says otherwise: four nodes can share it evenly.
+    /// The default number of shards. It divides evenly among four nodes.
     package static let shardCountDefault: UInt32 = 16
 }
 
-/// What applying one system command gave.
+/// The outcome of applying one system command.
 package struct SystemOutcome: Hashable, Sendable {
-    /// The answer to whoever proposed it.
+    /// The result returned to the proposer.
     package var result: SystemResult
     /// The rows to write, in order, in the transaction that raises the applied index.
     package var mutations: [SystemMutation]

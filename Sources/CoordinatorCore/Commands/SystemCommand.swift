@@ -2,7 +2,7 @@ import CaseModel
 import ClusterPrimitives
 
 extension SystemCommand {
-    /// The coordinator's epoch, in the commands that it sends.
+    /// The sender's epoch if this is a coordinator command, otherwise nil.
     package var epoch: Epoch? {
         switch self {
         case .placeShards(_, let epoch), .beginEpoch(let epoch),
@@ -20,12 +20,13 @@ extension SystemCommand {
     }
 }
 
-/// Who may have which system command carried out.
+/// The authorization rules for system commands.
 ///
-/// Checked by the node before it proposes, and again when the command is applied: between the two,
-/// the directory may have changed.
+/// They are checked before a command is proposed and again when it is applied, because the
+/// directory may change in between.
 package enum SystemAccess {
-    /// Whether a principal of that role may. The cluster itself (no principal) may do everything.
+    /// Returns whether a principal with this role may run the command. The cluster's own commands
+    /// have no principal and are not checked.
     package static func permits(
         _ command: SystemCommand,
         by principal: PrincipalID,
@@ -52,7 +53,7 @@ package enum SystemAccess {
 }
 
 extension SystemState {
-    /// Why a principal may not have a command carried out now; nil if it may.
+    /// Returns the reason why the principal may not run the command, or nil if it is permitted.
     package func refusal(of command: SystemCommand, by principal: PrincipalID?) -> SystemRefusal? {
         guard let principal else { return nil }
         guard let entry = self.principal(principal) else {

@@ -2,7 +2,7 @@ import CaseModel
 import ClusterPrimitives
 
 extension SystemRefusal: CustomStringConvertible {
-    /// For people: what is wrong and what to do about it.
+    /// Tells the user what is wrong and what to do about it.
     package var description: String {
         switch self {
         case .notInitialized: "the cluster is not founded yet"

@@ -3,49 +3,53 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Whether somebody takes cases, and is there. There is who has typed, clicked, changed something, or been in a call or chat in the last
-/// 10 minutes, and hasn't closed their last desk a minute ago.
+/// Whether a person is present and accepts new cases. A person is present if they typed, clicked,
+/// changed data or were in a call or chat in the last 10 minutes. They become absent one minute
+/// after closing their last desk.
 package enum Presence: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
 
-    /// Is there, and takes cases.
+    /// The person is present and accepts new cases.
     case available = 1
-    /// Is there, and takes no new ones.
+    /// The person is present but accepts no new cases.
     case away = 2
-    /// Is not there: colleagues may take over. Set, it also turns the switch off, and holds until they do something again.
+    /// The person is absent, so colleagues may take over their cases. Setting this value also turns
+    /// takes_cases off. The person then stays offline until their next activity.
     case offline = 3
 }
 
-/// Why waiting cases are given to nobody.
+/// The reason why waiting cases cannot be assigned.
 package enum Obstacle: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
 
-    /// The team has no agents, or the centre no supervisor.
+    /// The team has no agents, or the help desk has no supervisor.
     case nobody = 1
-    /// None of them has the queue's skills.
+    /// No agent has the skills that the queue requires.
     case skills = 2
-    /// None of those who could is there and takes cases.
+    /// No qualified agent is present and accepting cases.
     case absent = 3
-    /// All of those have their maximum.
+    /// All available agents have reached their case limit.
     case full = 4
-    /// A call or chat rings at each of those.
+    /// Every remaining agent is already being offered a call or chat.
     case offers = 5
-    /// Each of the others declined them a moment ago, or could not get them. They are asked again after a minute.
+    /// Every remaining agent recently declined the cases or could not be assigned them. The offers are
+    /// repeated after a minute.
     case declined = 6
 }
 
-/// A node's question to the coordinator.
+/// A node's request to the coordinator.
 package enum CoordinatorQuestion: Hashable, Sendable, ProtoMessage {
-    /// May somebody get this case too? Answered with `AssignmentFacts` that say so, and whether the owner is there from
-    /// whom they take it over.
+    /// Asks whether an agent has capacity for this case. The response is `AssignmentFacts`, which
+    /// for a takeover also reports whether the current owner is present.
     case room(PrincipalID, CaseID, from: PrincipalID? = nil)
-    /// A command that had a place was carried out, or refused. Answered with nothing.
+    /// Reports that a command with a reservation was applied or refused. The response is empty.
     case used(Reservation, wasAccepted: Bool)
-    /// Asks for agents' loads and waiting cases. Answered with a `DispatchBoard`.
+    /// Requests the agents' loads and the waiting cases. The response is a `DispatchBoard`.
     case board
-    /// Reports that a person looks at a case. Answered with the `LookerNames` of the others who do.
+    /// Reports that a person is viewing a case. The response lists the other viewers as
+    /// `LookerNames`.
     case look(PrincipalID, CaseID)
-    /// These people work at a node. Answered with the `Absences` of all.
+    /// Reports the people who are active on a node. The response is the cluster-wide `Absences`.
     case presence(PresenceReport)
 
     /// The number of the member that is set.
@@ -114,7 +118,7 @@ package enum CoordinatorQuestion: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Names as they travel between nodes.
+/// The names of the people who are viewing a case, as sent between nodes.
 package struct LookerNames: Hashable, Sendable, ProtoMessage {
     package var names: [PrincipalID]
 
@@ -133,12 +137,13 @@ package struct LookerNames: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// People at work at a node.
+/// A node's report of the people who are active on it.
 package struct PresenceReport: Hashable, Sendable, ProtoMessage {
     package var node: NodeID
-    /// Everybody there, or only somebody who has just come back.
+    /// True if the report lists everyone on the node. False if it lists only a person who has just
+    /// returned.
     package var isWhole: Bool
-    /// Since the node began: it knows nothing of before.
+    /// The node's uptime. The node knows of no earlier activity.
     package var age: TimeSpan
     package var people: [PresenceSign]
 
@@ -169,9 +174,10 @@ package struct PresenceReport: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A node's knowledge of one person who works there, told as ages: clocks differ.
+/// One person's activity on a node. It holds elapsed times instead of timestamps, because node
+/// clocks differ.
 package struct PresenceSign: Hashable, Sendable, ProtoMessage {
-    /// A case that somebody has typed on.
+    /// A case on which the person has typed.
     package struct Typing: Hashable, Sendable, ProtoMessage {
         package var id: CaseID
         package var age: TimeSpan
@@ -196,9 +202,10 @@ package struct PresenceSign: Hashable, Sendable, ProtoMessage {
     }
 
     package var id: PrincipalID
-    /// Since they last did something; nil if they have not.
+    /// The time since the person's last activity. Nil if there was none.
     package var idle: TimeSpan?
-    /// Since their last desk at this node was closed; zero while one is open, nil if none was.
+    /// The time since the person closed their last desk on this node. Zero while a desk is open; nil
+    /// if none was opened.
     package var closed: TimeSpan?
     package var typing: [PresenceSign.Typing]
 
@@ -229,11 +236,12 @@ package struct PresenceSign: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A person who may own cases, and is not there.
+/// An absent person who is allowed to own cases.
 package struct Absence: Hashable, Sendable, ProtoMessage {
     package var id: PrincipalID
     package var since: Timestamp
-    /// They may be at these again in a moment: they have typed there, and closed the desk since.
+    /// The cases on which the person typed before closing the desk. The person may return to them
+    /// shortly.
     package var typedOn: [CaseID]
 
     package init(
@@ -259,7 +267,7 @@ package struct Absence: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Everybody who is not there, as the coordinator answers a node's report.
+/// All absent people. The coordinator sends this in response to a node's presence report.
 package struct Absences: Hashable, Sendable, ProtoMessage {
     package var people: [Absence]
 
@@ -283,11 +291,11 @@ package struct DispatchBoard: Hashable, Sendable, ProtoMessage {
     /// A person or AI agent that may own cases.
     package struct Agent: Hashable, Sendable, ProtoMessage {
         package var id: PrincipalID
-        /// Whether they are there, and take cases.
+        /// Whether the agent is present and accepts new cases.
         package var presence: Presence
-        /// Cases in assigned and open.
+        /// The number of the agent's assigned and open cases.
         package var inHand: UInt32
-        /// The most that they are to have.
+        /// The agent's maximum number of cases.
         package var maximum: UInt32
 
         package init(
@@ -317,16 +325,16 @@ package struct DispatchBoard: Hashable, Sendable, ProtoMessage {
         }
     }
 
-    /// Cases of one queue that wait for the same people.
+    /// The waiting cases of one queue that the same group of agents can take.
     package struct Lane: Hashable, Sendable, ProtoMessage {
         package var queue: QueueID
-        /// The team whose agents can have them; nil for supervisors.
+        /// The team whose agents can take the cases. Nil if the cases wait for a supervisor.
         package var team: TeamID?
-        /// How many wait.
+        /// The number of waiting cases.
         package var waiting: UInt32
-        /// Since when the first of them waits.
+        /// The time at which the first of these cases began waiting.
         package var oldest: Timestamp
-        /// Why nobody can have them; nil where somebody can.
+        /// The reason why no agent can take the cases. Nil if an agent can.
         package var obstacle: Obstacle?
 
         package init(
@@ -360,9 +368,9 @@ package struct DispatchBoard: Hashable, Sendable, ProtoMessage {
         }
     }
 
-    /// By name.
+    /// Sorted by name.
     package var agents: [DispatchBoard.Agent]
-    /// By queue.
+    /// Sorted by queue.
     package var lanes: [DispatchBoard.Lane]
 
     package init(
@@ -384,30 +392,31 @@ package struct DispatchBoard: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A case as the dispatcher knows it: it waits for an owner, is in somebody's hands, or neither any more.
+/// The dispatcher's view of a case. The case waits for an owner, is being worked on, or has left
+/// both of these states.
 package struct DispatchCase: Hashable, Sendable, ProtoMessage {
-    /// Its name; says its shard.
+    /// The case ID, which also identifies the shard.
     package var id: CaseID
     package var status: CaseStatus
     package var owner: PrincipalID?
-    /// Where it waits, or waited.
+    /// The queue that the case belongs to.
     package var queue: QueueID
     /// The queue's team.
     package var team: TeamID
     package var priority: Priority
-    /// Since when it waits in its queue.
+    /// The time at which the case entered its queue.
     package var queuedAt: Timestamp
-    /// The role of an owner who was not there, from whom it came back.
+    /// The role of the absent owner from whom the case returned to its queue.
     package var returnedFrom: Role?
-    /// It calls for help.
+    /// True if the case has an active call for help.
     package var needsHelp: Bool
-    /// It rings at its owner, who has not accepted it yet.
+    /// True if the case is offered to its owner, who has not accepted it yet.
     package var isRinging: Bool
-    /// To whom it was handed up, while that holds.
+    /// The target of the current escalation, if any.
     package var escalationTarget: EscalationTarget?
-    /// The agent who declined it last, if known.
+    /// The last agent who declined the case, if known.
     package var declinedBy: PrincipalID?
-    /// The agent whose offer ran out with this change.
+    /// The agent whose offer expired with this change.
     package var missedBy: PrincipalID?
 
     package init(
@@ -475,11 +484,12 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
 
 /// How far the dispatcher has read a shard.
 package enum DispatchPlace: Hashable, Sendable, ProtoMessage {
-    /// Nothing: what was read before counts no more.
+    /// Reading starts from the beginning. Any data read earlier is discarded.
     case start
-    /// The cases up to this one; then the feed from this position is next.
+    /// The cases up to `through` have been read. After the remaining cases, reading continues in the
+    /// feed at position `feed`.
     case cases(through: CaseID, feed: UInt64)
-    /// All cases, and the feed up to this position.
+    /// All cases have been read, and the feed up to this position.
     case feed(through: UInt64)
 
     /// The number of the member that is set.
@@ -530,13 +540,14 @@ package enum DispatchPlace: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A shard's answer to the dispatcher: cases as they are, or as each change left them.
+/// A shard's response to the dispatcher: either the current state of cases, or their state after
+/// each change.
 package struct DispatchPage: Hashable, Sendable, ProtoMessage {
-    /// In the order of their changes.
+    /// The cases, in the order in which they changed.
     package var cases: [DispatchCase]
-    /// Where to read on.
+    /// The position at which the next read continues.
     package var next: DispatchPlace
-    /// There was no more when it was read.
+    /// True if the shard had no more data at the time of the read.
     package var isLast: Bool
 
     package init(

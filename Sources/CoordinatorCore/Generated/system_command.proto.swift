@@ -3,17 +3,18 @@
 import CaseModel
 import ClusterPrimitives
 
-/// A system command with its time, and for whom it is carried out.
+/// A system command with its timestamp and caller.
 package struct StampedSystemCommand: Hashable, Sendable, ProtoMessage {
-    /// By the system group's leader; never behind its last. Raised to it when applied.
+    /// The timestamp assigned by the system group's leader. If it is earlier than the group's last
+    /// timestamp, it is raised to that value when applied.
     package var at: Timestamp
-    /// The caller; nil for the cluster itself (founding, coordination, reports).
+    /// The caller. Nil for the cluster's internal commands (bootstrap, coordination, reports).
     package var by: PrincipalID?
-    /// From where: the caller's network address; empty for the cluster itself.
+    /// The caller's network address. Empty for the cluster's internal commands.
     package var origin: String
-    /// Under what the result is remembered; nil where the command repeats without harm by itself.
+    /// The key under which the result is stored. Nil if the command is naturally idempotent.
     package var scope: IdempotencyScope?
-    /// Must hold when the command is applied.
+    /// A precondition that must hold when the command is applied.
     package var condition: SystemCondition?
     package var command: SystemCommand
 
@@ -64,21 +65,23 @@ package struct StampedSystemCommand: Hashable, Sendable, ProtoMessage {
 
 /// A command of the system group's log.
 package enum SystemCommand: Hashable, Sendable, ProtoMessage {
-    /// Founds the cluster: its identity, members, shard map, an admin, and a team and a queue named `default`.
+    /// Bootstraps the cluster. Creates its identity, members, shard map, an admin, and a team and a
+    /// queue named `default`.
     case initialize(ClusterFounding)
-    /// A node joins; it gets no replicas by itself.
+    /// Adds a node. This command alone assigns no replicas to it.
     case addMember(Member)
-    /// A member's addresses or its program's version changed.
+    /// Updates a member's addresses or software version.
     case updateMember(Member)
-    /// A member that holds no replica leaves; its id is never used again.
+    /// Removes a member that holds no replica. Its ID is never reused.
     case removeMember(NodeID)
-    /// A member's disk is lost, or it is to go: another node joins, takes its replicas over, and then it is removed.
+    /// Replaces a member that lost its disk or is being retired. A new node joins and takes over the
+    /// replicas, and then the old member is removed.
     case replaceMember(NodeID, with: Member)
-    /// The coordinator: where voters should be.
+    /// Sets the target placement of voters. Sent by the coordinator.
     case placeShards([ShardTarget], epoch: Epoch)
-    /// A shard's leader: what its Raft configuration says, and that configuration's log index.
+    /// A shard's leader reports its Raft configuration and that configuration's log index.
     case reportShard(shard: ShardID, voters: [NodeID], learners: [NodeID], configurationIndex: LogIndex)
-    /// Changes settings, all or none; an empty value brings back the default.
+    /// Changes settings atomically. An empty value restores the default.
     case setSettings([NamedValue])
     /// Adds or replaces a team.
     case putTeam(Team)
@@ -90,35 +93,37 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     case removeQueue(QueueID)
     /// Adds or replaces a canned reply; an empty text removes it.
     case putReply(CannedReply)
-    /// Adds or replaces an entry; one that returns is told to every shard.
+    /// Adds or replaces a principal. Every shard is notified if a removed principal returns.
     case putPrincipal(DirectoryEntry)
-    /// Removes an entry with its tokens; an owner's leaving is told to every shard.
+    /// Removes a principal and its tokens. Every shard is notified if the principal could own cases.
     case removePrincipal(PrincipalID)
-    /// Whether an agent takes cases now.
+    /// Sets whether an agent accepts new cases.
     case setPresence(PrincipalID, Presence)
-    /// A new token, for a principal in the directory.
+    /// Issues a token for a principal in the directory.
     case issueToken(NewToken)
-    /// A token no longer counts, nor do the sessions that were begun with it.
+    /// Revokes a token and the sessions that were started with it.
     case revokeToken(String)
-    /// Begins a session at the desk; uses up a token that signs in once.
+    /// Starts a desk session. A one-time sign-in token is consumed by this.
     case beginSession(NewToken)
-    /// Ends the session of that id, and no other token of its owner.
+    /// Ends the session with this ID. The owner's other tokens stay valid.
     case endSession(PrincipalID, String)
-    /// A leader of the system group starts to coordinate.
+    /// A leader of the system group becomes the coordinator.
     case beginEpoch(Epoch)
-    /// After a restore from backup: everything from before is fenced off.
+    /// Starts a new incarnation after a restore from a backup, which fences off all earlier epochs.
     case beginIncarnation(UInt64)
-    /// The coordinator: the night with this number begins at this instant, which has come.
+    /// The coordinator starts the nightly run with this number. The boundary time must have been
+    /// reached.
     case planNight(number: UInt64, boundary: Timestamp, epoch: Epoch)
-    /// The coordinator: the shard has archived what closed before the night's boundary.
+    /// The coordinator reports that a shard has archived the cases closed before the nightly run's
+    /// boundary.
     case nightShardDone(number: UInt64, shard: ShardID, epoch: Epoch)
-    /// The coordinator: all shards are done.
+    /// The coordinator reports that all shards have finished the nightly run.
     case nightFinished(number: UInt64, epoch: Epoch)
-    /// The coordinator: the shard knows that somebody left, or is back.
+    /// The coordinator reports that a shard has recorded a principal's removal or return.
     case noticeShardDone(principal: PrincipalID, generation: UInt64, shard: ShardID, epoch: Epoch)
-    /// All members run programs that know this version of the formats: use it.
+    /// Switches to this format version, which all members must support.
     case raiseClusterVersion(ClusterVersion)
-    /// A member runs a program that knows this version at most.
+    /// Reports the highest cluster version that a member supports.
     case reportVersion(NodeID, known: ClusterVersion)
 
     /// The number of the member that is set.
@@ -389,9 +394,9 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
 package enum SystemCondition: Hashable, Sendable, ProtoMessage {
     /// There is no entry of that name yet.
     case isNew
-    /// The directory is as the caller has read it.
+    /// The directory has not changed since the caller read this version.
     case directoryVersion(UInt64)
-    /// There was an entry of that name, and there is none now: it is brought back.
+    /// An entry with this name was removed and does not exist now. Used to restore the entry.
     case wasRemoved
 
     /// The number of the member that is set.
@@ -435,17 +440,17 @@ package enum SystemCondition: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// How a cluster begins: the first command of the system group's log.
+/// The bootstrap parameters of a cluster. This is the first command in the system group's log.
 package struct ClusterFounding: Hashable, Sendable, ProtoMessage {
     /// 16 random bytes.
     package var clusterID: [UInt8]
     /// 32 random bytes.
     package var secret: [UInt8]
-    /// 1...1024, fixed for ever.
+    /// The number of shards, in 1...1024. It can never change.
     package var shardCount: UInt32
-    /// 1, or more for a cluster made from a backup.
+    /// 1 for a new cluster, higher for a cluster restored from a backup.
     package var incarnation: UInt64
-    /// The founding nodes: one or more.
+    /// The initial nodes. At least one is required.
     package var members: [Member]
     /// The first admin's name in the directory.
     package var admin: PrincipalID
@@ -491,10 +496,10 @@ package struct ClusterFounding: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Where one shard's voters should be.
+/// The target placement of one shard's voters.
 package struct ShardTarget: Hashable, Sendable, ProtoMessage {
     package var shard: ShardID
-    /// Its voters-to-be, the preferred leader first.
+    /// The intended voters, with the preferred leader first.
     package var nodes: [NodeID]
 
     package init(
@@ -516,18 +521,18 @@ package struct ShardTarget: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A token as it is asked for. The secret itself never enters the replicated state.
+/// A request to issue a token. The secret itself never enters the replicated state.
 package struct NewToken: Hashable, Sendable, ProtoMessage {
-    /// Its name: what lists and revocations use.
+    /// The ID used to list and revoke the token.
     package var id: String
     /// SHA-256 of the secret.
     package var secretHash: SHA256Digest
     /// The token's owner; must be in the directory.
     package var principal: PrincipalID
-    /// From when it no longer counts; nil for never.
+    /// The expiry time. Nil if the token never expires.
     package var expiresAt: Timestamp?
     package var kind: TokenKind
-    /// A session's: the id of the token that it was begun with.
+    /// For a session, the ID of the token that started it.
     package var begunWith: String
 
     package init(

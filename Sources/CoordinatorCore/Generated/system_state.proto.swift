@@ -3,21 +3,21 @@
 import CaseModel
 import ClusterPrimitives
 
-/// The use of a token.
+/// The purpose of a token.
 package enum TokenKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
 
-    /// A person's or a program's own.
+    /// An access token of a person or program.
     case access = 1
-    /// The same, made by a node, which keeps it in its data directory.
+    /// An access token that a node created and keeps in its data directory.
     case node = 2
-    /// Signs in at the desk, once. Revoked when it has.
+    /// A one-time token for signing in at the desk. It is revoked after use.
     case signIn = 3
-    /// A browser that is signed in.
+    /// The session token of a signed-in browser.
     case session = 4
 }
 
-/// One row, read.
+/// One decoded row.
 package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case meta(SystemMeta)
     case cluster(ClusterIdentity)
@@ -32,10 +32,10 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case notice(OwnerNotice)
     case night(NightRecord)
     case result(RememberedResult)
-    /// A removed principal: the name is never given again.
+    /// The name of a removed principal. It is never reused.
     case formerName(PrincipalID)
     case reply(CannedReply)
-    /// Stands in the store alone.
+    /// A directory change. It is kept only in the store, not in the in-memory state.
     case change(DirectoryChange)
 
     /// The number of the member that is set.
@@ -136,19 +136,19 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The counters that grow with the log: one row, written by every command.
+/// Counters that advance with the log. Every command writes this single row.
 package struct SystemMeta: Hashable, Sendable, ProtoMessage {
-    /// The highest time that a command carried.
+    /// The latest timestamp of any command.
     package var now: Timestamp
-    /// The highest epoch that coordinated.
+    /// The highest coordinator epoch so far.
     package var epoch: Epoch
     /// Grows with every change of the directory.
     package var directoryVersion: UInt64
     /// Grows with every change of members or the shard map.
     package var mapVersion: UInt64
-    /// Links in the directory's chain of evidence.
+    /// The number of entries in the directory's audit chain.
     package var changes: UInt64
-    /// The hash of the last one.
+    /// The hash of the last entry in the directory's audit chain.
     package var lastChange: SHA256Digest
 
     package init(
@@ -186,19 +186,20 @@ package struct SystemMeta: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A cluster's identity, from its founding on.
+/// A cluster's identity, created at bootstrap.
 package struct ClusterIdentity: Hashable, Sendable, ProtoMessage {
-    /// 16 random bytes: two clusters never mistake each other.
+    /// 16 random bytes that distinguish this cluster from all others.
     package var id: [UInt8]
-    /// When it was founded.
+    /// The time at which the cluster was bootstrapped.
     package var createdAt: Timestamp
-    /// Fixed for ever: 1...1024.
+    /// The number of shards, in 1...1024. It can never change.
     package var shardCount: UInt32
     /// Grows with every restore from backup.
     package var incarnation: UInt64
     /// The version of the replicated formats in use.
     package var version: ClusterVersion
-    /// 32 random bytes that only the nodes know. They seal the tokens that callers carry.
+    /// 32 random bytes known only to the nodes. They protect the tokens given to callers against
+    /// tampering.
     package var secret: [UInt8]
 
     package init(
@@ -238,13 +239,13 @@ package struct ClusterIdentity: Hashable, Sendable, ProtoMessage {
 
 /// A node of the cluster.
 package struct Member: Hashable, Sendable, ProtoMessage {
-    /// The node. Never used again, also when it has left.
+    /// The node's ID. It is never reused, even after the node has left.
     package var id: NodeID
-    /// Where other nodes reach it: `host:port`.
+    /// The `host:port` that other nodes connect to.
     package var peerAddress: String
-    /// Where clients reach it: `host:port`.
+    /// The `host:port` that clients connect to.
     package var clientAddress: String
-    /// The highest version of the cluster's formats that its program knows.
+    /// The highest cluster version that the node's software supports.
     package var versionKnown: ClusterVersion
 
     package init(
@@ -285,11 +286,12 @@ package struct Member: Hashable, Sendable, ProtoMessage {
 package struct MemberRecord: Hashable, Sendable, ProtoMessage {
     /// The node.
     package var member: Member
-    /// Since when.
+    /// The time at which the node joined.
     package var joinedAt: Timestamp
-    /// When it left; nil while it is active.
+    /// The time at which the node was removed. Nil while it is active.
     package var removedAt: Timestamp?
-    /// The node that takes its replicas over, after which it is removed; nil for a member that stays.
+    /// The node that takes over this member's replicas before this member is removed. Nil unless the
+    /// member is being replaced.
     package var successor: NodeID?
 
     package init(
@@ -322,13 +324,13 @@ package struct MemberRecord: Hashable, Sendable, ProtoMessage {
 /// Where the replicas of one shard are, and where they should be.
 package struct ShardPlacement: Hashable, Sendable, ProtoMessage {
     package var shard: ShardID
-    /// The voters of the shard's own Raft configuration, in its order.
+    /// The voters, in the order of the shard's Raft configuration.
     package var voters: [NodeID]
-    /// The learners of that configuration, in its order.
+    /// The learners, in the order of the shard's Raft configuration.
     package var learners: [NodeID]
-    /// The log index of that configuration; an older report is passed over. Zero at the founding.
+    /// The log index of the reported configuration, or zero at bootstrap. Older reports are ignored.
     package var configurationIndex: LogIndex
-    /// Where the coordinator wants the voters: the shard's leader moves towards it.
+    /// The voters that the coordinator wants. The shard's leader changes the membership to match.
     package var target: [NodeID]
 
     package init(
@@ -364,9 +366,9 @@ package struct ShardPlacement: Hashable, Sendable, ProtoMessage {
 
 /// A group of people who handle cases together.
 package struct Team: Hashable, Sendable, ProtoMessage {
-    /// Its name in commands.
+    /// The name that identifies the team in commands.
     package var id: TeamID
-    /// Its name for people; may be empty.
+    /// The display name. May be empty.
     package var title: String
 
     package init(
@@ -394,34 +396,37 @@ package struct Team: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Where unassigned cases of one topic wait.
+/// A queue for the unassigned cases of one topic.
 package struct WorkQueue: Hashable, Sendable, ProtoMessage {
-    /// Its name in commands.
+    /// The name that identifies the queue in commands.
     package var id: QueueID
-    /// Its name for people; may be empty.
+    /// The display name. May be empty.
     package var title: String
     package var team: TeamID
-    /// The addresses, numbers and widgets that lead here, as `ContactURI` writes them. Sorted, each once.
+    /// The mail addresses, phone numbers and chat widgets routed to this queue, in `ContactURI`
+    /// format. Sorted and unique.
     package var recipients: [String]
-    /// Skills that its cases ask for. Sorted, each once.
+    /// The skills that an agent needs for this queue's cases. Sorted and unique.
     package var requiredSkills: [String]
     /// A public comment by the owner of an open case makes it pending.
     package var commentPends: Bool
-    /// AI agents take its new cases and answer customers, without a person having read what they say.
+    /// If true, AI agents take new cases and reply to customers without human review.
     package var aiSendsUnseen: Bool
-    /// The dispatcher leaves its new cases to AI agents for `offerTime`, where they may answer.
+    /// If true, the dispatcher reserves new cases for AI agents for `offerTime`, provided that AI
+    /// agents may reply in this queue.
     package var isAIFirst: Bool
-    /// How long an offer stands that the agent doesn't accept.
+    /// How long an agent has to accept an offer.
     package var offerTime: TimeSpan
-    /// New cases by mail are acknowledged.
+    /// If true, a mail that creates a case gets an automatic acknowledgement.
     package var acknowledges: Bool
-    /// Stands below each answer by mail; may have lines.
+    /// The signature appended to each mailed reply. It may have several lines.
     package var signature: String
-    /// Its promises and opening hours.
+    /// The queue's service levels and opening hours.
     package var service: QueueService
-    /// How long an owner who is not there keeps a case whose customer waits, in opening time.
+    /// How long an absent owner keeps a case whose customer is waiting. Only opening hours count.
     package var absentTime: TimeSpan
-    /// Supervisors whom its cases call for help; empty for all of the team. Sorted, each once.
+    /// The supervisors who receive calls for help, sorted and unique. Empty means all supervisors of
+    /// the team.
     package var helpers: [PrincipalID]
 
     package init(
@@ -511,9 +516,9 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
 
 /// A text that staff send often.
 package struct CannedReply: Hashable, Sendable, ProtoMessage {
-    /// Its name, for people to choose by; unique.
+    /// The unique name by which staff select the reply.
     package var name: String
-    /// `{customer}` and `{agent}` stand for their names.
+    /// The text. The placeholders `{customer}` and `{agent}` are replaced with names.
     package var text: String
 
     package init(
@@ -543,21 +548,22 @@ package struct CannedReply: Hashable, Sendable, ProtoMessage {
 
 /// A principal of the directory: staff, an AI agent, an admin, a channel, or a requester.
 package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
-    /// The name in commands.
+    /// The name that identifies the principal in commands.
     package var id: PrincipalID
-    /// In which capacity this principal acts; never `.system`.
+    /// The principal's role. Never `.system`.
     package var role: Role
-    /// The name for people; may be empty.
+    /// The display name. May be empty.
     package var title: String
-    /// Agents, supervisors and reviewers: sorted, each once. Empty for others.
+    /// The teams of an agent, supervisor or reviewer, sorted and unique. Empty for other roles.
     package var teams: [TeamID]
-    /// AI agents: sorted, each once. Empty for others.
+    /// The queues of an AI agent, sorted and unique. Empty for other roles.
     package var queues: [QueueID]
-    /// Requesters: verified addresses and numbers, as `ContactURI` writes them; sorted, each once. Empty for others.
+    /// A requester's verified mail addresses and phone numbers in `ContactURI` format, sorted and
+    /// unique. Empty for other roles.
     package var contacts: [String]
-    /// Agents, supervisors and AI agents: what they know. Sorted, each once.
+    /// The skills of an agent, supervisor or AI agent. Sorted and unique.
     package var skills: [String]
-    /// The most cases in assigned and open at a time; 0 where nobody said.
+    /// The maximum number of assigned and open cases at a time. 0 if not configured.
     package var caseMaximum: UInt32
 
     package init(
@@ -615,13 +621,14 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A presence that somebody set.
+/// An explicitly set presence.
 package struct PresenceRecord: Hashable, Sendable, ProtoMessage {
     package var principal: PrincipalID
     package var presence: Presence
-    /// Since when.
+    /// The time at which the presence was set.
     package var since: Timestamp
-    /// The person who has turned the switch last; nil for the cluster, since a call or chat was not taken in time.
+    /// The person who last set the presence. Nil if the cluster set it because the agent missed a call
+    /// or chat.
     package var by: PrincipalID?
 
     package init(
@@ -651,23 +658,24 @@ package struct PresenceRecord: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A token on record.
+/// A stored token.
 package struct AccessToken: Hashable, Sendable, ProtoMessage {
-    /// Its name.
+    /// The token's ID.
     package var id: String
     /// SHA-256 of the secret.
     package var secretHash: SHA256Digest
     package var principal: PrincipalID
-    /// The principal's role when it was issued; it counts only while the principal has that role.
+    /// The principal's role when the token was issued. The token is valid only while the principal has
+    /// that role.
     package var role: Role
-    /// When it was issued.
+    /// The time at which the token was issued.
     package var createdAt: Timestamp
-    /// From when it no longer counts; nil for never.
+    /// The expiry time. Nil if the token never expires.
     package var expiresAt: Timestamp?
-    /// Since when it is revoked, or used up; nil while it is not.
+    /// The time at which the token was revoked or consumed, if it was.
     package var revokedAt: Timestamp?
     package var kind: TokenKind
-    /// A session's: the id of the token that it was begun with.
+    /// For a session, the ID of the token that started it.
     package var begunWith: String
 
     package init(
@@ -730,23 +738,25 @@ package struct AccessToken: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Tells every shard that an owner left the directory, or came back. A `gone` notice stays when all shards know, so that
-/// a return is told; a `back` notice is dropped then.
+/// Notifies every shard that an owner was removed from the directory or has returned. Once all
+/// shards are notified, a `back` notice is deleted. A `gone` notice is kept, so that a later return
+/// is announced too.
 package struct OwnerNotice: Hashable, Sendable, ProtoMessage {
     package enum Kind: UInt8, CaseIterable, Sendable, ProtoWrapper {
         package typealias RawValue = UInt8
 
-        /// Left: release what they own.
+        /// The principal was removed. Shards must release their cases.
         case gone = 1
-        /// Returned: no longer gone.
+        /// The principal is in the directory again.
         case back = 2
     }
 
     package var principal: PrincipalID
     package var kind: OwnerNotice.Kind
-    /// Tells this notice from an earlier one of the same principal: the log index of the command that made it.
+    /// The log index of the command that created the notice. It distinguishes notices about the same
+    /// principal.
     package var generation: UInt64
-    /// The shards that were told.
+    /// The shards that have been notified.
     package var shardsDone: ShardSet
 
     package init(
@@ -776,20 +786,21 @@ package struct OwnerNotice: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// One nightly run on record: planned, each shard done, finished.
+/// The progress of one nightly run.
 ///
-/// Invariants: numbers follow each other; boundaries rise; only the last one may be unfinished.
+/// Invariants: run numbers are consecutive, boundaries increase, and only the last run may be
+/// unfinished.
 package struct NightRecord: Hashable, Sendable, ProtoMessage {
-    /// 1 for the first.
+    /// The run's number, starting at 1.
     package var number: UInt64
-    /// Cases that closed before this instant are archived; later ones belong to the next night.
+    /// Cases closed before this time are archived. Later cases are left for the next run.
     package var boundary: Timestamp
-    /// When it was planned, by the system group's time.
+    /// The time at which the run was planned, by the system group's clock.
     package var plannedAt: Timestamp
-    /// The epoch of the coordinator that planned it.
+    /// The epoch of the coordinator that planned the run.
     package var epoch: Epoch
     package var shardsDone: ShardSet
-    /// When all were done; nil while it runs.
+    /// The time at which all shards had finished. Nil while the run is in progress.
     package var finishedAt: Timestamp?
 
     package init(
@@ -827,10 +838,11 @@ package struct NightRecord: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A change of the directory or the settings that somebody made: one link of the directory's chain of evidence.
+/// A caller's change to the directory or the settings. It is one link in the directory's audit
+/// chain.
 ///
-/// The chain is kept in the store alone: the state knows its length and its last hash (`SystemMeta`). What is said of
-/// customers is left out, so that the record of one can be erased: their changes name no subject and no contents.
+/// Only the store holds the chain; the state holds its length and last hash (`SystemMeta`). Changes
+/// to customers omit the name and contents, so that a customer's record can be erased.
 package struct DirectoryChange: Hashable, Sendable, ProtoMessage {
     /// The kind of entry that was changed. The raw values are those of `RecordKind`.
     package enum Subject: UInt8, CaseIterable, Sendable, ProtoWrapper {
@@ -845,24 +857,24 @@ package struct DirectoryChange: Hashable, Sendable, ProtoMessage {
         case reply = 15
     }
 
-    /// Runs 1, 2, 3, and so on.
+    /// A consecutive number, starting at 1.
     package var number: UInt64
     package var at: Timestamp
     package var by: PrincipalID
-    /// Their role then.
+    /// The author's role at the time of the change.
     package var role: Role
-    /// From where: a network address.
+    /// The author's network address.
     package var origin: String
     package var subject: DirectoryChange.Subject
-    /// Its name; empty for settings, and where it is a customer's.
+    /// The name of the changed entry. Empty for settings and for customer data.
     package var name: String
-    /// There is no such entry any more.
+    /// True if the change removed the entry.
     package var isRemoval: Bool
-    /// The row before it, as the store had it; nil where there was none.
+    /// The stored row before the change. Nil if there was none.
     package var before: [UInt8]?
-    /// The row after it; nil where it was removed.
+    /// The stored row after the change. Nil if it was removed.
     package var after: [UInt8]?
-    /// SHA-256 of the change before this one, with its own link; zeros for the first.
+    /// SHA-256 of the previous change, including its `previous` field. All zeros in the first change.
     package var previous: SHA256Digest
 
     package init(
@@ -935,7 +947,7 @@ package struct DirectoryChange: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A result under its key.
+/// A result stored under its idempotency key.
 package struct RememberedResult: Hashable, Sendable, ProtoMessage {
     /// `IdempotencyScope.digest`.
     package var digest: SHA256Digest
@@ -970,11 +982,11 @@ package struct RememberedResult: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The answer to a system command; remembered where the command has a scope.
+/// The result of a system command. It is stored if the command has an idempotency scope.
 package enum SystemResult: Hashable, Sendable, ProtoMessage {
-    /// Carried out, now or by an earlier copy of the command.
+    /// The command was applied, either now or in an earlier attempt.
     case accepted(SystemReceipt)
-    /// Refused by rule; nothing changed.
+    /// A rule refused the command. Nothing changed.
     case refused(SystemRefusal)
 
     /// The number of the member that is set.
@@ -1005,13 +1017,13 @@ package enum SystemResult: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The answer to an accepted system command.
+/// The result of an accepted system command.
 package struct SystemReceipt: Hashable, Sendable, ProtoMessage {
-    /// When, by the system group's time.
+    /// The time of the command, by the system group's clock.
     package var at: Timestamp
     /// The directory's version after the command.
     package var directoryVersion: UInt64
-    /// The id of what was changed; empty where there is none.
+    /// The ID of the changed entry. Empty if there is none.
     package var subject: String
 
     package init(
@@ -1044,42 +1056,44 @@ package struct SystemReceipt: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Why a system command was not carried out: a rule said no. The same on every replica; repeating it as it is gives the
-/// same answer until the state changes. Texts name fields and ids, never content.
+/// The reason why a rule refused a system command. The refusal is identical on every replica, and a
+/// retry gets the same result until the state changes. Its strings hold field names and IDs, never
+/// content.
 package enum SystemRefusal: Hashable, Sendable, ProtoMessage {
-    /// The cluster is not founded yet. Retry after it is.
+    /// The cluster is not bootstrapped yet. Retry after the bootstrap.
     case notInitialized
-    /// The cluster is founded already. Drop it.
+    /// The cluster is already bootstrapped. Drop the command.
     case alreadyInitialized
-    /// The caller's role in the directory does not allow it.
+    /// The caller's role does not allow the command.
     case forbidden(role: Role)
-    /// No such thing. Correct the id.
+    /// The entry does not exist. Correct the ID.
     case notFound(field: String, id: String)
-    /// The directory was changed since the caller read it. Read it again, and decide anew.
+    /// The directory has changed since the caller read it. Read it again before retrying.
     case directoryChanged(current: UInt64)
-    /// Is taken, by `id`. Choose another.
+    /// The value is already used by `id`. Choose another value.
     case exists(field: String, id: String)
-    /// Something is wrong with what was said. Correct it.
+    /// A field has an invalid value. Correct it.
     case invalid(field: String, reason: String)
-    /// More than `limit` bytes. Shorten it.
+    /// A field exceeds `limit` bytes. Shorten it.
     case tooLong(field: String, limit: UInt32)
-    /// More than `limit` items. Remove some first.
+    /// There would be more than `limit` items. Remove some first.
     case tooMany(field: String, limit: UInt32)
-    /// Something (`by`) still refers to it. Change that first.
+    /// The entry is still referenced by `by`. Remove that reference first.
     case inUse(field: String, id: String, by: String)
-    /// No admin would have a token that works: issue another first. So for the last admin, and for the last token.
+    /// The change would remove the last admin or the last valid admin token. Issue another admin
+    /// token first.
     case lastAdmin
-    /// A member's program does not know the version. Upgrade it first.
+    /// A member does not support the version. Upgrade that member first.
     case versionUnknown(to: NodeID, known: ClusterVersion)
-    /// The idempotency key was used with other content. Use a new key.
+    /// The idempotency key was already used for a different request. Use a new key.
     case keyReused
-    /// A coordinator of an older epoch. Stop coordinating.
+    /// The sender is a coordinator of an older epoch and must stop coordinating.
     case staleEpoch(current: Epoch)
-    /// The boundary has not come. Plan again when it has.
+    /// The boundary is still in the future. Plan the run again at that time.
     case notDue(boundary: Timestamp)
-    /// Not the night that comes next. Read the record and plan again.
+    /// The number is not that of the next nightly run. Read the record and plan again.
     case wrongNight(expected: UInt64)
-    /// The last night is not finished. Finish it first.
+    /// The previous nightly run is unfinished. Finish it first.
     case nightRunning(number: UInt64)
     /// Not all shards are done. Finish them first.
     case nightIncomplete(shardsMissing: UInt32)
@@ -1307,7 +1321,8 @@ package enum SystemRefusal: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Every setting by name, also those at their default: a later release's other default must not change a running cluster.
+/// All settings by name. Default values are stored too, so that a new default in a later release
+/// cannot change a running cluster.
 package struct SettingValues: Hashable, Sendable, ProtoMessage {
     package var values: [NamedValue]
 

@@ -5,8 +5,7 @@ import ClusterPrimitives
 package enum NightSchedule: Hashable, Sendable, CustomStringConvertible {
     /// Once a day at a local time, in minutes after midnight (0...1439), in the cluster's zone.
     case daily(minute: Int)
-    /// Every so many seconds, counted from 1970 so that all nodes agree: for tests and
-    /// demonstrations.
+    /// At a fixed interval, counted from 1970 so that all nodes agree. Meant for tests and demos.
     case every(seconds: Int64)
 
     /// The longest period of `every`: a week.
@@ -31,7 +30,7 @@ package enum NightSchedule: Hashable, Sendable, CustomStringConvertible {
         self = .every(seconds: span.milliseconds / 1_000)
     }
 
-    /// As `init` reads it.
+    /// The schedule in the format that `init` parses.
     package var description: String {
         switch self {
         case .daily(let minute):
@@ -44,9 +43,9 @@ package enum NightSchedule: Hashable, Sendable, CustomStringConvertible {
     }
 }
 
-/// What the whole cluster agrees on and an admin may change while it runs.
+/// Cluster-wide settings that an admin can change at run time.
 package struct ClusterSettings: Hashable, Sendable {
-    /// How long a resolved case waits for the customer.
+    /// How long the customer can reopen a resolved case before it closes.
     package private(set) var reopenWindow = TimeSpan.days(7)
     /// When nightly runs happen.
     package private(set) var night = NightSchedule.daily(minute: 120)
@@ -54,64 +53,70 @@ package struct ClusterSettings: Hashable, Sendable {
     package private(set) var zone = "Etc/UTC"
     /// How long results are remembered under idempotency keys.
     package private(set) var keyRetention = TimeSpan.days(1)
-    /// How long a shard keeps what consumers of its feed may still ask for.
+    /// How long a shard keeps feed items available to consumers.
     package private(set) var feedRetention = TimeSpan.days(7)
-    /// Where a contact goes that no queue's addresses claim.
+    /// The queue for contacts that match no queue's addresses.
     package private(set) var defaultQueue = QueueID("default")
 
-    /// The country whose national telephone numbers contacts may carry: its calling code, or empty
-    /// for none.
+    /// The calling code assumed for national phone numbers in contacts, or empty if none is set.
     package private(set) var countryCode = ""
 
-    /// Calls a second that one of the staff, or a channel, may make on a node.
+    /// The rate limit for each staff member or channel, in calls per second per node.
     package private(set) var staffRate: Int64 = 2_000
-    /// Calls a second that a requester may make on a node.
+    /// The rate limit for each requester, in calls per second per node.
     package private(set) var requesterRate: Int64 = 50
 
-    /// The mail server that takes mail for everybody, as a URL without a password; empty: no mail is sent.
+    /// The URL of the SMTP relay for all outgoing mail, without a password. If empty, no mail is
+    /// sent.
     package private(set) var mailRelay = ""
-    /// Where customers reach the desk: a URL without a path; empty: mails have no link to it.
+    /// The desk's public URL, without a path. If empty, mails contain no link to the desk.
     package private(set) var deskAddress = ""
-    /// What customers know the centre by.
+    /// The centre's name as shown to customers.
     package private(set) var centreName = ""
-    /// Mails a minute that the cluster gives to the relay; 0 for as many as it takes.
+    /// The maximum number of mails per minute that the cluster sends to the relay, or 0 for no
+    /// limit.
     package private(set) var mailRate: Int64 = 0
-    /// Whether the return address of an answer names it, as `support+ID@example.com`.
+    /// Whether a reply's return address contains a tag that identifies the reply, as in
+    /// `support+ID@example.com`.
     package private(set) var mailReturnTags = true
-    /// Automatic texts that one address gets in an hour, at most.
+    /// The maximum number of automatic mails per address and hour.
     package private(set) var automaticMails: Int64 = 4
-    /// Acknowledgements that the whole centre sends in an hour, at most.
+    /// The maximum number of acknowledgement mails per hour for the whole centre.
     package private(set) var acknowledgements: Int64 = 200
-    /// Names that the centre's mail server gives itself in Authentication-Results, in lower case.
+    /// The names that the centre's mail server uses in Authentication-Results headers, in lower
+    /// case.
     package private(set) var trustedMailServers: [String] = []
-    /// The centre's mail domains, in lower case; empty: those of its queues' addresses.
+    /// The centre's mail domains, in lower case. If empty, the domains of the queues' addresses are
+    /// used.
     package private(set) var mailDomains: [String] = []
-    /// Addresses of forms and groups that send mail for others, in lower case.
+    /// The addresses of web forms and mailing groups that send mail on behalf of customers, in
+    /// lower case.
     package private(set) var mailForms: [String] = []
 
-    /// All at their defaults.
+    /// Creates the default settings.
     package init() {}
 
-    /// One row of the table of settings.
+    /// The documentation of one setting.
     package struct Description: Hashable, Sendable {
-        /// As `set` takes it.
+        /// The name to pass to `set`.
         package var name: String
-        /// In which form, with unit and bounds.
+        /// Describes the accepted values, including their unit and bounds.
         package var form: String
-        /// As `set` takes it.
+        /// The default value, in the format that `set` accepts.
         package var defaultValue: String
-        /// For people.
+        /// Explains the setting to admins.
         package var purpose: String
     }
 
     private struct Row: Sendable {
         let description: Description
         let read: @Sendable (ClusterSettings) -> String
-        /// False when the value is not of the form.
+        /// Parses and stores a value. Returns false if the value is invalid.
         let write: @Sendable (inout ClusterSettings, String) -> Bool
     }
 
-    /// Bytes of a zone's name: the longest in the zone database has 32.
+    /// The maximum length of a time zone name in bytes. The longest name in the zone database has
+    /// 32.
     static let zoneBytesMax = 64
     private static let reopenBounds = TimeSpan.seconds(1)...TimeSpan.days(365)
     private static let keyBounds = TimeSpan.days(1)...TimeSpan.days(90)
@@ -273,12 +278,14 @@ package struct ClusterSettings: Hashable, Sendable {
         ),
     ]
 
-    /// Words in one setting: more than a centre has servers, domains or forms.
+    /// The maximum number of items in a list setting. It is ample for a centre's mail servers,
+    /// domains or forms.
     private static let wordsMax = 32
 
-    /// In lower case, as they are compared; nil unless each fits.
+    /// Splits a list at spaces and lowercases the items for comparison. Returns nil unless all
+    /// items are valid.
     private static func words(_ text: String, _ fits: (String) -> Bool) -> [String]? {
-        // In ASCII alone: nodes may know different versions of Unicode.
+        // Lowercase only ASCII, because nodes may use different Unicode versions.
         let small = text.utf8.map { (0x41...0x5A).contains($0) ? $0 | 0x20 : $0 }
         let words = String(decoding: small, as: UTF8.self).split(separator: " ").map(String.init)
         let isShort = words.allSatisfy { $0.utf8.count <= SystemLimits.addressBytesMax }
@@ -324,7 +331,8 @@ package struct ClusterSettings: Hashable, Sendable {
         TimeSpan(text).flatMap { bounds.contains($0) ? $0 : nil }
     }
 
-    /// A relative path without dots: it becomes a file's name.
+    /// Validates a time zone name. It is used as a file path, so it must be relative and contain no
+    /// dots.
     private static func zoneName(_ text: String) -> String? {
         let signs = Array("/_+-".utf8)
         let fits = text.utf8.allSatisfy { byte in
@@ -337,7 +345,7 @@ package struct ClusterSettings: Hashable, Sendable {
         return text
     }
 
-    /// Without a path: a slash at the end is taken off.
+    /// Validates an HTTP(S) URL without a path, and removes a trailing slash.
     private static func site(_ text: String) -> String? {
         guard !text.isEmpty else { return text }
         let site = text.hasSuffix("/") ? String(text.dropLast()) : text
@@ -350,7 +358,8 @@ package struct ClusterSettings: Hashable, Sendable {
         return site
     }
 
-    /// Settings are no place for a password: everybody on the staff reads them.
+    /// Validates a relay URL. It must not contain a password, because all staff can read the
+    /// settings.
     private static func relay(_ text: String) -> String? {
         guard !text.isEmpty else { return text }
         let isURL = text.hasPrefix("smtp://") || text.hasPrefix("smtps://")
@@ -378,13 +387,13 @@ package struct ClusterSettings: Hashable, Sendable {
         return QueueID(text)
     }
 
-    /// All settings that there are, in the order of this table.
+    /// The descriptions of all settings, in the order of `rows`.
     package static var descriptions: [Description] { rows.map(\.description) }
 
-    /// Changes one setting; an empty value brings back the default.
-    /// - Throws: `.notFound` for an unknown name, `.invalid` naming the setting and the form it
-    ///   takes. Whether a queue or a zone exists is not known here: the state and the node check
-    ///   that.
+    /// Changes one setting. An empty value restores the default.
+    /// - Throws: `.notFound` for an unknown name, or `.invalid` with the setting's name and
+    ///   expected format. `SystemState` and the node check separately whether a queue or time zone
+    ///   exists.
     package mutating func set(_ name: String, to value: String) throws(SystemRefusal) {
         guard let row = Self.rows.first(where: { TextKey($0.description.name) == TextKey(name) })
         else {
@@ -396,12 +405,12 @@ package struct ClusterSettings: Hashable, Sendable {
         }
     }
 
-    /// One setting as `set` takes it; nil for an unknown name.
+    /// Returns a setting's value in the format that `set` accepts, or nil for an unknown name.
     package func value(of name: String) -> String? {
         Self.rows.first { TextKey($0.description.name) == TextKey(name) }?.read(self)
     }
 
-    /// All settings as `set` takes them, in the table's order.
+    /// All settings in the format that `set` accepts, in the order of `rows`.
     package var rendered: [NamedValue] {
         Self.rows.map { NamedValue($0.description.name, $0.read(self)) }
     }
@@ -410,7 +419,7 @@ package struct ClusterSettings: Hashable, Sendable {
 extension ClusterSettings: ProtoWrapper {
     package var rawValue: SettingValues { SettingValues(values: rendered) }
 
-    /// Nil if this program does not know a setting, or does not take its value.
+    /// Returns nil if a setting is unknown to this program or has an invalid value.
     package init?(rawValue: SettingValues) {
         self.init()
         for pair in rawValue.values {

@@ -2,24 +2,24 @@ import CaseModel
 import ClusterPrimitives
 
 extension DirectoryEntry {
-    /// The same, with what holds where nobody said.
+    /// The effective case limit: `caseMaximum`, or the default if that is not set.
     package var maximum: UInt32 { caseMaximum == 0 ? SystemLimits.caseMaximumDefault : caseMaximum }
 }
 
 extension Role {
-    /// May own cases.
+    /// True if a principal with this role may own cases.
     var mayOwn: Bool { self == .agent || self == .supervisor || self == .aiAgent }
-    /// Belongs to teams by name.
+    /// True if a principal with this role is explicitly assigned to teams.
     var hasTeams: Bool { self == .agent || self == .supervisor || self == .reviewer }
 }
 
 extension TokenKind {
-    /// Can be used again and again, so that its bearer is never locked out.
+    /// True for long-lived, reusable tokens, which keep their holder from being locked out.
     var isLasting: Bool { self == .access || self == .node }
 }
 
 extension AccessToken {
-    /// Whether it counts at an instant.
+    /// Returns true if the token is neither revoked nor expired at `now`.
     package func isLive(at now: Timestamp) -> Bool {
         revokedAt == nil && (expiresAt.map { $0 > now } ?? true)
     }

@@ -2,13 +2,15 @@ import CaseModel
 import ClusterPrimitives
 
 extension DirectoryChange {
-    /// The next change's `previous`. These are the stored bytes: decoding takes no others for this value.
+    /// The hash that the next change stores as `previous`. The encoding is canonical, so
+    /// `encodedBytes` equals the stored bytes.
     package var hash: SHA256Digest { SHA256Digest(hashing: encodedBytes) }
 
-    /// The hash that the first change follows.
+    /// The `previous` hash of the first change.
     static let root = SHA256Digest(hashing: [])
 
-    /// Checks changes that follow each other, and names the first that doesn't hold. `count` and `head` are the state's.
+    /// Verifies the hash chain of consecutive changes and returns the number of the first invalid
+    /// one. `count` and `head` come from `SystemState.lastChange`.
     package static func firstFault(
         in changes: [DirectoryChange],
         count: UInt64,
@@ -27,13 +29,13 @@ extension DirectoryChange {
 }
 
 extension DirectoryChange {
-    /// Where the store has it.
+    /// The record kind under which the store keeps changes.
     package static let recordKind = RecordKind.change.rawValue
     package static func recordKey(_ number: UInt64) -> String {
         SystemRecord.changeKey(number).key
     }
 
-    /// Reads a row's value.
+    /// Decodes a change from a stored row's value.
     package init(record value: [UInt8]) throws(DecodingFault) {
         guard case .change(let change) = try SystemRecord(decoding: value) else {
             throw DecodingFault(offset: 0, reason: "the row is no change of the directory")
@@ -41,7 +43,7 @@ extension DirectoryChange {
         self = change
     }
 
-    /// The rows before and after, read.
+    /// The decoded entry before and after the change.
     package var content: (before: DirectoryContent?, after: DirectoryContent?) {
         get throws(DecodingFault) {
             let key = SystemRecordKey(kind: subject.rawValue, key: name)
@@ -54,7 +56,7 @@ extension DirectoryChange {
     }
 }
 
-/// The changed entry, as it stood.
+/// A directory entry's content before or after a change.
 package enum DirectoryContent: Sendable {
     case member(Member)
     case settings(ClusterSettings)
@@ -78,7 +80,7 @@ package enum DirectoryContent: Sendable {
     }
 }
 
-/// The entry that a command changes, as it was before.
+/// The entry that a command changes, with its previous content.
 struct ChangedRow {
     let subject: DirectoryChange.Subject
     let name: String
@@ -86,7 +88,8 @@ struct ChangedRow {
 }
 
 extension SystemState {
-    /// The row that a command of a person is about; nil for what leaves no entry: presence, which changes all day.
+    /// Returns the row that a user's command changes. Nil for commands that are not audited, such
+    /// as the frequent presence updates.
     func changedRow(by command: SystemCommand) -> ChangedRow? {
         func row(_ subject: DirectoryChange.Subject, _ name: String) -> ChangedRow {
             ChangedRow(subject: subject, name: name, before: record(of: subject, name))
@@ -121,12 +124,13 @@ extension SystemState {
         }
     }
 
-    /// Adds a link to the chain where the row is another one now.
+    /// Appends a change to the audit chain if the command modified the row.
     mutating func recordChange(of row: ChangedRow, _ stamped: StampedSystemCommand, role: Role) {
         guard let by = stamped.by else { return }
         let after = record(of: row.subject, row.name)
         guard row.before?.encodedBytes != after?.encodedBytes else { return }
-        // Each side by itself: somebody may have become a customer, or of staff.
+        // Omit customer data. Check both versions separately, because the role may have changed
+        // between customer and staff.
         let sides = [row.before, after].map { side in side.flatMap { isOfCustomer($0) ? nil : $0 } }
         let isStaffs = sides.contains { $0 != nil }
         let change = DirectoryChange(

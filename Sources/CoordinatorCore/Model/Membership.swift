@@ -1,18 +1,18 @@
 import ClusterPrimitives
 
 extension MemberRecord {
-    /// Not removed.
+    /// True unless the member was removed.
     package var isActive: Bool { removedAt == nil }
 
-    /// Takes replicas, now and later.
+    /// True if the member is active and is not being replaced.
     package var mayHoldReplicas: Bool { isActive && successor == nil }
 }
 
 extension ShardPlacement {
-    /// The voters are where they should be, and nobody else follows.
+    /// True if the voters match the target and there are no learners.
     package var isSettled: Bool { hasArrived && learners.isEmpty }
 
-    /// The voters are where they should be.
+    /// True if the voters match the target.
     package var hasArrived: Bool { voters.sorted() == target.sorted() }
 }
 

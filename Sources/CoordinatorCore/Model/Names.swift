@@ -1,12 +1,13 @@
 import CaseModel
 
-/// What an id of the directory may look like.
+/// Validates the ids of directory entries.
 ///
-/// Allowed are printable ASCII without space and the letters of some scripts, all without combining
-/// marks: two different ids are then never canonically equivalent, so that `==` on strings, which
-/// the shards use to compare owners, can't take one for the other. People's names go into titles.
+/// An id may contain printable ASCII except space, and letters of some scripts, but no combining
+/// marks. Different ids are therefore never canonically equivalent in Unicode, so shards can safely
+/// compare owners with `String`'s `==`. Display names belong in titles.
 enum IDText {
-    /// Scalars, first and last; each range holds only what normalisation leaves alone or composes.
+    /// The allowed Unicode scalars. They are all unaffected by normalisation or already in composed
+    /// form.
     static let ranges: [ClosedRange<UInt32>] = [
         0x21...0x7E,
         0xC0...0x17F,  // Latin-1 letters, Latin Extended-A
@@ -15,7 +16,7 @@ enum IDText {
         0x4E00...0x9FFF,  // Unified ideographs
     ]
 
-    /// Beginnings that name somebody whom the directory does not list.
+    /// Id prefixes reserved for requesters who are not in the directory.
     static let reservedPrefixes = ["mailto:", "tel:", "visitor:"]
 
     static func check(_ text: String, field: String) throws(SystemRefusal) {

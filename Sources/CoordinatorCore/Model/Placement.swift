@@ -2,8 +2,8 @@ import ClusterPrimitives
 
 /// Spreads replicas over nodes.
 package enum Placement {
-    /// Every shard on up to `SystemLimits.replicasTarget` nodes: shard `s` begins at node `s`
-    /// modulo their number, so that replicas and preferred leaders are spread evenly.
+    /// Places each shard on up to `SystemLimits.replicasTarget` nodes. Shard `s` starts at node `s`
+    /// modulo the node count, which spreads replicas and preferred leaders evenly.
     package static func spread(shardCount: Int, over nodes: [NodeID]) -> [ShardTarget] {
         let sorted = nodes.sorted()
         guard !sorted.isEmpty else { return [] }
@@ -15,10 +15,10 @@ package enum Placement {
         }
     }
 
-    /// Who should vote in the system group: an odd number of nodes, up to
-    /// `SystemLimits.systemVotersMax`, those that vote now first. Everybody else learns.
+    /// Chooses the system group's voters: an odd number of nodes up to
+    /// `SystemLimits.systemVotersMax`, preferring current voters. All other nodes are learners.
     ///
-    /// Why odd: a second voter would only add a node whose loss stops both.
+    /// An even number adds no fault tolerance. With two voters, losing either one stops the group.
     package static func systemVoters(_ state: SystemState, voting: [NodeID]) -> [NodeID] {
         let eligible = state.nodesForReplicas
         guard !eligible.isEmpty else { return voting }
@@ -29,11 +29,11 @@ package enum Placement {
         return (stay + others).prefix(count).sorted()
     }
 
-    /// The shards whose voters should be elsewhere than their targets say; empty when all is well.
+    /// Returns new targets for the shards that should move. Empty if no move is needed.
     ///
-    /// A node that leaves is replaced by its successor at once. Anything else is moved only while
-    /// the shard's voters are where they were to be: a node that is not in a target, and not in what its shard's
-    /// leader has reported last, then surely belongs to the shard no more.
+    /// A leaving node is replaced by its successor immediately. Other moves wait until the shard's
+    /// voters have reached their current target. This guarantees that a node has left a shard if it
+    /// is in neither the target nor the leader's last report.
     package static func changes(_ state: SystemState) -> [ShardTarget] {
         let eligible = state.nodesForReplicas
         guard !eligible.isEmpty else { return [] }
@@ -47,7 +47,8 @@ package enum Placement {
             targets[position] = loads.fill(targets[position], from: position)
         }
         for (position, placement) in state.shardMap.enumerated() where eligible.count == 2 {
-            // A join was taken back before its shards had moved. The loss of either of two voters would stop both.
+            // A third node was removed again before the shards moved. Use one voter, because with
+            // two, losing either stops the shard.
             guard targets[position].count == 2, placement.target.count > 2 else { continue }
             let stays = placement.voters.first { targets[position].contains($0) }
             targets[position] = [stays ?? targets[position][0]]
@@ -59,7 +60,7 @@ package enum Placement {
         }
     }
 
-    /// A target with successors in the places of those who leave; who has none is left out.
+    /// Replaces each leaving node in a target with its successor, or drops the node if it has none.
     private static func succeeded(_ target: [NodeID], _ state: SystemState) -> [NodeID] {
         var nodes: [NodeID] = []
         for node in target {
@@ -70,7 +71,7 @@ package enum Placement {
     }
 }
 
-/// How many replicas each node is to hold.
+/// The planned number of replicas per node.
 private struct Loads {
     private let nodes: [NodeID]
     private var counts: [Int]
@@ -80,8 +81,9 @@ private struct Loads {
         counts = nodes.map { node in targets.count { $0.contains(node) } }
     }
 
-    /// Adds the least loaded nodes; of equals those that follow `start`, so that shards begin at
-    /// different ones. The result is in that order: who comes first should lead.
+    /// Fills a target with the least loaded nodes. Ties and the result's order follow the node list
+    /// rotated by `start`, so that shards get different first nodes. The first node is the
+    /// preferred leader.
     mutating func fill(_ target: [NodeID], from start: Int) -> [NodeID] {
         let turned = nodes.indices.map { ($0 + start) % nodes.count }
         var chosen = Set(target)
@@ -94,8 +96,8 @@ private struct Loads {
         return turned.map { nodes[$0] }.filter { chosen.contains($0) }
     }
 
-    /// Moves replicas from the most loaded node to the least loaded until they differ by one at
-    /// most, or nothing that may move would help.
+    /// Moves replicas from the most loaded node to the least loaded, until their loads differ by at
+    /// most one or no permitted move helps.
     mutating func level(_ targets: inout [[NodeID]], mayMove: (Int) -> Bool) {
         var moved = Set<Int>()
         while let most = counts.indices.max(by: { counts[$0] < counts[$1] }),
@@ -117,46 +119,49 @@ private struct Loads {
 }
 
 extension SystemState {
-    /// Members that take replicas, by id.
+    /// The members that may hold replicas, sorted by id.
     package var nodesForReplicas: [NodeID] {
         members.filter(\.mayHoldReplicas).map(\.member.id)
     }
 
-    /// The members that founded the cluster, by id: those of its first instant.
+    /// The members that bootstrapped the cluster, sorted by id. Their join time equals the
+    /// cluster's creation time.
     package var founders: [NodeID] {
         members.filter { $0.joinedAt == cluster?.createdAt }.map(\.member.id)
     }
 
-    /// Who voted in a shard when it began: what a founder starts its replica with.
+    /// Returns a shard's initial voters, with which the initial members bootstrap their replicas.
     package func firstVoters(of shard: ShardID) -> [NodeID] {
         let first = Placement.spread(shardCount: shardCount, over: founders)
         return Int(shard.rawValue) < first.count ? first[Int(shard.rawValue)].nodes : []
     }
 
-    /// The node itself, or whoever came in its place and stays; nil if nobody did.
+    /// Follows the chain of replacements from `node` and returns the last node. Nil if that node
+    /// may not hold replicas.
     func heir(of node: NodeID) -> NodeID? {
         var next = node
-        // Each successor is a newer member than whom it follows: this ends.
+        // The loop ends because a successor always has a higher id than its predecessor.
         while let record = member(next), let successor = record.successor { next = successor }
         return member(next)?.mayHoldReplicas == true ? next : nil
     }
 
-    /// Who should receive a shard's log without a vote: every other node while there are too few
-    /// of them for `SystemLimits.replicasTarget` replicas, so that the missing one needs nothing
-    /// but its own copy.
+    /// Returns the nodes that should be learners of a shard. In a cluster of fewer than
+    /// `SystemLimits.replicasTarget` nodes, all non-voters are learners, so that only the new node
+    /// needs a copy when the cluster grows.
     package func learnersWanted(of placement: ShardPlacement) -> [NodeID] {
         let eligible = nodesForReplicas
         guard eligible.count < SystemLimits.replicasTarget else { return [] }
         return eligible.filter { !placement.target.contains($0) }
     }
 
-    /// Whether a shard's leader has last reported just the members that the shard is to have.
+    /// Returns true if the voters and learners last reported by the shard's leader match the
+    /// desired membership.
     package func isInPlace(_ placement: ShardPlacement) -> Bool {
         Set(placement.voters) == Set(placement.target)
             && Set(placement.learners) == Set(learnersWanted(of: placement))
     }
 
-    /// Members that are being replaced and still have, or lead, some shard.
+    /// The members that are being replaced but still belong to a shard.
     package var nodesLeaving: [NodeID] {
         members.filter { record in
             record.isActive && record.successor != nil

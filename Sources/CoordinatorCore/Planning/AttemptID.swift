@@ -1,8 +1,8 @@
 import CaseModel
 import ClusterPrimitives
 
-/// The name of one try: an answer carries it back, so that late answers to earlier tries are passed
-/// over, those to an earlier coordinator of the same node among them.
+/// Identifies one attempt. Responses carry the id, so that late responses to earlier attempts, or
+/// to an earlier coordinator on this node, can be ignored.
 package struct AttemptID: Hashable, Sendable {
     enum Planner: UInt8, Sendable {
         case sweep
@@ -17,25 +17,26 @@ package struct AttemptID: Hashable, Sendable {
         case presence
     }
 
-    /// Of the coordinator that wants it: tries are numbered anew in each.
+    /// The coordinator's epoch. Attempt numbers restart in each epoch.
     let epoch: Epoch
     let planner: Planner
     let attempt: UInt64
 }
 
-/// What became of a command that a shard was told.
+/// The outcome of a command that the coordinator sent to a shard.
 package enum ShardAnswer: Hashable, Sendable {
-    /// Applied: how many cases, whether more are left of the same, and when the shard is due next.
+    /// The command was applied. Reports the number of cases processed, whether more remain, and the
+    /// shard's next due time.
     case page(count: UInt32, more: Bool, nextDueAt: Timestamp?)
-    /// Not applied, or nobody knows: no leader, overloaded, refused for now, or proposed and lost
-    /// sight of. Nobody will propose it any more.
+    /// The command failed (no leader, overload, temporary refusal) or its outcome is unknown. This
+    /// attempt will not be proposed later.
     case failed
-    /// Applied, and refused: the time that it was told lies ahead of the shard's own.
+    /// The shard refused the command because its time is ahead of the shard's time.
     case ahead
-    /// A later coordinator was here: stop.
+    /// The shard has seen a newer epoch, so this coordinator must stop.
     case staleEpoch
 
-    /// What a shard's result says to a planner.
+    /// Converts a shard's result.
     package init(_ result: ShardResult) {
         switch result {
         case .swept(let count, let more, let nextDueAt):
@@ -47,16 +48,16 @@ package enum ShardAnswer: Hashable, Sendable {
     }
 }
 
-/// What became of a proposal to the system group.
+/// The outcome of a proposal to the system group.
 package enum ProposalAnswer: Hashable, Sendable {
-    /// Committed and applied here: the state says what came of it.
+    /// The proposal was committed and applied on this node. The system state shows its effect.
     case applied
-    /// Not committed, refused, or nobody knows.
+    /// The proposal was not committed or was refused, or its outcome is unknown.
     case failed
-    /// A later coordinator was here: stop.
+    /// The system group has seen a newer epoch, so this coordinator must stop.
     case staleEpoch
 
-    /// What a system command's result says to a planner.
+    /// Converts a system command's result.
     package init(_ result: SystemResult) {
         switch result {
         case .accepted: self = .applied
@@ -66,15 +67,15 @@ package enum ProposalAnswer: Hashable, Sendable {
     }
 }
 
-/// What the shell performs for the coordinator.
+/// An action that the host performs on behalf of the coordinator, which does no I/O itself.
 package enum CoordinatorEffect: Hashable, Sendable {
-    /// Propose to the shard, wherever its leader is, within `PlannerLimits.tellMillisecondsMax` or
-    /// not at all; answer with `.shardAnswered`.
+    /// Propose a command at the shard's leader, and give up after
+    /// `PlannerLimits.tellMillisecondsMax`. Respond with `.shardAnswered`.
     case tell(ShardID, ShardCommand, AttemptID)
-    /// Read a shard on from a place, linearizably; answer with `.shardRead`.
+    /// Read the shard's next page after the cursor, linearizably. Respond with `.shardRead`.
     case read(ShardID, DispatchPlace, AttemptID)
-    /// Propose to the system group, as the cluster itself; answer with `.proposalAnswered`.
+    /// Propose a command to the system group without a principal. Respond with `.proposalAnswered`.
     case propose(SystemCommand, AttemptID)
-    /// A later coordinator was here: drop this one.
+    /// Discard this coordinator, because a newer one exists.
     case stop
 }

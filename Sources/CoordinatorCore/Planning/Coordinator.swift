@@ -1,37 +1,37 @@
 import CaseModel
 import ClusterPrimitives
 
-/// What happened that the coordinator has to know.
+/// An input to the coordinator.
 package enum CoordinatorEvent: Sendable {
-    /// A timer of at most `PlannerLimits.tickMillisecondsMax` went off. `now` is the time that
-    /// would be stamped on what is proposed now; `state` is the system group's, as applied here;
-    /// `zone` is its zone's rules.
+    /// The periodic timer fired; its interval is at most `PlannerLimits.tickMillisecondsMax`. `now`
+    /// is the timestamp that a proposal would get, `state` is the locally applied system state, and
+    /// `zone` is the cluster's time zone.
     case tick(now: Timestamp, state: SystemState, zone: ZoneRules)
-    /// A shard answered, or could not be reached.
+    /// A shard responded or could not be reached.
     case shardAnswered(AttemptID, ShardAnswer)
-    /// The system group answered, or the proposal was lost.
+    /// The system group responded, or the proposal was lost.
     case proposalAnswered(AttemptID, ProposalAnswer)
-    /// A shard's first due time moved earlier, or the shard has a new leader, which announces its
-    /// first due time.
+    /// A shard announced its next due time, because that time moved earlier or the shard has a new
+    /// leader.
     case dueAt(ShardID, Timestamp)
-    /// Cases of a shard began to wait, changed hands or left them.
+    /// Cases in a shard started waiting, changed owner or stopped being worked on.
     case shardChanged(ShardID)
-    /// What a shard's cases are; nil where nobody could read them.
+    /// A read of a shard's cases finished. The page is nil if the read failed.
     case shardRead(AttemptID, DispatchPage?)
-    /// A node says who works there.
+    /// A node reported the activity of its users.
     case presence(PresenceReport)
-    /// A command that had a place with somebody was carried out, or refused.
+    /// A command that held a reservation was accepted or refused.
     case reservationUsed(Reservation, wasAccepted: Bool)
 }
 
-/// The coordinator's duties under one epoch: sweeps, nights, notices of owners who left, where
-/// replicas belong, and who gets which case.
+/// The coordinator's state machine for one epoch. It drives sweeps, nightly runs, notices about
+/// removed owners, replica placement and case dispatch.
 ///
-/// A value: the leader of the system group makes one when its `beginEpoch` was applied, and drops
-/// it when it leads no more or `.stop` comes out. Every effect is answered once, or never (then it
-/// is tried again).
+/// The system group's leader creates one after its `beginEpoch` is applied, and discards it on
+/// losing leadership or on `.stop`. Each effect gets at most one response; effects without a
+/// response are retried.
 package struct Coordinator: Sendable {
-    /// Under which it commands.
+    /// The epoch that fences this coordinator's commands.
     package let epoch: Epoch
     private var sweeps: SweepPlanner
     private var nights: NightPlanner
@@ -41,7 +41,7 @@ package struct Coordinator: Sendable {
     private var attempts: UInt64 = 0
     private var isStopped = false
 
-    /// A coordinator that knows nothing yet and asks every shard.
+    /// Creates a coordinator with no knowledge of the shards. It starts by querying all of them.
     package init(
         epoch: Epoch,
         shardCount: Int,
@@ -55,7 +55,8 @@ package struct Coordinator: Sendable {
         dispatcher = Dispatcher(epoch: epoch, shardCount: shardCount, presence: times)
     }
 
-    /// Advances by one event. Total; says nothing any more after `.stop`.
+    /// Handles one event and returns the effects to perform. Never fails. Returns no more effects
+    /// after `.stop`.
     package mutating func step(_ event: CoordinatorEvent) -> [CoordinatorEffect] {
         guard !isStopped else { return [] }
         switch event {
@@ -64,7 +65,7 @@ package struct Coordinator: Sendable {
             return tick(now: now, state, zone)
         case .shardAnswered(let attemptID, _) where attemptID.epoch != epoch,
             .proposalAnswered(let attemptID, _) where attemptID.epoch != epoch:
-            // To a predecessor on this node. That one was fenced off, or not; this one is not meant.
+            // Ignore responses meant for an earlier coordinator on this node, even `.staleEpoch`.
             return []
         case .shardAnswered(_, .staleEpoch), .proposalAnswered(_, .staleEpoch):
             return stop()
@@ -98,15 +99,16 @@ package struct Coordinator: Sendable {
         }
     }
 
-    /// Asks for a place with somebody for one more case; nil while that can't be said. `.reservationUsed` gives it back.
+    /// Reserves an agent's capacity for one more case. Returns nil if the agent's load is not
+    /// certain yet. The `.reservationUsed` event releases the reservation.
     package mutating func reserve(for agent: PrincipalID, _ caseID: CaseID) -> Room? {
         isStopped ? nil : dispatcher.reserve(for: agent, caseID)
     }
 
-    /// The people who are there.
+    /// The current presence of staff.
     package var presence: PresenceBook { dispatcher.presence }
 
-    /// Who has how many cases, and what waits; nil while not all shards were read.
+    /// Returns the agents' loads and the waiting cases, or nil until all shards have been read.
     package mutating func board(_ state: SystemState) -> DispatchBoard? { dispatcher.board(state) }
 
     private mutating func tick(

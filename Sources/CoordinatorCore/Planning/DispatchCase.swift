@@ -2,9 +2,9 @@ import CaseModel
 import ClusterPrimitives
 
 extension DispatchCase {
-    /// Counts towards its owner's maximum.
+    /// True if the case counts toward its owner's case limit.
     var isInHand: Bool { status == .assigned || status == .open }
 
-    /// Is offered to somebody when its turn comes.
+    /// True if the case is waiting to be offered to an agent.
     var waits: Bool { status == .new || status == .escalated }
 }

@@ -1,7 +1,7 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Somebody who takes cases now.
+/// An agent who currently accepts cases.
 struct DispatchAgent: Sendable {
     let id: PrincipalID
     let facts: AgentFacts
@@ -16,7 +16,7 @@ struct DispatchAgent: Sendable {
         maximum = Int(entry.maximum)
     }
 
-    /// All whose switch is on.
+    /// Returns all agents who have set their presence to available.
     static func willing(_ state: SystemState) -> [DispatchAgent] {
         state.presences.filter { $0.presence == .available }
             .compactMap { state.principal($0.principal) }
@@ -24,7 +24,8 @@ struct DispatchAgent: Sendable {
     }
 }
 
-/// A case's place in its lane: by priority, then by `CaseRecord.turn`, then by how long it waits.
+/// The sort key of a waiting case. Cases are ordered by priority, then by `CaseRecord.turn`, then
+/// by waiting time.
 struct WaitingCase: Hashable, Comparable, Sendable {
     let id: CaseID
     let queuedAt: Timestamp
@@ -47,7 +48,7 @@ struct WaitingCase: Hashable, Comparable, Sendable {
     }
 }
 
-/// Waiting cases of one queue that the same agents can have.
+/// Groups the waiting cases of one queue for which the same agents are eligible.
 struct DispatchLane: Hashable, Comparable, Sendable {
     private enum Need: UInt8 {
         case anybody = 1
@@ -56,13 +57,13 @@ struct DispatchLane: Hashable, Comparable, Sendable {
     }
 
     let queue: TextKey
-    /// Whose agents; empty where it is for supervisors.
+    /// The team whose agents are eligible. Empty if the cases are for supervisors.
     let team: TextKey
     private let need: Need
 
     init(_ item: DispatchCase) {
         queue = TextKey(item.queue.rawValue)
-        // An AI agent had it, and fell silent.
+        // A case that was returned because its AI agent stopped responding must go to a human.
         let isForPeople = item.returnedFrom == .aiAgent
         switch item.escalationTarget {
         case _ where item.status == .new:
@@ -77,7 +78,8 @@ struct DispatchLane: Hashable, Comparable, Sendable {
         (left.queue, left.team, left.need.rawValue) < (right.queue, right.team, right.need.rawValue)
     }
 
-    /// Whether an agent is one of those who can have its cases. A supervisor gets only what was handed up to one.
+    /// Returns whether the agent is eligible for this lane's cases. Supervisors get only cases
+    /// escalated to a supervisor.
     func fits(_ agent: DispatchAgent, _ state: SystemState) -> Bool {
         isFor(agent.facts) && hasSkills(agent.skills, state)
     }
@@ -93,7 +95,8 @@ struct DispatchLane: Hashable, Comparable, Sendable {
         return required.allSatisfy { skill in skills.contains { $0.hasSameBytes(as: skill) } }
     }
 
-    /// Cases that came later are left to the queue's AI agents for now.
+    /// Returns the cutoff time for offering cases to humans. Cases queued after it are still
+    /// reserved for the queue's AI agents.
     func ripeBefore(_ now: Timestamp, _ state: SystemState) -> Timestamp {
         guard need == .anybody, let queue = state.queue(QueueID(queue.text)), queue.isAIFirst,
             queue.aiSendsUnseen,
@@ -106,7 +109,7 @@ struct DispatchLane: Hashable, Comparable, Sendable {
         return now + TimeSpan(milliseconds: -queue.offerTime.milliseconds)
     }
 
-    /// Why nobody can have its cases just now; nil where somebody can.
+    /// Returns the reason why no agent can take this lane's cases now, or nil if one can.
     func obstacle(
         _ owners: [DirectoryEntry],
         _ state: SystemState,

@@ -1,42 +1,48 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Gives waiting cases to agents, and keeps the book of who has how many.
+/// Assigns waiting cases to agents and tracks each agent's load.
 ///
-/// Promises, while it runs: nobody gets a case by an offer, by taking one or by a transfer who has the maximum already;
-/// cases are offered by priority, then escalated before new, then by how long they wait.
+/// While the dispatcher runs, an agent at the case limit gets no further case by offer,
+/// self-assignment or transfer. Cases are offered by priority, then escalated before new, then by
+/// waiting time.
 ///
-/// How: the book is made of what the shards say, and is in memory alone. Every way to an owner below the maximum first
-/// takes a place here, and the shard carries nothing out on a place that is not kept any more. A new coordinator first
-/// has every shard end its predecessor's places, then reads all cases that wait or are in hand, then follows the feeds. So
-/// it knows of everything that could still come, without a replicated record of each place.
+/// Loads are derived from the shards and kept only in memory. Every assignment that is subject to
+/// the limit first needs a reservation from the dispatcher, and shards refuse commands whose
+/// reservation is void. A new coordinator has every shard void its predecessor's reservations,
+/// reads all waiting, assigned and open cases, and then follows the feeds. It therefore knows of
+/// every assignment that can still happen, without replicating reservations.
 ///
-/// Rejected: places in the system group's log (two more commits for each assignment, and cursors that must fit them);
-/// places that expire by time (an assignment that was late would be one too many).
+/// Two alternatives were rejected. Storing reservations in the system group's log needs two more
+/// commits per assignment, and matching feed cursors. Expiring reservations by time alone would let
+/// a late assignment exceed the limit.
 struct Dispatcher: Sendable {
-    /// What is known of one shard.
+    /// The dispatcher's state for one shard.
     private struct Shard: Sendable {
-        /// Places up to this number are to be ended there; nil where none is. First of all the predecessor's.
+        /// The shard must void all reservations up to this number; nil if there are none to void.
+        /// The initial 0 voids the previous coordinator's reservations.
         var ending: UInt64? = 0
-        /// Up to where it was told to.
+        /// The value of `ending` that was last sent to the shard.
         var endingTold: UInt64 = 0
         var place: DispatchPlace?
-        /// There may be more behind `place`.
+        /// True if there may be unread data after the cursor `place`.
         var hasNews = true
-        /// It was read to its end once.
+        /// True once the shard has been read completely.
         var isKnown = false
-        /// Reads begun, and the last of them that came to its end.
+        /// `reads` counts the reads started. `readThrough` is the number of the last read that
+        /// reached the end of the feed.
         var reads: UInt64 = 0
         var readThrough: UInt64 = 0
         var readAtTick: UInt64 = 0
     }
 
-    /// A place that was given out.
+    /// An outstanding reservation.
     private struct Place: Sendable {
         var agent: PrincipalID
         var caseID: CaseID
         var sinceTick: UInt64
-        /// The command is through: the read with this number shows what came of it.
+        /// The number of the first shard read that will show the command's outcome. Nil until the
+        /// command has finished.
         var shownBy: UInt64?
     }
 
@@ -50,25 +56,29 @@ struct Dispatcher: Sendable {
     private var state = SystemState()
     private var agents: [DispatchAgent] = []
     private var directoryVersion: UInt64?
-    /// The people who are there.
+    /// The current presence of staff.
     private(set) var presence: PresenceBook
-    /// Agents who let a call or chat ring. They get nothing until this tick, or until the directory says that their switch is off.
+    /// Agents who missed a ringing call or chat. They get no offers until the given tick, or until
+    /// the directory shows them as unavailable.
     private var missed: [PrincipalID: UInt64] = [:]
-    /// Who may own cases, as of a version of the directory: for the board alone.
+    /// A cache of the principals who may own cases, with its directory version. Only `board` uses
+    /// it.
     private var owners: (version: UInt64, entries: [DirectoryEntry]) = (0, [])
     private var shards: [Shard]
     private var unknownShards: Int
     private var cases = Table<CaseID, DispatchCase>()
-    /// Cases in assigned and open, by owner.
+    /// The cases with status `assigned` or `open`, by owner.
     private var inHand = Table<TextKey, Set<CaseID>>()
-    /// Who asked for one too many, until it is sure that they still have the others: the reads that will say so.
+    /// Agents who appear to be at their case limit, with the shard reads that must confirm this
+    /// before a reservation is refused.
     private var doubts = Table<TextKey, Doubt>()
-    /// Who declined a case, and when, while it waits or is in hand.
+    /// For each tracked case, the agents who declined it and the tick at which they did.
     private var declines = Table<CaseID, [TextKey: UInt64]>()
     private var waiting = Table<DispatchLane, [WaitingCase]>()
     private var places = Table<UInt64, Place>()
     private var lastPlace: UInt64 = 0
-    /// When each agent last got a place, by its number: who waits longest for a case gets the next.
+    /// The number of each agent's latest reservation. Among equally loaded agents, the one who has
+    /// waited longest gets the next case.
     private var lastPlaceOf = Table<TextKey, UInt64>()
     private var endings = RetryQueue<ShardID>(limit: PlannerLimits.sweepsInFlightMax)
     private var reads = RetryQueue<ShardID>(limit: PlannerLimits.sweepsInFlightMax)
@@ -128,7 +138,7 @@ struct Dispatcher: Sendable {
         return work(&attempts)
     }
 
-    /// Does what there is to do: ends places, reads on, gives cases out.
+    /// Starts all pending work: voids reservations, reads from shards and offers cases.
     private mutating func work(_ attempts: inout UInt64) -> [CoordinatorEffect] {
         for position in shards.indices where shards[position].hasNews {
             if shards[position].place != nil { reads.want(ShardID(UInt16(position))) }
@@ -157,7 +167,7 @@ struct Dispatcher: Sendable {
 
     // MARK: What shards say
 
-    /// Cases there began to wait, or changed hands.
+    /// Schedules a read of a shard whose cases started waiting or changed owner.
     mutating func changed(_ shard: ShardID, _ attempts: inout UInt64) -> [CoordinatorEffect] {
         let position = Int(shard.rawValue)
         guard position < shards.count else { return [] }
@@ -165,7 +175,7 @@ struct Dispatcher: Sendable {
         return work(&attempts)
     }
 
-    /// A shard ended places, or could not be asked.
+    /// Handles the outcome of an `endReservations` command.
     mutating func ended(
         _ attempt: UInt64,
         _ answer: ShardAnswer,
@@ -186,7 +196,7 @@ struct Dispatcher: Sendable {
         return work(&attempts)
     }
 
-    /// A page of a shard; nil where nobody could answer.
+    /// Handles a page read from a shard. `page` is nil if the read failed.
     mutating func read(
         _ attempt: UInt64,
         _ page: DispatchPage?,
@@ -204,7 +214,8 @@ struct Dispatcher: Sendable {
         for item in page.cases {
             note(item)
             if let agent = item.missedBy, state.presence(of: agent) == .available {
-                // An agent who lets a caller ring gets no other one, and is told so.
+                // An agent who misses a ringing call gets no further offers and is visibly set to
+                // away.
                 agents.removeAll { $0.id == agent }
                 missed[agent] = ticks + PlannerLimits.timeoutTicks
                 attempts += 1
@@ -229,7 +240,8 @@ struct Dispatcher: Sendable {
         return effects + work(&attempts)
     }
 
-    /// Its feed is no longer kept from where it was read, or it was never read.
+    /// Drops a shard's cases before a full scan. This happens on the first read, and when the feed
+    /// position has expired.
     private mutating func forget(_ shard: ShardID) {
         if shards[Int(shard.rawValue)].isKnown { unknownShards += 1 }
         shards[Int(shard.rawValue)].isKnown = false
@@ -297,10 +309,11 @@ struct Dispatcher: Sendable {
 
     // MARK: Places
 
-    /// Whether somebody may get this case too; nil while that is not sure: ask again. A place that was given is given back
-    /// with `used`; what is forgotten is found out.
+    /// Reserves the agent's capacity for a case. Returns nil if the agent's load is not certain
+    /// yet; the caller should retry. The caller releases the reservation with `used`; otherwise it
+    /// is voided after a timeout.
     ///
-    /// Asked again for the same case, as after a lost answer, it counts once.
+    /// Repeated reservations for the same case, for example after a lost response, count once.
     mutating func reserve(for agent: PrincipalID, _ caseID: CaseID) -> Room? {
         guard knowsAll, Int(caseID.shard.rawValue) < shards.count,
             let entry = state.principal(agent)
@@ -309,7 +322,9 @@ struct Dispatcher: Sendable {
         let others = (inHand[key] ?? []).subtracting([caseID])
         guard others.union(placed(with: agent)).subtracting([caseID]).count < Int(entry.maximum)
         else {
-            // A refusal is remembered. What is on its way to them may be refused, and what they have may be done.
+            // Refuse only when certain, because the refusal is stored under the idempotency key.
+            // Assignments in flight may still fail, and the agent may have finished cases since the
+            // last read.
             let isFull = others.count >= Int(entry.maximum) && areStillTheirs(others, key, caseID)
             return isFull ? .full(maximum: entry.maximum) : nil
         }
@@ -317,7 +332,7 @@ struct Dispatcher: Sendable {
         return .reserved(Reservation(epoch: epoch, number: take(caseID, for: agent)))
     }
 
-    /// A command that had a place was carried out, or refused.
+    /// Records that a command with a reservation was accepted or refused.
     mutating func used(
         _ number: UInt64,
         wasAccepted: Bool,
@@ -327,7 +342,8 @@ struct Dispatcher: Sendable {
         return work(&attempts)
     }
 
-    /// Whether somebody's cases were read since they asked.
+    /// Returns true once shard reads started after the request have confirmed the agent's cases.
+    /// The first call schedules these reads.
     private mutating func areStillTheirs(
         _ cases: Set<CaseID>,
         _ key: TextKey,
@@ -358,7 +374,7 @@ struct Dispatcher: Sendable {
         return theirs.union(placed(with: agent)).count
     }
 
-    /// Cases that are on their way to somebody.
+    /// Returns the cases for which the agent has reservations.
     private func placed(with agent: PrincipalID) -> [CaseID] {
         #if CASECLUSTER_FAULTS
         if DeliberateFault.forgetsPlaces.isOn { return [] }
@@ -378,7 +394,8 @@ struct Dispatcher: Sendable {
         return lastPlace
     }
 
-    /// Kept until the shard's feed was read: until then the book does not know the case as theirs.
+    /// Marks a reservation's command as finished. The reservation is kept until the shard's feed is
+    /// read, because only then does the case count toward the agent's load.
     private mutating func noteThrough(_ number: UInt64) {
         #if CASECLUSTER_FAULTS
         if DeliberateFault.freesPlacesEarly.isOn { return release(number) }
@@ -397,14 +414,15 @@ struct Dispatcher: Sendable {
 
     // MARK: Offers
 
-    /// Gives each case, in order, to who fits it and has the fewest; one at a time, and none while a call or chat rings at them.
+    /// Offers each waiting case, in order, to the least loaded eligible agent. An agent gets one
+    /// offer at a time, and none while a call or chat is ringing.
     private mutating func offers() -> [CoordinatorEffect] {
         guard knowsAll, !agents.isEmpty, waiting.count > 0 else { return [] }
         var free = agents.map { (agent: $0, load: load(of: $0.id)) }.filter {
             $0.load < $0.agent.maximum && !hasOffer($0.agent.id) && isThere($0.agent.id)
         }
         guard !free.isEmpty else { return [] }
-        // Each lane with the first of its cases that somebody could have.
+        // Track each lane's first case that may be assignable.
         var heads = waiting.sortedKeys.compactMap { lane in
             waiting[lane]?.first.map { (lane: lane, waits: $0) }
         }
@@ -417,7 +435,8 @@ struct Dispatcher: Sendable {
                 continue
             }
             guard heads[next].waits.id == item.id else {
-                // Another lane may have one that comes before it.
+                // The lane's first assignable case is further back, so another lane's case may now
+                // come first.
                 heads[next].waits = WaitingCase(item)
                 continue
             }
@@ -451,7 +470,7 @@ struct Dispatcher: Sendable {
         return theirs.contains { cases[$0]?.isRinging == true } || !placed(with: agent).isEmpty
     }
 
-    /// The first case of a lane that somebody can have, and who.
+    /// Returns the lane's first assignable case and the chosen agent's index in `free`.
     private func match(
         _ lane: DispatchLane,
         _ free: [(agent: DispatchAgent, load: Int)]
@@ -460,7 +479,8 @@ struct Dispatcher: Sendable {
         guard !fitting.isEmpty, let line = waiting[lane] else { return nil }
         let ripeBefore = lane.ripeBefore(now, state)
         let ripe = line.lazy.filter { [shards] in
-            // A shard that does not answer keeps no places with agents whom others could have.
+            // Skip unresponsive shards, so that their reservations don't block agents who could
+            // take other cases.
             $0.queuedAt <= ripeBefore && shards[Int($0.id.shard.rawValue)].ending == nil
         }
         for waits in ripe.prefix(PlannerLimits.laneCasesMax) {
@@ -472,7 +492,8 @@ struct Dispatcher: Sendable {
         return nil
     }
 
-    /// Lately: if nobody else takes it for a while, it comes back.
+    /// Returns true if the agent declined the case recently. After `declineTicks`, the agent may be
+    /// offered it again.
     private func hasDeclined(_ agent: PrincipalID, _ id: CaseID) -> Bool {
         guard let tick = declines[id]?[TextKey(agent.rawValue)] else { return false }
         return tick + PlannerLimits.declineTicks > ticks
@@ -483,7 +504,7 @@ struct Dispatcher: Sendable {
         return (one.load, lastPlaceOf[key] ?? 0, key)
     }
 
-    /// An offer was carried out, refused or lost.
+    /// Handles the outcome of an offer.
     mutating func offered(
         _ number: UInt64,
         _ answer: ShardAnswer,
@@ -493,22 +514,23 @@ struct Dispatcher: Sendable {
         switch answer {
         case .page(count: 1, _, _): noteThrough(number)
         case .page:
-            // The case went elsewhere, and the feed says so; or it is not for them, and another agent is next; or the place
-            // was taken back meanwhile.
+            // The shard refused the offer. Either the case has changed (the feed will show it), the
+            // agent is not eligible (try another agent), or the reservation was voided.
             let shard = shards[Int(place.caseID.shard.rawValue)]
             if cases[place.caseID] != nil, number > shard.endingTold {
                 noteDecline(place.caseID, place.agent)
             }
             noteThrough(number)
         case .ahead, .staleEpoch, .failed:
-            // It may be carried out yet: until the shard says otherwise, the place is taken.
+            // The offer may still be applied, so keep the reservation until the shard has voided
+            // it.
             end(number, of: place)
             endings.want(place.caseID.shard)
         }
         return work(&attempts)
     }
 
-    /// Nobody knows what became of a place: its shard is to say so, after which it can't be used any more.
+    /// Has the shard void a reservation whose outcome is unknown.
     private mutating func end(_ number: UInt64, of place: Place) {
         let shard = Int(place.caseID.shard.rawValue)
         shards[shard].ending = max(shards[shard].ending ?? 0, number)
@@ -516,7 +538,7 @@ struct Dispatcher: Sendable {
 
     // MARK: Presence
 
-    /// A node says who works there.
+    /// Handles a node's presence report.
     mutating func heard(_ report: PresenceReport, _ attempts: inout UInt64) -> [CoordinatorEffect] {
         presence.hear(report, at: now)
         return work(&attempts)
@@ -528,7 +550,8 @@ struct Dispatcher: Sendable {
 
     // MARK: For people
 
-    /// How many wait for whom, who has how many, and what can't be given to anybody; nil while the book is not complete.
+    /// Returns each agent's load, the number of waiting cases and the reasons why they can't be
+    /// assigned. Nil until all shards have been read.
     mutating func board(_ state: SystemState) -> DispatchBoard? {
         guard knowsAll else { return nil }
         if owners.version != state.directoryVersion {
@@ -562,7 +585,8 @@ struct Dispatcher: Sendable {
                     hasOffer: hasOffer
                 ) { agent in line.allSatisfy { hasDeclined(agent, $0.id) } }
             )
-            // New and escalated ones of a queue wait for the same people, but for AI agents.
+            // Merge a queue's lanes for new and escalated cases. They differ only in whether AI
+            // agents are eligible.
             if let last = board.lanes.last, (last.queue, last.team) == (found.queue, found.team) {
                 board.lanes[board.lanes.count - 1].waiting += found.waiting
                 board.lanes[board.lanes.count - 1].oldest = min(last.oldest, oldest)
@@ -575,7 +599,7 @@ struct Dispatcher: Sendable {
 }
 
 extension [WaitingCase] {
-    /// Where a case stands in a sorted line, or would stand.
+    /// Returns the case's index in the sorted array, or its insertion point.
     fileprivate func place(of waits: WaitingCase) -> Int {
         var (low, high) = (0, count)
         while low < high {

@@ -1,24 +1,24 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Plans each night when it has come, has every shard archive, and records who is done.
+/// Starts each nightly run when it is due, has every shard archive its closed cases, and records
+/// which shards have finished.
 ///
-/// The truth is the system group's record: a planner that starts anew, in another epoch, takes up
-/// the night that runs where the record says. A shard that archived and could not be recorded does
-/// it again and finds nothing left.
+/// Progress is stored in the system group, so a new coordinator resumes an unfinished run. If a
+/// shard's completion was not recorded, the shard runs again and finds nothing to archive.
 struct NightPlanner: Sendable {
-    /// What the planner needs of the system group's state.
+    /// The part of the system state that the planner needs.
     struct View: Sendable {
         var schedule: NightSchedule
         var zone: ZoneRules
-        /// The last boundary, or the founding.
+        /// The last run's boundary, or the cluster's creation time before the first run.
         var behind: Timestamp
         var nextNumber: UInt64
         var running: NightRecord?
         var shardCount: Int
     }
 
-    /// What may have to be written into the record.
+    /// A step of the nightly run that must be recorded in the system group.
     private enum Record: Hashable, Comparable, Sendable {
         case plan
         case done(ShardID)
@@ -27,7 +27,8 @@ struct NightPlanner: Sendable {
 
     private let epoch: Epoch
     private var night: (number: UInt64, boundary: Timestamp)?
-    /// Of the running night: who began it, and who has nothing left to archive.
+    /// For the current run, `begun` holds the shards that have started and `archived` the shards
+    /// that have finished.
     private var begun: Table<ShardID, Bool> = Table()
     private var archived: Table<ShardID, Bool> = Table()
     private var shards = RetryQueue<ShardID>(limit: PlannerLimits.nightShardsInFlightMax)
@@ -35,8 +36,8 @@ struct NightPlanner: Sendable {
 
     init(epoch: Epoch) { self.epoch = epoch }
 
-    /// Does what `view`, the state as applied here now, leaves to do. `now` is the time that is
-    /// replicated with what is proposed now; it may step back.
+    /// Starts the work that remains according to `view`, the locally applied state. `now` is the
+    /// timestamp that a proposal would get; it may go backwards.
     mutating func tick(
         now: Timestamp,
         _ view: View,
@@ -82,7 +83,7 @@ struct NightPlanner: Sendable {
     ) -> [CoordinatorEffect] {
         guard let shard = shards.key(of: attempt) else { return [] }
         guard case .page(let count, let more, _) = answer else {
-            // Begin again: harmless where it had begun, needed where the shard does not know.
+            // Send `beginNight` again. The shard may have missed it, and repeating it is harmless.
             begun[shard] = nil
             _ = shards.fail(attempt)
             return startShards(&attempts)
@@ -112,7 +113,7 @@ struct NightPlanner: Sendable {
         _ = answer == .applied ? records.finish(attempt) : records.fail(attempt)
     }
 
-    /// Forgets what it knew of another night.
+    /// Resets the planner's progress when the current nightly run changes.
     private mutating func adopt(_ running: NightRecord?) {
         guard night?.number != running?.number else { return }
         night = running.map { ($0.number, $0.boundary) }

@@ -1,10 +1,11 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Tells every shard of owners who left the directory or came back, and records who knows.
+/// Notifies every shard of owners who were removed from the directory or restored, and records
+/// which shards were notified.
 ///
-/// One thing at a time is told of one principal to one shard: a return goes out only when the
-/// answer, or the time-out, of the leaving is in.
+/// At most one notice per principal and shard is in flight. `ownerBack` is sent only after the
+/// preceding `ownerGone` has completed or timed out.
 struct NoticePlanner: Sendable {
     private struct Key: Hashable, Comparable, Sendable {
         var generation: UInt64
@@ -23,20 +24,22 @@ struct NoticePlanner: Sendable {
         }
     }
 
-    /// Notices worked on at a time, the oldest first: their pages share the slots anyway.
+    /// The maximum number of notices processed concurrently, oldest first. More would not help,
+    /// because they share one limit on commands in flight.
     private static let noticesAtOnce = 4
 
     private let epoch: Epoch
-    /// By generation: those worked on.
+    /// The notices being processed, by generation.
     private var notices = Table<UInt64, OwnerNotice>()
-    /// Told, and perhaps not recorded.
+    /// The notices that shards have applied but that the system group may not have recorded yet.
     private var told = Table<Key, Bool>()
     private var shards = RetryQueue<Key>(limit: PlannerLimits.noticesInFlightMax)
     private var records = RetryQueue<Key>(limit: PlannerLimits.proposalsInFlightMax)
 
     init(epoch: Epoch) { self.epoch = epoch }
 
-    /// Does what `pending`, all that some shard does not know as applied here now, leaves to do.
+    /// Starts the remaining work. `pending` holds the notices that some shard still lacks,
+    /// according to the locally applied state.
     mutating func tick(
         _ pending: [OwnerNotice],
         shardCount: Int,
@@ -91,7 +94,7 @@ struct NoticePlanner: Sendable {
         _ = answer == .applied ? records.finish(attempt) : records.fail(attempt)
     }
 
-    /// Something else is out about the same principal.
+    /// Returns true if another notice about the same principal is in flight.
     private func isBusyWithEarlier(_ notice: OwnerNotice) -> Bool {
         let principal = TextKey(notice.principal.rawValue)
         return shards.anyOut { $0.principal == principal && $0.generation != notice.generation }

@@ -1,18 +1,19 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Says where replicas belong when members come and go; the groups' leaders move them there.
+/// Chooses the nodes for each shard's replicas when members join or leave. The shard leaders
+/// perform the moves.
 ///
-/// It remembers nothing that matters: what is left to do follows from the replicated state, so that
-/// the next coordinator goes on where this one ended.
+/// The remaining work is derived from the replicated state, so a new coordinator continues where
+/// the previous one stopped.
 struct PlacementPlanner: Sendable {
-    /// The one thing that is ever proposed: all targets that should change.
+    /// The only key in the retry queue. A single proposal carries all changed targets.
     private static let key = 0
 
     private let epoch: Epoch
     private var slots = RetryQueue<Int>(limit: 1)
     private var changes: [ShardTarget] = []
-    /// Of the map that `changes` was derived from.
+    /// The version of the shard map from which `changes` was computed.
     private var mapVersion: UInt64?
 
     init(epoch: Epoch) { self.epoch = epoch }

@@ -1,54 +1,53 @@
-/// The limits of the coordinator's planners. Their unit of waiting is the tick: what a shell's
-/// timer gives them, so that a clock that steps moves no retry.
+/// The limits of the coordinator's planners. Delays are counted in timer ticks, so that clock jumps
+/// do not affect retries.
 package enum PlannerLimits {
-    /// Milliseconds between two ticks, at most: work must begin within 1 s of being due, and this
-    /// leaves room for nine lost tries.
+    /// The maximum tick interval in milliseconds. Work must start within 1 s of being due, so this
+    /// allows nine lost attempts.
     package static let tickMillisecondsMax: Int64 = 100
-    /// Ticks that a page, or a proposal, may take before it counts as lost: about four round trips
-    /// through a busy shard; a repeat does no harm.
+    /// The timeout of a shard command or proposal, in ticks. It allows about four round trips
+    /// through a busy shard. Retrying is harmless.
     package static let timeoutTicks: UInt64 = 20
-    /// Milliseconds after which a shard's command must not be proposed any more: the deadline that
-    /// the shell gives it, on whichever node. Half of what a try may take, so that a leaving that
-    /// was given up can't arrive after the return that was sent next (what was proposed before, a
-    /// log keeps in order).
+    /// The deadline for proposing a shard command on any node, in milliseconds. It is half of an
+    /// attempt's timeout, so a timed-out `ownerGone` can't overtake the `ownerBack` sent after it.
+    /// Once commands are proposed, the log keeps their order.
     package static let tellMillisecondsMax: Int64 = 1_000
-    /// Ticks of rest after a failed try: doubled from one with each further failure, up to this; a
-    /// shard that has a leader again is asked within half a second.
+    /// The maximum retry backoff in ticks. The backoff starts at one tick and doubles with each
+    /// failure. A shard that regains a leader is retried within half a second.
     package static let restTicksMax: UInt64 = 5
-    /// Sweeps in flight at a time: enough to keep a few nodes busy, few enough to leave the log to
-    /// the clients.
+    /// The maximum number of concurrent sweeps. It keeps a few nodes busy but leaves log capacity
+    /// for clients.
     package static let sweepsInFlightMax = 32
-    /// Shards that archive at a time: the night is in no hurry.
+    /// The maximum number of shards that archive concurrently. The nightly run is not urgent.
     package static let nightShardsInFlightMax = 8
-    /// Shards that are told of a leaving or a return at a time.
+    /// The maximum number of `ownerGone` and `ownerBack` commands in flight.
     package static let noticesInFlightMax = 8
-    /// Proposals of one planner in flight at a time.
+    /// The maximum number of proposals in flight per planner.
     package static let proposalsInFlightMax = 16
-    /// Ticks after which a place with an agent is taken back that nobody spoke of again: five seconds, more than a
-    /// command takes that finds its shard's leader.
+    /// Ticks after which an unused reservation is voided. Five seconds is longer than a command
+    /// takes if its shard has a leader.
     package static let placeTicksMax: UInt64 = 50
-    /// Ticks after which a shard's cases are read although it announced nothing: ten seconds, for which a case may lie
-    /// whose announcement was lost with a leader.
+    /// The interval in ticks for polling a shard that has announced no change (ten seconds). It
+    /// bounds a case's delay if an announcement is lost in a leader change.
     package static let dispatchRecheckTicks: UInt64 = 100
-    /// Ticks for which a case is offered to others than who declined it: a minute.
+    /// Ticks before a case can be offered again to an agent who declined it (one minute).
     package static let declineTicks: UInt64 = 600
-    /// Cases at the head of a line that are looked at for an agent: behind so many that all who are free declined, others
-    /// wait too.
+    /// The maximum number of cases examined at the head of a lane. If all free agents have declined
+    /// these, later cases wait too.
     package static let laneCasesMax = 100
-    /// Cases in one page, or in the pages of all shards that work at the same time: what two cores do in a third of a
-    /// tick. The rest is for whoever else writes (`RetryQueue.pause`).
+    /// The maximum number of cases in one page, or in all concurrent pages together. Two cores
+    /// process them in a third of a tick, which leaves time for other writers (`RetryQueue.pause`).
     package static let pageCasesMax: UInt32 = 250
 
-    /// One shard's part of them, where so many shards work at a time.
+    /// Returns one shard's share of `pageCasesMax` when `shards` shards work concurrently.
     static func page(shards: Int) -> UInt32 {
         assert((1...sweepsInFlightMax).contains(shards), "each shard's page has some cases")
         return pageCasesMax / UInt32(shards)
     }
 
-    /// Milliseconds that a shard's clock is believed to lie behind the coordinator's, at most: ten minutes,
-    /// more than any two clocks differ without an alarm.
+    /// The upper bound for a shard's estimated clock lag behind the coordinator, in milliseconds.
+    /// Ten minutes is more than clocks can differ without an alarm.
     package static let lagMillisecondsMax: Int64 = 600_000
-    /// Ticks after which a shard is asked for its next due time although it announced none: a
-    /// minute. A net under announcements that were lost with a leader.
+    /// The interval in ticks for polling a shard's next due time (one minute). It covers
+    /// announcements that are lost in a leader change.
     package static let recheckTicks: UInt64 = 600
 }

@@ -1,8 +1,7 @@
-/// What is to be tried, is being tried, and rests after a failed try: a queue with a bounded number
-/// of slots.
+/// A work queue with limited concurrency, timeouts and retry backoff.
 ///
-/// Invariants: a key is in one state at a time; no more tries are out than the limit; a key that
-/// failed comes back by itself; first come, first served among those that are ready.
+/// Invariants: each key is either ready, in flight or backing off. At most `limit` attempts are in
+/// flight. Failed keys are retried automatically. Ready keys start in FIFO order.
 struct RetryQueue<Key: Hashable & Comparable & Sendable>: Sendable {
     private enum Phase: Sendable {
         case ready
@@ -17,7 +16,7 @@ struct RetryQueue<Key: Hashable & Comparable & Sendable>: Sendable {
 
     private let limit: Int
     private var entries = Table<Key, Entry>()
-    /// Those that are ready, the one that waits longest first.
+    /// The ready keys in FIFO order.
     private var queue: [Key] = []
     private var keyByAttempt = Table<UInt64, Key>()
     private var now: UInt64 = 0
@@ -27,8 +26,8 @@ struct RetryQueue<Key: Hashable & Comparable & Sendable>: Sendable {
         self.limit = limit
     }
 
-    /// Time goes on: tries that took too long count as failed, and those that rested are ready
-    /// again.
+    /// Advances time by one tick. Fails attempts that have timed out, and requeues keys whose
+    /// backoff has ended.
     mutating func tick() {
         now += 1
         for key in entries.sortedKeys {
@@ -45,14 +44,14 @@ struct RetryQueue<Key: Hashable & Comparable & Sendable>: Sendable {
         }
     }
 
-    /// Puts a key into the queue, unless it is known.
+    /// Enqueues a key unless it is already tracked.
     mutating func want(_ key: Key) {
         guard entries[key] == nil else { return }
         entries[key] = Entry(phase: .ready, failures: 0)
         queue.append(key)
     }
 
-    /// Forgets keys that nobody wants any more, unless they are out.
+    /// Removes the keys for which `isWanted` returns false, unless they are in flight.
     mutating func retain(_ isWanted: (Key) -> Bool) {
         for key in entries.sortedKeys where !isWanted(key) {
             if case .out = entries[key]?.phase { continue }
@@ -61,14 +60,15 @@ struct RetryQueue<Key: Hashable & Comparable & Sendable>: Sendable {
         queue.removeAll { entries[$0] == nil }
     }
 
-    /// Forgets everything; answers to tries that are out will be passed over.
+    /// Removes all keys. Responses to attempts in flight will be ignored.
     mutating func clear() {
         entries = Table()
         queue = []
         keyByAttempt = Table()
     }
 
-    /// Fills the free slots. `attempts` is the number of the last try; each try gets the next.
+    /// Starts ready keys up to the concurrency limit. `attempts` is the counter from which each
+    /// attempt gets its number.
     mutating func start(_ attempts: inout UInt64) -> [(key: Key, attempt: UInt64)] {
         let free = min(limit - keyByAttempt.count, queue.count)
         guard free > 0 else { return [] }
@@ -84,30 +84,32 @@ struct RetryQueue<Key: Hashable & Comparable & Sendable>: Sendable {
         return started
     }
 
-    /// The key of a try that is out; nil for one that was answered, lost or forgotten.
+    /// Returns an attempt's key, or nil if the attempt is no longer in flight.
     func key(of attempt: UInt64) -> Key? { keyByAttempt[attempt] }
 
-    /// Whether a try is out.
+    /// Returns true if an attempt for the key is in flight.
     func isOut(_ key: Key) -> Bool {
         if case .out = entries[key]?.phase { return true }
         return false
     }
 
-    /// Whether a try of one of these is out.
+    /// Returns true if any key in flight satisfies the condition.
     func anyOut(_ condition: (Key) -> Bool) -> Bool {
         keyByAttempt.sorted.contains(where: condition)
     }
 
-    /// A try goes on (another page of the same): it keeps its slot, and its time begins anew.
-    /// - Returns: nil for a try that is not out.
+    /// Restarts the timeout of an attempt that continues with another page. The attempt keeps its
+    /// slot.
+    /// - Returns: the key, or nil if the attempt is not in flight.
     mutating func renew(_ attempt: UInt64) -> Key? {
         guard let key = keyByAttempt[attempt] else { return nil }
         entries[key] = Entry(phase: .out(attempt: attempt, sinceTick: now), failures: 0)
         return key
     }
 
-    /// A try did a part: the key comes back after as long as that took, and with the next tick at the earliest. So
-    /// whoever else writes has half of the time, however much there is to do.
+    /// Ends an attempt that did part of its work. The key then waits as long as the attempt took,
+    /// at least one tick. This leaves half of the time to other writers, however large the backlog
+    /// is.
     mutating func pause(_ attempt: UInt64) {
         guard let key = keyByAttempt[attempt], case .out(_, let since) = entries[key]?.phase
         else { return }
@@ -115,8 +117,8 @@ struct RetryQueue<Key: Hashable & Comparable & Sendable>: Sendable {
         entries[key] = Entry(phase: .resting(untilTick: now + max(1, now - since)), failures: 0)
     }
 
-    /// A try succeeded: the key is forgotten.
-    /// - Returns: nil for a try that is not out.
+    /// Records a successful attempt and removes its key.
+    /// - Returns: the key, or nil if the attempt is not in flight.
     mutating func finish(_ attempt: UInt64) -> Key? {
         guard let key = keyByAttempt[attempt] else { return nil }
         keyByAttempt[attempt] = nil
@@ -124,8 +126,8 @@ struct RetryQueue<Key: Hashable & Comparable & Sendable>: Sendable {
         return key
     }
 
-    /// A try failed: the key rests, longer each time.
-    /// - Returns: nil for a try that is not out.
+    /// Records a failed attempt and schedules a retry with exponential backoff.
+    /// - Returns: the key, or nil if the attempt is not in flight.
     mutating func fail(_ attempt: UInt64) -> Key? {
         guard let key = keyByAttempt[attempt] else { return nil }
         keyByAttempt[attempt] = nil

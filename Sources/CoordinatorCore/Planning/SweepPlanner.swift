@@ -1,26 +1,25 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Tells each shard to sweep when something there is due.
+/// Sends a sweep command to each shard when one of its timers is due.
 ///
-/// Promises, while it ticks: never told before the time is due; told with the next tick where the
-/// shard's clock is no further behind than it was; what fell due while nobody coordinated is done
-/// first thing, since a new planner knows no due times and asks every shard. Told twice does no harm:
-/// the shard looks at each case again.
+/// A timer is never swept early. It is swept on the next tick, unless the shard's clock has fallen
+/// further behind. A new planner knows no due times and sweeps every shard, which catches up on
+/// timers missed without a coordinator. Duplicate sweeps are harmless, because the shard checks
+/// each case again.
 ///
-/// A shard refuses a time that its own clock has not reached. It is then told an earlier one, twice as
-/// far back with each refusal, half a second apart at most: a shard that is behind by 1 s acts within
-/// 3 s of the coordinator's instant, and the next time about as late as its clock is. Nothing is lost by
-/// that: whether a case is due is judged by the shard's time. Clocks that come together again are found out as
-/// fast: where something is due by this clock and not by the shard's, a time half as far back is tried first.
+/// A shard refuses a sweep time that its own clock has not reached. The planner then doubles its
+/// estimate of the shard's lag and retries with an earlier time within half a second. A shard that
+/// is 1 s behind sweeps at most 3 s late the first time, and about 1 s late afterwards. No timer is
+/// missed, because the shard's time decides what is due. To notice when the lag shrinks, the
+/// planner tries half the estimate whenever a timer is due only by the coordinator's clock.
 ///
-/// What it knows is in memory alone, and comes from answers (the next due time) and announcements
-/// (one that moved earlier). Rejected: replicated due times, a second truth beside the shards' own
-/// index.
+/// Due times are kept only in memory, and come from sweep responses and shard announcements.
+/// Replicating them was rejected, because it would duplicate the shards' own index.
 struct SweepPlanner: Sendable {
-    /// When a shard is due.
+    /// A shard's next due time.
     private enum Due: Hashable, Sendable {
-        /// Nobody knows: ask at once.
+        /// The due time is unknown, so the shard is swept immediately.
         case unknown
         case at(Timestamp)
         case never
@@ -44,13 +43,15 @@ struct SweepPlanner: Sendable {
 
     private struct Shard: Sendable {
         var due = Due.unknown
-        /// The time that the sweep which is out was told, and how far back that was.
+        /// The time sent with the sweep in flight. `toldLag` is the lag that was subtracted to get
+        /// it.
         var asOf = Timestamp.zero
         var toldLag = TimeSpan(milliseconds: 0)
-        /// How far the shard's clock seems to lie behind this one: no two run alike, and a shard does nothing
-        /// for a time that it has not reached.
+        /// The estimated lag of the shard's clock behind the coordinator's. A shard refuses a sweep
+        /// time that it has not reached.
         var lag = TimeSpan(milliseconds: 0)
-        /// The earliest announcement since that sweep left: its answer may not know of it.
+        /// The earliest due time announced since the last sweep was sent. The sweep's response may
+        /// not include it.
         var announced: Timestamp?
         var answeredAtTick: UInt64 = 0
     }
@@ -66,8 +67,8 @@ struct SweepPlanner: Sendable {
         shards = [Shard](repeating: Shard(), count: shardCount)
     }
 
-    /// Begins what is due. `now` is the time that is replicated with what is proposed now; it may
-    /// step back.
+    /// Starts the sweeps that are due. `now` is the timestamp that a proposal would get; it may go
+    /// backwards.
     mutating func tick(now: Timestamp, _ attempts: inout UInt64) -> [CoordinatorEffect] {
         self.now = now
         ticks += 1
@@ -86,7 +87,8 @@ struct SweepPlanner: Sendable {
         return start(&attempts)
     }
 
-    /// A shard says that something became due earlier than it said, or that it has a new leader.
+    /// Handles a due time that a shard announced because the time moved earlier or the shard has a
+    /// new leader.
     mutating func announced(
         _ shard: ShardID,
         dueAt: Timestamp,
@@ -113,7 +115,8 @@ struct SweepPlanner: Sendable {
     ) -> [CoordinatorEffect] {
         guard let shard = slots.key(of: attempt) else { return [] }
         let position = Int(shard.rawValue)
-        // A try that was nearer than what is known to be far enough says nothing against that.
+        // Raise the lag estimate only if the refused sweep used the full estimate, not a smaller
+        // trial value.
         if case .ahead = answer, shards[position].toldLag >= shards[position].lag {
             shards[position].lag = Self.longer(shards[position].lag)
         }
@@ -126,7 +129,7 @@ struct SweepPlanner: Sendable {
             min(shards[position].lag, shards[position].toldLag)
         )
         let asOf = shards[position].asOf
-        // Nothing done, yet something due at that time: nobody may do anything about it just now.
+        // Back off if a timer is due but the shard could make no progress.
         guard count > 0 || !(more || (next.map { $0 <= asOf } ?? false)) else {
             _ = slots.fail(attempt)
             return start(&attempts)
@@ -161,7 +164,7 @@ struct SweepPlanner: Sendable {
 
     // MARK: Clocks
 
-    /// The time that a shard is told: as late as it probably has reached.
+    /// Returns the estimated current time of the shard.
     private func time(of position: Int) -> Timestamp {
         now + TimeSpan(milliseconds: -shards[position].lag.milliseconds)
     }
@@ -170,30 +173,34 @@ struct SweepPlanner: Sendable {
         shards[position].due.holds(at: time(of: position))
     }
 
-    /// Something is due by this clock, and would not be done yet by what is known of the shard's.
+    /// Returns true if a timer is due by the coordinator's clock, but not by the shard's estimated
+    /// time.
     private func mayBeDue(_ position: Int) -> Bool {
         shards[position].lag.milliseconds >= PlannerLimits.tickMillisecondsMax
             && !isDue(position) && shards[position].due.holds(at: now)
     }
 
-    /// Half as far back.
+    /// Returns half the lag, to test whether the shard has caught up.
     private static func nearer(_ lag: TimeSpan) -> TimeSpan {
         TimeSpan(milliseconds: lag.milliseconds / 2)
     }
 
-    /// After a refusal: twice as far behind, so that a few tries find a time that the shard has reached.
+    /// Doubles the lag estimate after a refusal, so that a few attempts find a time that the shard
+    /// has reached.
     private static func longer(_ lag: TimeSpan) -> TimeSpan {
         let next = max(2 * lag.milliseconds, PlannerLimits.tickMillisecondsMax)
         return TimeSpan(milliseconds: min(next, PlannerLimits.lagMillisecondsMax))
     }
 
-    /// With each tick: halved in about four seconds. A clock that lay behind for a moment, because it believed in
-    /// a step later than this one, must not make late what falls due hours after.
+    /// Decays the lag estimate on each tick, with a half-life of about four seconds. A brief lag,
+    /// as when the shard accepts a clock jump later than the coordinator, must not delay timers
+    /// hours later.
     private static func faded(_ lag: TimeSpan) -> TimeSpan {
         TimeSpan(milliseconds: lag.milliseconds * 63 / 64)
     }
 
-    /// After an answer: nearer again by an eighth, so that one refusal does not make timers late for ever.
+    /// Reduces the lag estimate by an eighth after an accepted sweep, so that one refusal does not
+    /// delay timers forever.
     private static func shorter(_ lag: TimeSpan) -> TimeSpan {
         TimeSpan(milliseconds: lag.milliseconds * 7 / 8)
     }

@@ -1,19 +1,21 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Presence as the coordinator knows it: who has typed, clicked, or been in a call or chat lately.
+/// The coordinator's view of which staff are present, meaning that they recently typed, clicked, or
+/// were in a call or chat.
 ///
-/// In memory alone: nodes tell it all the time, and no click costs a write. A new coordinator counts everybody as there until it has
-/// listened for as long as somebody may be quiet. Time stands still for people at a node that tells nothing: they lose no case
-/// because it was down.
+/// Nodes report continuously and the state is kept only in memory, so activity causes no writes. A
+/// new coordinator treats everyone as present for one inactivity timeout (`PresenceTimes.quiet`).
+/// The timeout pauses for users of a node that stops reporting, so that they lose no cases because
+/// of its outage.
 package struct PresenceBook: Sendable {
     private struct Person: Sendable {
         var activeAt = Timestamp.zero
-        /// Where that was.
+        /// The node on which the person was last active.
         var node: NodeID
-        /// Nodes with an open desk of theirs.
+        /// The nodes on which the person has a desk open.
         var desks: Set<NodeID> = []
-        /// When the last of these was closed.
+        /// The time when the person's last open desk was closed.
         var closedAt: Timestamp?
         var typedAt: [CaseID: Timestamp] = [:]
     }
@@ -21,15 +23,15 @@ package struct PresenceBook: Sendable {
     private let times: PresenceTimes
     private var beganAt: Timestamp?
     private var people: [PrincipalID: Person] = [:]
-    /// When each node last told of everybody there.
+    /// The time of each node's last full report.
     private var heardAt: [NodeID: Timestamp] = [:]
 
     package init(_ times: PresenceTimes = PresenceTimes()) { self.times = times }
 
-    /// Time begins to count for whoever is not heard of.
+    /// Starts the inactivity timeout for people with no reported activity.
     mutating func begin(at now: Timestamp) { beganAt = beganAt ?? now }
 
-    /// Takes a node's word.
+    /// Applies a node's presence report.
     mutating func hear(_ report: PresenceReport, at now: Timestamp) {
         let node = report.node
         if report.isWhole {
@@ -37,15 +39,16 @@ package struct PresenceBook: Sendable {
             let isLong = silence.milliseconds > 3 * times.report.milliseconds
             if isLong || report.age <= silence { forgiveOutage(of: node, at: now) }
             heardAt[node] = now
-            // A node that has started anew knows of no desk that was open before.
+            // Drop desks that the report does not list. A restarted node never reports its earlier
+            // desks as closed.
             let open = Set(report.people.filter { $0.closed?.milliseconds == 0 }.map(\.id))
             for id in people.keys where !open.contains(id) { people[id]?.desks.remove(node) }
         }
         for sign in report.people { note(sign, at: node, now) }
     }
 
-    /// Lets the people who were there when a node was heard of last begin anew, with what they typed on: the node may have
-    /// forgotten what they did since.
+    /// Restarts the activity and typing timeouts of people who were present at a node's last report
+    /// before an outage. The node may have lost their later activity.
     private mutating func forgiveOutage(of node: NodeID, at now: Timestamp) {
         for (id, person) in people where person.node == node {
             let then = time(of: person, now)
@@ -79,16 +82,17 @@ package struct PresenceBook: Sendable {
         people[sign.id] = person
     }
 
-    /// Forgets who has left the directory.
+    /// Forgets people who are no longer in the directory.
     mutating func keep(_ isKnown: (PrincipalID) -> Bool) {
         people = people.filter { isKnown($0.key) }
     }
 
     // MARK: Answers
 
-    /// Since when somebody who may own cases is not there; nil while they are.
+    /// Returns the time since which a principal has been absent, or nil if the principal is
+    /// present.
     ///
-    /// An AI agent is there while its program says so.
+    /// An AI agent is present while it has set itself to available.
     package func absence(
         of id: PrincipalID,
         _ state: SystemState,
@@ -100,7 +104,8 @@ package struct PresenceBook: Sendable {
         }
         guard let beganAt else { return nil }
         let person = people[id]
-        // A word from before this coordinator's time may have been followed by acts that it does not know of.
+        // Ignore an offline status set before this coordinator started. The person may have been
+        // active since, unknown to this coordinator.
         let lastKnown = max(person?.activeAt ?? .zero, beganAt)
         if let said, said.presence == .offline, said.since >= lastKnown { return said.since }
         let now = time(of: person, now)
@@ -122,7 +127,8 @@ package struct PresenceBook: Sendable {
         return state.presence(of: id) == .available ? .available : .away
     }
 
-    /// Whether they have typed on a case that lately, and not said since that they go.
+    /// Returns true if the person typed on the case within the inactivity timeout and has not gone
+    /// offline since.
     package func isTyping(
         _ id: PrincipalID,
         on caseID: CaseID,
@@ -137,7 +143,7 @@ package struct PresenceBook: Sendable {
         return typedAt + times.quiet > time(of: person, now)
     }
 
-    /// Everybody who may own cases, and is not there.
+    /// Returns all absent principals who may own cases.
     package func absences(_ state: SystemState, at now: Timestamp) -> Absences {
         Absences(
             people: state.owners.compactMap { entry in
@@ -149,7 +155,8 @@ package struct PresenceBook: Sendable {
         )
     }
 
-    /// How late it is for somebody: what their node has told of has passed, and no more.
+    /// Returns the current time for a person's timeouts. It advances only with their node's
+    /// reports, but lags by at most `times.outage`.
     private func time(of person: Person?, _ now: Timestamp) -> Timestamp {
         guard let person, let heardAt = heardAt[person.node] else { return now }
         return max(heardAt, now + TimeSpan(milliseconds: -times.outage.milliseconds))

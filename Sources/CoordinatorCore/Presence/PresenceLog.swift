@@ -1,13 +1,15 @@
 import CaseModel
 import ClusterPrimitives
 
-/// People at work at one node, as it tells the coordinator of them.
+/// Records user activity on one node, for the node's presence reports to the coordinator.
 package struct PresenceLog: Sendable {
-    /// Cases on which one person counts as typing; of further ones the one left the longest ago is forgotten.
+    /// The maximum number of cases on which one person counts as typing. Beyond that, the least
+    /// recent case is dropped.
     package static let typingMax = 20
-    /// Calls and chats in which somebody is at a time.
+    /// The maximum number of concurrent calls and chats tracked per person.
     package static let contactsMax = 20
-    /// A call or chat whose end nobody tells counts as over after an hour: longer than most.
+    /// The time after which a call or chat counts as over if its end was not reported. Most last
+    /// less than an hour.
     package static let contactTime = TimeSpan.seconds(3_600)
 
     private struct Person: Sendable {
@@ -15,7 +17,7 @@ package struct PresenceLog: Sendable {
         var desks = 0
         var closedAt: Timestamp?
         var typedAt: [CaseID: Timestamp] = [:]
-        /// Calls and chats that have not ended, with their beginnings.
+        /// The start times of the person's ongoing calls and chats.
         var contacts: [String: Timestamp] = [:]
     }
 
@@ -24,8 +26,8 @@ package struct PresenceLog: Sendable {
 
     package init(_ times: PresenceTimes = PresenceTimes()) { self.times = times }
 
-    /// Notes that a person has typed or clicked, perhaps to write on a case. Returns true if that can't wait for the next
-    /// report: they had done nothing for a while.
+    /// Records a keystroke or click. `typed` is the case being written on, if any. Returns true if
+    /// the person had been idle for a while, so the coordinator must be notified immediately.
     package mutating func acted(_ id: PrincipalID, on typed: CaseID?, at now: Timestamp) -> Bool {
         var person = people[id] ?? Person()
         let pause = TimeSpan(milliseconds: times.quiet.milliseconds / 2)
@@ -43,25 +45,25 @@ package struct PresenceLog: Sendable {
         return isNews
     }
 
-    /// Forgets what a person did before they said that they go.
+    /// Clears the activity of a person who has gone offline.
     package mutating func left(_ id: PrincipalID) {
         guard let desks = people[id]?.desks else { return }
         people[id] = Person(desks: desks)
     }
 
-    /// A desk of theirs was opened.
+    /// Records that the person opened a desk.
     package mutating func opened(_ id: PrincipalID) {
         people[id, default: Person()].desks += 1
     }
 
-    /// It was closed, or its browser has gone.
+    /// Records that one of the person's desks was closed or its browser disconnected.
     package mutating func closed(_ id: PrincipalID, at now: Timestamp) {
         guard let desks = people[id]?.desks, desks > 0 else { return }
         people[id]?.desks = desks - 1
         people[id]?.closedAt = now
     }
 
-    /// Notes that a person is in a call or chat, or has left it.
+    /// Records that a person is in a call or chat, or has left it.
     package mutating func talked(
         _ id: PrincipalID,
         in contact: String,
@@ -79,7 +81,7 @@ package struct PresenceLog: Sendable {
         people[id] = person
     }
 
-    /// Everybody here; forgets who has gone.
+    /// Returns the activity of everyone on this node. Drops inactive people who have no open desk.
     package mutating func report(at now: Timestamp) -> [PresenceSign] {
         people = people.compactMapValues { person in
             var person = person
@@ -92,7 +94,7 @@ package struct PresenceLog: Sendable {
         return people.keys.sorted().compactMap { sign(of: $0, at: now) }
     }
 
-    /// The same of a single person.
+    /// Returns one person's activity for a report.
     package func sign(of id: PrincipalID, at now: Timestamp) -> PresenceSign? {
         guard let person = people[id] else { return nil }
         func age(_ time: Timestamp) -> TimeSpan {

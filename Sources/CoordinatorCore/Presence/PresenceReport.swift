@@ -1,15 +1,20 @@
 import CaseModel
 import ClusterPrimitives
 
-/// How long somebody counts as there. A simulated world, which is shorter than a day, has its own times.
+/// The timeouts that determine presence. Simulations cover less than a day and use their own
+/// values.
 package struct PresenceTimes: Sendable {
-    /// After the last key, click, or word in a call or chat.
+    /// How long a person counts as present after the last keystroke, click, or activity in a call
+    /// or chat.
     package var quiet = TimeSpan.seconds(600)
-    /// After their last desk was closed: a page that is loaded anew is closed for a moment.
+    /// How long a person counts as present after closing their last desk. This allows for page
+    /// reloads.
     package var desk = TimeSpan.seconds(60)
-    /// Longest outage of a node that counts as presence: by then people have gone to another node, or home.
+    /// How long a node's users still count as present during its outage. After that, they have
+    /// switched nodes or gone home.
     package var outage = TimeSpan.seconds(3_600)
-    /// Between two reports of a node. What stands in them decides who gets a call that rings now.
+    /// The interval between a node's reports. It is short because presence decides which agent gets
+    /// a ringing call.
     package var report = TimeSpan.seconds(5)
 
     package init() {}

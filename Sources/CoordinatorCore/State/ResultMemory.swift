@@ -1,11 +1,13 @@
 import ClusterPrimitives
 
-/// Results under idempotency keys, and the order in which they expire: by time, then digest.
+/// Stores command results by idempotency key, and keeps them in expiry order (by time, then
+/// digest).
 ///
-/// Time is the replicated one and never falls, so that nearly every result joins at the end.
+/// The replicated time never decreases, so nearly every result is appended at the end.
 struct ResultMemory: Sendable {
     private var byDigest: [SHA256Digest: RememberedResult] = [:]
-    /// Sorted by (at, digest); those before `head` are gone.
+    /// The results in expiry order, sorted by (at, digest). Elements before `head` count as
+    /// removed.
     private var order: [Place] = []
     private var head = 0
 
@@ -20,7 +22,8 @@ struct ResultMemory: Sendable {
         }
     }
 
-    /// How much of the spent front is kept before the array is cut: amortised constant time.
+    /// The number of removed elements allowed at the front before the array is compacted. This
+    /// makes removal amortised O(1).
     private static let slack = 1_024
 
     init() {}
@@ -57,7 +60,7 @@ struct ResultMemory: Sendable {
         }
     }
 
-    /// The first place that does not precede `place`.
+    /// Returns the index of the first element that is not ordered before `place`.
     private func position(of place: Place) -> Int {
         var low = head
         var high = order.count

@@ -1,8 +1,8 @@
 import ClusterPrimitives
 
-/// Which of at most 1,024 shards did something: one bit each.
+/// A set of up to 1,024 shards, stored as a bitmap.
 package struct ShardSet: Hashable, Sendable {
-    /// No zero byte at the end: one set has one form.
+    /// The bitmap. It never ends in a zero byte, so each set has exactly one encoding.
     private var bits: [UInt8] = []
 
     package init() {}
@@ -12,7 +12,7 @@ package struct ShardSet: Hashable, Sendable {
         return byte < bits.count && bits[byte] & 1 << (shard.rawValue % 8) != 0
     }
 
-    /// Puts a shard in.
+    /// Inserts a shard.
     /// - Precondition: the shard's number is below 1,024.
     package mutating func insert(_ shard: ShardID) {
         precondition(Int(shard.rawValue) < ShardID.countMax)
@@ -22,10 +22,9 @@ package struct ShardSet: Hashable, Sendable {
         assert(contains(shard))
     }
 
-    /// How many.
     package var count: Int { bits.reduce(0) { $0 + $1.nonzeroBitCount } }
 
-    /// Those of the first `shardCount` shards that are not in it, in order.
+    /// Returns the shards in `0..<shardCount` that are not in the set, in ascending order.
     package func missing(of shardCount: Int) -> [ShardID] {
         (0..<shardCount).map { ShardID(UInt16($0)) }.filter { !contains($0) }
     }

@@ -1,11 +1,11 @@
 import CaseModel
 import ClusterPrimitives
 
-/// The name of one row of the system group's store.
+/// The key of a row in the system group's store.
 package struct SystemRecordKey: Hashable, Sendable {
-    /// What the row is; the numbers are stored, never renumbered.
+    /// The row's `RecordKind`. The numbers are persisted and must never change.
     package var kind: UInt8
-    /// Which one, unique within its kind. Compared byte for byte.
+    /// The row's name, unique within its kind. Compared byte for byte.
     package var key: String
 
     package init(kind: UInt8, key: String) {
@@ -16,9 +16,8 @@ package struct SystemRecordKey: Hashable, Sendable {
 
 /// One change of the store: writes a row, or deletes it.
 package struct SystemMutation: Hashable, Sendable {
-    /// Which row.
     package var key: SystemRecordKey
-    /// Its value from now on; nil deletes it.
+    /// The row's new value, or nil to delete the row.
     package var value: [UInt8]?
 
     package init(key: SystemRecordKey, value: [UInt8]?) {
@@ -73,13 +72,13 @@ extension SystemRecord {
         SystemRecordKey(kind: kind.rawValue, key: key)
     }
 
-    /// Sorted as the numbers are.
+    /// Returns a change's key. It is zero-padded so that keys sort in numeric order.
     static func changeKey(_ number: UInt64) -> SystemRecordKey {
         let digits = "\(number)"
         return key(.change, String(repeating: "0", count: 20 - digits.utf8.count) + digits)
     }
 
-    /// Reads a row; its key must be the one that its content has.
+    /// Decodes a row. Throws if `key` does not match the row's content.
     init(key: SystemRecordKey, value: [UInt8]) throws(DecodingFault) {
         try self.init(decoding: value)
         guard self.key.kind == key.kind, TextKey(self.key.key) == TextKey(key.key) else {
@@ -92,10 +91,11 @@ extension SystemRecord {
 }
 
 extension SystemState {
-    /// The version that the cluster follows.
+    /// The cluster's active version.
     package var clusterVersion: ClusterVersion { cluster?.version ?? .first }
 
-    /// The same from stored rows, of which a newer program may have written some that this one can't read.
+    /// Reads the cluster version from stored rows. Works even if a newer program wrote rows that
+    /// this program can't decode.
     package static func clusterVersion(
         in records: [(SystemRecordKey, [UInt8])]
     ) throws(DecodingFault) -> ClusterVersion {

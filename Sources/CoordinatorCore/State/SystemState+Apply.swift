@@ -2,14 +2,13 @@ import CaseModel
 import ClusterPrimitives
 
 extension SystemState {
-    /// Carries out one committed command: total, deterministic, and the same on every replica.
+    /// Applies one committed command. Never fails, and gives the same result on every replica.
     ///
     /// - Parameters:
-    ///   - stamped: the entry's payload, decoded.
-    ///   - index: the entry's place in the system group's log.
-    ///   - term: the entry's term; an epoch in the command can't be above it.
-    /// - Returns: the answer, and the rows to write in the transaction that raises the applied
-    ///   index.
+    ///   - stamped: the entry's decoded payload.
+    ///   - index: the entry's index in the system group's log.
+    ///   - term: the entry's term. The term of the command's epoch must not exceed it.
+    /// - Returns: the result, and the rows to write in the same transaction as the applied index.
     package mutating func apply(
         _ stamped: StampedSystemCommand,
         index: LogIndex,
@@ -60,7 +59,7 @@ extension SystemState {
         return result
     }
 
-    /// What is wrong with a scope itself; such a command is not remembered.
+    /// Validates an idempotency scope. A refusal returned here is not stored under the key.
     private func refusal(of scope: IdempotencyScope, by principal: PrincipalID?) -> SystemRefusal? {
         guard let principal, TextKey(principal.rawValue) == TextKey(scope.principal.rawValue) else {
             return .invalid(field: "principal", reason: "is not the one whose key it is")
@@ -140,7 +139,7 @@ extension SystemState {
             guard self.team(team.id) == nil else {
                 throw .exists(field: "team.name", id: team.id.rawValue)
             }
-        case (.isNew, _): break  // Nothing else replaces anything.
+        case (.isNew, _): break  // No other command overwrites an entry.
         case (.wasRemoved, .putPrincipal(let entry)):
             guard formerNames[TextKey(entry.id.rawValue)] != nil else {
                 throw .notFound(field: "name", id: entry.id.rawValue)
@@ -154,8 +153,9 @@ extension SystemState {
         guard cluster != nil else { throw .notInitialized }
     }
 
-    /// Does it, or throws before the first change. `returns`: who was removed is brought back.
-    /// - Returns: the id of what was changed; empty where there is none.
+    /// Executes a command, or throws before changing anything. If `returns` is true, a removed
+    /// principal may be restored.
+    /// - Returns: the id of the changed entry, or an empty string if there is none.
     private mutating func perform(
         _ command: SystemCommand,
         by actor: PrincipalID?,
@@ -184,7 +184,8 @@ extension SystemState {
         case .revokeToken(let id): try revoke(id)
         case .beginSession(let token): try begin(session: token)
         case .endSession(let id, let token): try end(session: token, of: id)
-        case .beginEpoch: ""  // Every accepted epoch becomes the one that counts.
+        // Nothing to do here: every accepted command makes its epoch the current one.
+        case .beginEpoch: ""
         case .beginIncarnation(let number): try begin(incarnation: number)
         case .planNight(let number, let boundary, let epoch):
             try plan(number, boundary: boundary, epoch: epoch)

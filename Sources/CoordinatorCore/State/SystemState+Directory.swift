@@ -1,7 +1,7 @@
 import CaseModel
 import ClusterPrimitives
 
-// Teams, queues, principals, presence.
+// Commands that change teams, queues, principals and presence.
 extension SystemState {
     // MARK: Teams and queues
 
@@ -116,7 +116,7 @@ extension SystemState {
         return ids.map(\.rawValue).sortedOnce.map { PrincipalID($0) }
     }
 
-    /// Takes a name out of all queues: its bearer is no supervisor any more.
+    /// Removes a former supervisor from the helpers of all queues.
     private mutating func dropHelper(_ id: PrincipalID) {
         for var queue in queueTable.sorted(where: { $0.helpers.contains(id) }) {
             queue.helpers.removeAll { $0 == id }
@@ -251,7 +251,8 @@ extension SystemState {
         guard known != nil || principalTable.count < SystemLimits.principalsMax else {
             throw .tooMany(field: "principals", limit: UInt32(SystemLimits.principalsMax))
         }
-        // What was theirs names them by this name: it would be open to whoever has it next.
+        // Names are never reused. Cases refer to principals by name, so a new holder would gain
+        // access to the old holder's cases.
         guard returns || formerNames[TextKey(entry.id.rawValue)] == nil else {
             throw .invalid(
                 field: "principal.name",
@@ -270,7 +271,7 @@ extension SystemState {
         }
     }
 
-    /// Checks an entry and brings its lists into their only form.
+    /// Validates an entry and puts its lists into canonical form.
     private func canonical(_ entry: DirectoryEntry) throws(SystemRefusal) -> DirectoryEntry {
         var entry = entry
         try checkPrincipalID(entry.id, field: "principal.name")
@@ -357,7 +358,7 @@ extension SystemState {
 
     // MARK: Owners who left or came back
 
-    /// Puts up what every shard must be told when somebody stops or starts to be a possible owner.
+    /// Creates a notice for all shards when a principal loses or regains the right to own cases.
     private mutating func noteOwner(
         _ id: PrincipalID,
         was: Bool,
@@ -373,7 +374,8 @@ extension SystemState {
         }
     }
 
-    /// A shard knows. What a later notice of the same principal overtook is passed over.
+    /// Records that a shard has applied a notice. Does nothing if a newer notice for the principal
+    /// has replaced it.
     mutating func told(
         _ principal: PrincipalID,
         generation: UInt64,
@@ -406,7 +408,7 @@ extension SystemState {
         }
         let old = presenceRecord(of: id)
         let isNew = old?.presence ?? .offline != presence
-        // A person who goes again has been back.
+        // Going offline again must update the timestamp, because the person was active in between.
         guard isNew || presence == .offline else { return id.rawValue }
         let turnsSwitch = isNew && (old?.presence == .available || presence == .available)
         let new = PresenceRecord(

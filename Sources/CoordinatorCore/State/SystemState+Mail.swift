@@ -1,9 +1,9 @@
 import CaseModel
 import ClusterPrimitives
 
-// In whose name mail goes out.
+// Chooses the sender of outgoing mail.
 extension SystemState {
-    /// What commands are told of outgoing mail; nil where none is sent.
+    /// The outgoing mail settings attached to case commands. Nil if sending mail is not configured.
     package var mailFacts: MailFacts? {
         guard !settings.mailRelay.isEmpty, let cluster,
             let address = mailSender(for: settings.defaultQueue)?.address,
@@ -19,9 +19,11 @@ extension SystemState {
         return addresses.compactMap { $0.split(separator: "@").last.map(String.init) }
     }
 
-    /// The queue in whose name the mails of a queue go out, and its address: the queue itself, else the default one, else
-    /// the first that has an address. Nil where none has: then no mail is sent. Of a queue's addresses the one counts that is
-    /// among `writtenTo`, else the first.
+    /// Returns the queue and the address from which a queue's mails are sent.
+    ///
+    /// Uses the first queue that has a mail address: the given queue, then the default queue, then
+    /// any other. Among that queue's addresses, prefers one in `writtenTo` and otherwise uses the
+    /// first. Returns nil if no queue has an address; then no mail is sent.
     package func mailSender(
         for id: QueueID,
         writtenTo: [String] = []

@@ -1,7 +1,7 @@
 import CaseModel
 import ClusterPrimitives
 
-// Bootstrap, members, settings, epochs.
+// Commands that bootstrap the cluster and change members, settings and epochs.
 extension SystemState {
     /// The id of the team and the queue that every cluster begins with.
     static let defaultID = "default"
@@ -120,7 +120,7 @@ extension SystemState {
         }
     }
 
-    /// Knows what is in use.
+    /// Checks that the member is valid and supports the cluster's version.
     private func checkKnows(_ member: Member) throws(SystemRefusal) {
         try Self.check(member)
         if let cluster, member.versionKnown < cluster.version {
@@ -128,7 +128,7 @@ extension SystemState {
         }
     }
 
-    /// Knows what is in use, and shares its address with no other member.
+    /// Checks that the member supports the cluster's version and that its peer address is unique.
     private func checkFits(_ member: Member) throws(SystemRefusal) {
         try checkKnows(member)
         for other in activeMembers where other.id != member.id {
@@ -150,7 +150,8 @@ extension SystemState {
         guard activeMembers.count < SystemLimits.membersActiveMax else {
             throw .tooMany(field: "members", limit: UInt32(SystemLimits.membersActiveMax))
         }
-        // Behind the founding, also where the clock stands: see `founders`.
+        // The join time must be after the cluster's creation even if the clock has not advanced.
+        // `founders` relies on this.
         let founded = cluster?.createdAt ?? meta.now
         let joinedAt = max(meta.now, founded + TimeSpan(milliseconds: 1))
         store(.member(MemberRecord(member: member, joinedAt: joinedAt)))
@@ -162,7 +163,8 @@ extension SystemState {
         guard var known = memberTable[member.id], known.isActive else {
             throw .notFound(field: "member.id", id: "\(member.id)")
         }
-        // Machines that got new addresses may have taken each other's; they come one after the other.
+        // Allow duplicate addresses here. Machines may have swapped addresses, and their updates
+        // arrive one at a time.
         try checkKnows(member)
         if known.member != member {
             known.member = member
@@ -172,34 +174,37 @@ extension SystemState {
         return "\(member.id)"
     }
 
-    /// A member that has run, and said where clients reach it: until then its peer address stands there.
+    /// Returns true if the member has started and registered its client address. Until then, that
+    /// field holds its peer address.
     package func hasTakenPart(_ node: NodeID) -> Bool {
         guard let member = member(node)?.member else { return false }
         return member.clientAddress != member.peerAddress
     }
 
-    /// A shard that needs a member's vote, now or as soon as it is moved. One that never came has none anywhere.
+    /// Returns a shard in which the member is a voter or is about to become one. Planned moves
+    /// don't count for a member that has never started.
     package func shardNeeding(_ node: NodeID) -> ShardID? {
         shardMap.first {
             $0.voters.contains(node) || hasTakenPart(node) && $0.target.contains(node)
         }?.shard
     }
 
-    /// Of a member that only follows the shards' leaders let go by themselves.
+    /// Removes a member that no shard needs as a voter. If it is a learner, the shard leaders drop
+    /// it automatically.
     mutating func removeMember(_ id: NodeID) throws(SystemRefusal) -> String {
         guard var known = memberTable[id] else { throw .notFound(field: "member.id", id: "\(id)") }
         guard known.isActive else { return "\(id)" }
         if let shard = shardNeeding(id) {
             throw .inUse(field: "member.id", id: "\(id)", by: "shard \(shard)")
         }
-        assert(activeMembers.count > 1)  // Some other one holds the shards.
+        assert(activeMembers.count > 1)  // Another member holds the shards.
         known.removedAt = meta.now
         store(.member(known))
         meta.mapVersion += 1
         return "\(id)"
     }
 
-    /// Repeats without harm, like joining.
+    /// Adds `member` as the successor of a lost node. Idempotent, like `add`.
     mutating func replace(_ lost: NodeID, with member: Member) throws(SystemRefusal) -> String {
         guard var record = memberTable[lost] else {
             throw .notFound(field: "lost", id: "\(lost)")
@@ -261,7 +266,8 @@ extension SystemState {
 
     // MARK: Epochs
 
-    /// Refuses what a coordinator of an older epoch sent, before anything else is looked at.
+    /// Validates a command's epoch before the command runs. Refuses commands from an older
+    /// coordinator.
     func check(_ epoch: Epoch, term: Term) throws(SystemRefusal) {
         guard let cluster else { throw .notInitialized }
         guard epoch >= meta.epoch else { throw .staleEpoch(current: meta.epoch) }

@@ -4,7 +4,8 @@ import ClusterPrimitives
 extension SystemState {
     package var nextNightNumber: UInt64 { (lastNight?.number ?? 0) + 1 }
 
-    /// What the next night's boundary must be above: the last one's, or the founding.
+    /// The last nightly run's boundary, or the cluster's creation time before the first run. The
+    /// next boundary must be later.
     package var nightsBehind: Timestamp { lastNight?.boundary ?? cluster?.createdAt ?? .zero }
 
     mutating func plan(
@@ -13,7 +14,7 @@ extension SystemState {
         epoch: Epoch
     ) throws(SystemRefusal) -> String {
         if let last = lastNight, last.number == number, last.boundary == boundary {
-            return "\(number)"  // Its own acknowledgement was lost.
+            return "\(number)"  // This is a retry after a lost response.
         }
         if let running = runningNight { throw .nightRunning(number: running.number) }
         guard number == nextNightNumber else { throw .wrongNight(expected: nextNightNumber) }
@@ -38,7 +39,8 @@ extension SystemState {
         return "\(number)"
     }
 
-    /// A night that may still be written to; nil for an earlier one, whose messages are repeats.
+    /// Returns the nightly run with this number if it is in progress. Nil for a finished run, whose
+    /// commands are duplicates.
     private func open(_ number: UInt64) throws(SystemRefusal) -> NightRecord? {
         guard number > 0, number < nextNightNumber else {
             throw .wrongNight(expected: lastNight?.number ?? 0)

@@ -1,52 +1,51 @@
 import CaseModel
 import ClusterPrimitives
 
-// What nodes read: each answer holds for the log index up to which this state was applied.
+// Queries on the system state. Results are as of the last applied log entry.
 extension SystemState {
-    /// The highest time that a command carried; never falls.
+    /// The latest timestamp of any applied command. Never decreases.
     package var now: Timestamp { meta.now }
-    /// The highest epoch that coordinated.
+    /// The highest coordinator epoch seen.
     package var epoch: Epoch { meta.epoch }
     /// Grows with every change of principals, teams, queues, tokens or presence.
     package var directoryVersion: UInt64 { meta.directoryVersion }
     /// Grows with every change of members or the shard map.
     package var mapVersion: UInt64 { meta.mapVersion }
-    /// Links in the directory's chain of evidence, and the last one's hash.
+    /// The number and hash of the latest change in the directory's audit chain.
     package var lastChange: (number: UInt64, hash: SHA256Digest) { (meta.changes, meta.lastChange) }
-    /// 0 until the founding.
+    /// The number of shards, or 0 before the cluster is bootstrapped.
     package var shardCount: Int { Int(cluster?.shardCount ?? 0) }
 
     // MARK: Members and shards
 
-    /// All members ever, by id.
+    /// All members, including removed ones, sorted by id.
     package var members: [MemberRecord] { memberTable.sorted }
-    /// Members now, by id.
+    /// The current members, sorted by id.
     package var activeMembers: [Member] { members.filter(\.isActive).map(\.member) }
-    /// A member, also a removed one.
+    /// Returns a member's record, even if the member was removed.
     package func member(_ id: NodeID) -> MemberRecord? { memberTable[id] }
-    /// The lowest id that no node ever had and that is above all that nodes had.
+    /// The id for a new node: one more than the highest id ever used.
     package var nextNodeID: NodeID { NodeID((memberTable.sortedKeys.last?.rawValue ?? 0) + 1) }
 
-    /// Where a shard is; nil above the cluster's number of shards.
+    /// Returns a shard's placement, or nil if the shard does not exist.
     package func placement(of shard: ShardID) -> ShardPlacement? {
         Int(shard.rawValue) < shardMap.count ? shardMap[Int(shard.rawValue)] : nil
     }
 
     // MARK: Directory
 
-    /// All teams, by id.
+    /// All teams, sorted by id.
     package var teams: [Team] { teamTable.sorted }
-    /// All canned replies, by name.
+    /// All canned replies, sorted by name.
     package var replies: [CannedReply] { replyTable.sorted }
-    /// All queues, by id.
+    /// All queues, sorted by id.
     package var queues: [WorkQueue] { queueTable.sorted }
-    /// All entries, by id.
+    /// All principals, sorted by id.
     package var principals: [DirectoryEntry] { principalTable.sorted }
-    /// Who may own cases, by id.
+    /// The principals who may own cases, sorted by id.
     package var owners: [DirectoryEntry] { principalTable.sorted { $0.role.mayOwn } }
-    /// How many entries.
     package var principalCount: Int { principalTable.count }
-    /// All tokens, dead ones included, by id.
+    /// All tokens, including expired and revoked ones, sorted by id.
     package var tokens: [AccessToken] { tokenTable.sorted }
     package func team(_ id: TeamID) -> Team? { teamTable[TextKey(id.rawValue)] }
     package func queue(_ id: QueueID) -> WorkQueue? { queueTable[TextKey(id.rawValue)] }
@@ -56,8 +55,8 @@ extension SystemState {
         principalTable[TextKey(id.rawValue)]
     }
 
-    /// Under which names somebody may stand in cases as their requester: by their name in the directory, a mail address
-    /// or a number. Empty where the text is none of these.
+    /// Returns all requester ids under which a customer may appear in cases. `text` is a directory
+    /// name, a mail address or a phone number; otherwise the result is empty.
     package func requesters(named text: String) -> [PrincipalID] {
         let given = PrincipalID(text)
         if let entry = principal(given) { return [given] + entry.contacts.map { PrincipalID($0) } }
@@ -68,28 +67,29 @@ extension SystemState {
             ?? [PrincipalID(uri)]
     }
 
-    /// Whether that is, or was, the name of somebody in the directory.
+    /// Returns true if the id belongs to a current or removed principal.
     package func hasKnown(_ id: PrincipalID) -> Bool {
         principal(id) != nil || formerNames[TextKey(id.rawValue)] != nil
     }
 
-    /// What somebody set; offline for who set nothing.
+    /// Returns the presence set for a principal, or `.offline` if none was set.
     package func presence(of id: PrincipalID) -> Presence {
         presenceRecord(of: id)?.presence ?? .offline
     }
 
-    /// The same with since when, and by whom; nil for who set nothing.
+    /// Returns a principal's presence, with the time and author of the change. Nil if none was set.
     package func presenceRecord(of id: PrincipalID) -> PresenceRecord? {
         presenceTable[TextKey(id.rawValue)]
     }
 
-    /// All presences that somebody set, by principal.
+    /// All presence records, sorted by principal.
     package var presences: [PresenceRecord] { presenceTable.sorted }
 
-    /// Who a token's bearer is, with the rights that the directory gives now; nil for a secret that
-    /// does not count: unknown, expired, revoked, or of a principal who left or changed role.
+    /// Returns the token's principal with their current permissions. Nil if the token is unknown,
+    /// expired or revoked, or if the principal was removed or changed role.
     ///
-    /// One that signs in once counts for that alone, and also when it is used up: the same call may come again.
+    /// A one-time sign-in token is accepted only if `toSignIn` is true. It passes this check even
+    /// after use, because the sign-in call may be retried.
     package func authenticate(
         tokenHash: SHA256Digest,
         at now: Timestamp,
@@ -105,8 +105,8 @@ extension SystemState {
         return token.isLive(at: max(now, meta.now)) ? actor(entry) : nil
     }
 
-    /// An entry as an actor, with the rights that the directory gives now; nil for who is not
-    /// listed.
+    /// Returns a principal as an actor with their current permissions. Nil if the principal is not
+    /// in the directory.
     package func actor(_ id: PrincipalID) -> Actor? { principal(id).map(actor) }
 
     private func actor(_ entry: DirectoryEntry) -> Actor {
@@ -121,13 +121,13 @@ extension SystemState {
         )
     }
 
-    /// Sorted: an entry's own teams; for an AI agent those of its queues.
+    /// Returns a principal's teams, sorted. An AI agent belongs to the teams of its queues.
     private func teams(of entry: DirectoryEntry) -> [TeamID] {
         guard entry.role == .aiAgent else { return entry.teams }
         return entry.queues.compactMap { queue($0)?.team.rawValue }.sortedOnce.map { TeamID($0) }
     }
 
-    /// What a command on cases needs to know of somebody who may own them; nil for anybody else.
+    /// Returns the agent data that case commands need. Nil unless the principal may own cases.
     package func agentFacts(_ id: PrincipalID) -> AgentFacts? {
         guard let entry = principal(id), entry.role.mayOwn else { return nil }
         return AgentFacts(
@@ -138,7 +138,7 @@ extension SystemState {
         )
     }
 
-    /// Each queue's team, and what its customers are promised. Shards keep a copy.
+    /// Each queue's team and service targets. Shards keep a copy.
     package var service: [QueueID: QueueService] {
         let known = queues.map { queue in
             var service = queue.service
@@ -148,8 +148,9 @@ extension SystemState {
         return Dictionary(known) { first, _ in first }
     }
 
-    /// The queues whose cases call a supervisor for help: those that name them, and those of their teams that name nobody.
-    /// Where nobody would hear it, all supervisors do.
+    /// Returns the queues whose calls for help go to this supervisor. A queue calls its configured
+    /// helpers. Without helpers it calls its team's supervisors, or all supervisors if the team has
+    /// none.
     package func queuesCalling(_ id: PrincipalID) -> [QueueID] {
         let supervisors = principalTable.sorted { $0.role == .supervisor }
         return queues.filter { queue in
@@ -159,24 +160,25 @@ extension SystemState {
         }.map(\.id)
     }
 
-    /// What a command on cases needs to know of a queue.
+    /// Returns the queue data that case commands need.
     package func queueFacts(_ id: QueueID) -> QueueFacts? {
         queue(id).map { QueueFacts(id: $0.id, team: $0.team) }
     }
 
-    /// Where a contact goes: the first recipient that leads to a queue decides, else the default
+    /// Returns the queue for a contact: the queue of the first matching recipient, or the default
     /// queue.
     ///
     /// - Parameters:
-    ///   - recipients: as the channel gives them, in its order: mail addresses, numbers, widgets.
-    ///   - channel: decides how they read.
-    /// - Returns: nil only before the founding.
+    ///   - recipients: mail addresses, phone numbers or chat widgets, in the order given by the
+    ///     channel.
+    ///   - channel: determines how the recipients are parsed.
+    /// - Returns: nil only before the cluster is bootstrapped.
     package func queueFacts(forRecipients recipients: [String], channel: Channel) -> QueueFacts? {
         allQueueFacts(forRecipients: recipients, channel: channel).first
             ?? queueFacts(settings.defaultQueue)
     }
 
-    /// Every queue that one of the recipients leads to, in their order, none twice.
+    /// Returns the queues of all matching recipients, in order and without duplicates.
     package func allQueueFacts(forRecipients recipients: [String], channel: Channel) -> [QueueFacts]
     {
         var found: [QueueFacts] = []
@@ -190,42 +192,43 @@ extension SystemState {
         return found
     }
 
-    /// Whether mail from this address is our own: a queue receives there.
+    /// Returns true if the mail address belongs to one of the centre's queues.
     package func isOwn(address: String) -> Bool {
         ContactURI.mail(address).flatMap(queueID(serving:)) != nil
     }
 
-    /// Whose mail this is: the entry with that verified address, else the address itself, as
-    /// `mailto:…`. Nil when the text is no address.
+    /// Returns the requester for a mail address: the principal with this verified address, or else
+    /// a `mailto:…` id. Nil if the address is invalid.
     package func requester(forAddress address: String) -> PrincipalID? {
         ContactURI.mail(address).map { principalID(ofContact: $0) ?? PrincipalID($0) }
     }
 
-    /// Whose call this is: the entry with that verified number, else the number itself, as
-    /// `tel:+…`. Nil when the text is no number (withheld), or an extension.
+    /// Returns the requester for a phone number: the principal with this verified number, or else a
+    /// `tel:+…` id. Nil for a withheld or invalid number, or an extension.
     package func requester(forPhone number: String) -> PrincipalID? {
         ContactURI.phone(number, countryCode: settings.countryCode)
             .map { principalID(ofContact: $0) ?? PrincipalID($0) }
     }
 
-    /// Whose chat this is: nobody verified a visitor, so that it is always `visitor:…`. Nil for an
-    /// empty id.
+    /// Returns the requester for a chat visitor. Visitors are unverified, so this is always a
+    /// `visitor:…` id. Nil if `id` is empty.
     package func requester(forVisitor id: String) -> PrincipalID? {
         ContactURI.visitor(id).map { PrincipalID($0) }
     }
 
     // MARK: Coordination
 
-    /// All notices, by principal; those of who left stay when every shard knows.
+    /// All owner notices, sorted by principal. Notices of removals are kept even after every shard
+    /// has applied them.
     package var notices: [OwnerNotice] { noticeTable.sorted }
 
-    /// Notices that some shard has not been told, by principal.
+    /// The notices that at least one shard has not applied yet, sorted by principal.
     package var pendingNotices: [OwnerNotice] {
         noticeTable.sorted { $0.shardsDone.count < shardCount }
     }
 
     package var lastNight: NightRecord? { nights.last }
-    /// The night that runs.
+    /// The nightly run in progress, if any.
     package var runningNight: NightRecord? {
         nights.last.flatMap { $0.finishedAt == nil ? $0 : nil }
     }

@@ -16,7 +16,7 @@ extension SystemState {
         )
     }
 
-    /// Checks what does not depend on the principal.
+    /// Validates the fields of a new token that do not depend on its principal.
     func checkNew(_ token: NewToken) throws(SystemRefusal) {
         try IDText.check(token.id, field: "token.id")
         guard self.token(token.id) == nil else {
@@ -44,7 +44,8 @@ extension SystemState {
         let held = tokens(of: entry.id).filter { $0.kind != .session }
         var dropped = held.filter { !$0.isLive(at: meta.now) }
         if held.count - dropped.count >= SystemLimits.tokensPerPrincipalMax {
-            // A node makes one for whoever is locked out: of those that there are nobody has the secret.
+            // A node issues a recovery token when an admin is locked out. The existing tokens'
+            // secrets are lost, so the oldest token can be dropped.
             guard token.kind == .node, let oldest = held.oldest(at: meta.now) else {
                 throw .tooMany(
                     field: "tokens of the principal",
@@ -74,8 +75,8 @@ extension SystemState {
         if let known, known.revokedAt == nil {
             try checkAdmins { TextKey($0.id) == TextKey(id) }
         }
-        // Also those of a link that was used up: it may have been somebody else who used it. The link itself may have made
-        // room for others since.
+        // Also end the sessions started with this token, even if it is a used or already deleted
+        // sign-in link. An attacker may have used the link.
         let ended = [known].compactMap { $0?.revokedAt == nil ? $0 : nil } + tokensBegun(with: id)
         guard known != nil || !ended.isEmpty else { throw .notFound(field: "token.id", id: id) }
         guard !ended.isEmpty else { return id }
@@ -84,7 +85,7 @@ extension SystemState {
         return id
     }
 
-    /// Sessions that were begun with a token, and have not ended.
+    /// Returns the unrevoked sessions that were started with the given token.
     private func tokensBegun(with id: String) -> [AccessToken] {
         tokenTable.sorted { $0.revokedAt == nil && TextKey($0.begunWith) == TextKey(id) }
     }
@@ -96,8 +97,9 @@ extension SystemState {
         }
     }
 
-    /// Refuses what would lock all admins out: the loss of a token of theirs, where no other one works tomorrow as well. A
-    /// session does not count, since it ends by itself and nobody can get in again without a token.
+    /// Prevents locking out all admins. Refuses to give up an admin token unless another one is
+    /// still valid tomorrow. Sessions don't count, because they expire and signing in again needs a
+    /// token.
     func checkAdmins(losing isLost: (AccessToken) -> Bool) throws(SystemRefusal) {
         func opens(_ token: AccessToken, at time: Timestamp) -> Bool {
             token.role == .admin && token.kind.isLasting && token.isLive(at: time)
@@ -109,8 +111,8 @@ extension SystemState {
         }
     }
 
-    /// Revokes all tokens of a principal whose role changed: they must not come back with the old
-    /// role.
+    /// Revokes all tokens of a principal whose role changed, so that they stay invalid if the old
+    /// role is restored.
     mutating func endTokens(of principal: PrincipalID) {
         for var token in tokens(of: principal) where token.revokedAt == nil {
             token.revokedAt = meta.now
@@ -119,13 +121,15 @@ extension SystemState {
     }
 }
 
-// Sessions change no rights, so that the directory's version does not count them: whoever has read it may go on.
+// Sessions change no permissions, so they don't increase the directory version. A version that a
+// client has read stays valid.
 extension SystemState {
     mutating func begin(session token: NewToken) throws(SystemRefusal) -> String {
         guard token.kind == .session, let expiresAt = token.expiresAt else {
             throw .invalid(field: "token.kind", reason: "is no session that ends by itself")
         }
-        // A repeated call, which was sent later, would have it end later.
+        // Recognize a retry by its secret and ignore its expiry time, which is later than the
+        // original's.
         if let known = self.token(token.id), known.secretHash == token.secretHash,
             known.isLive(at: meta.now)
         {
@@ -161,7 +165,7 @@ extension SystemState {
 
     mutating func end(session id: String, of principal: PrincipalID) throws(SystemRefusal) -> String
     {
-        // Ended before, by an earlier copy of the command or by an admin.
+        // The session was already ended by a duplicate of this command or by an admin.
         guard let token = token(id) else { return id }
         guard token.kind == .session,
             TextKey(token.principal.rawValue) == TextKey(principal.rawValue)
@@ -170,7 +174,8 @@ extension SystemState {
         return id
     }
 
-    /// Forgets the sessions that ended by themselves. Those of who signs in again go at once; these are of who does not.
+    /// Deletes expired and revoked sessions. Signing in cleans up a principal's own sessions; this
+    /// covers principals who don't sign in again.
     mutating func dropEndedSessions() {
         guard sessionCount > 0 else { return }
         for token in tokenTable.sorted(where: { $0.kind == .session && !$0.isLive(at: meta.now) }) {
@@ -180,7 +185,7 @@ extension SystemState {
 }
 
 extension [AccessToken] {
-    /// The first of those that count.
+    /// Returns the oldest token that is still valid.
     fileprivate func oldest(at now: Timestamp) -> AccessToken? {
         filter { $0.isLive(at: now) }
             .min { ($0.createdAt, TextKey($0.id)) < ($1.createdAt, TextKey($1.id)) }
@@ -188,7 +193,7 @@ extension [AccessToken] {
 }
 
 extension AccessToken {
-    /// Issued by an earlier copy of the same command.
+    /// Returns true if this token was issued by an earlier attempt of the same command.
     fileprivate func isRepeat(of token: NewToken) -> Bool {
         TextKey(id) == TextKey(token.id) && secretHash == token.secretHash
             && TextKey(principal.rawValue) == TextKey(token.principal.rawValue)

@@ -1,21 +1,22 @@
 import CaseModel
 import ClusterPrimitives
 
-/// The system group's replicated state: what the cluster is, who may do what, and which nights ran.
+/// The system group's replicated state: the cluster's identity and members, the directory with its
+/// permissions, and the nightly runs.
 ///
-/// A value: no clock, no I/O, no random source, no order that a hash chose. Every replica that
-/// applies the same commands holds an equal state and asks its store for the same rows.
+/// It is deterministic and uses no clock, I/O, randomness or hash order. Replicas that apply the
+/// same commands have equal states and write the same rows.
 ///
-/// Invariants: a refused command changes nothing but the time and what its key remembers; all rows
-/// loaded again give an equal state; time, directory version, map version and epoch never fall.
+/// Invariants: a refused command changes only the time and the result stored under its idempotency
+/// key. Reloading all rows gives an equal state. The time, directory version, map version and epoch
+/// never decrease.
 package struct SystemState: Sendable, Equatable {
     var meta = SystemMeta()
-    /// Nil until the founding.
+    /// The cluster's identity, or nil before bootstrap.
     package internal(set) var cluster: ClusterIdentity?
-    /// What the whole cluster agrees on.
     package internal(set) var settings = ClusterSettings()
     package internal(set) var shardMap: [ShardPlacement] = []
-    /// The last nights, oldest first; at most `SystemLimits.nightsKept`.
+    /// The most recent nightly runs, oldest first. Holds at most `SystemLimits.nightsKept`.
     package internal(set) var nights: [NightRecord] = []
 
     var memberTable = Table<NodeID, MemberRecord>()
@@ -27,20 +28,21 @@ package struct SystemState: Sendable, Equatable {
     var noticeTable = Table<TextKey, OwnerNotice>()
     var replyTable = Table<TextKey, CannedReply>()
     var results = ResultMemory()
-    /// Names of those who were removed.
+    /// The ids of removed principals.
     var formerNames = Table<TextKey, PrincipalID>()
 
-    // Derived from the tables, by `store` and `erase` alone.
+    // The following indexes are derived from the tables. Only `store` and `erase` update them.
     private var queueByRecipient = Table<TextKey, QueueID>()
-    /// The queues in which the owner's public comment makes a case pending, sorted: each command carries them.
+    /// The sorted queues in which the owner's public comment sets a case to pending. Cached because
+    /// every case command carries the list.
     package private(set) var queuesWhereCommentPends: [QueueID] = []
     private var principalByContact = Table<TextKey, PrincipalID>()
-    /// Hexadecimal hash of the secret to token id.
+    /// Maps a secret's hexadecimal hash to its token id.
     private var tokenByHash = Table<TextKey, String>()
     private var tokensByPrincipal = Table<TextKey, [String]>()
     /// How many tokens are sessions.
     private(set) var sessionCount = 0
-    /// By the role's raw value.
+    /// The number of principals per role, indexed by the role's raw value.
     private var principalsByRole = [Int](repeating: 0, count: 16)
 
     /// Changes since the last command began; empty between commands.
@@ -48,8 +50,8 @@ package struct SystemState: Sendable, Equatable {
 
     package init() {}
 
-    /// Reads all rows of a store, in any order.
-    /// - Throws: when a row is not what this program wrote: the node must stop.
+    /// Restores the state from all rows of a store, in any order.
+    /// - Throws: if a row is invalid. The node must then stop.
     package init(records: [(SystemRecordKey, [UInt8])]) throws(DecodingFault) {
         var seen: Set<SystemRecordKey> = []
         var shards: [ShardPlacement] = []
@@ -75,7 +77,7 @@ package struct SystemState: Sendable, Equatable {
 
     // MARK: Rows
 
-    /// Puts a row into the state and onto the list of changes.
+    /// Writes a record to the state and appends the write to `mutations`.
     mutating func store(_ record: SystemRecord) {
         switch record {
         case .meta(let meta): self.meta = meta
@@ -98,7 +100,7 @@ package struct SystemState: Sendable, Equatable {
         mutations.append(SystemMutation(key: record.key, value: record.encodedBytes))
     }
 
-    /// Takes a row out of the state and puts that onto the list of changes.
+    /// Removes a record from the state and appends the deletion to `mutations`.
     mutating func erase(_ record: SystemRecord) {
         switch record {
         case .team(let team): teamTable[TextKey(team.id.rawValue)] = nil
@@ -201,34 +203,34 @@ package struct SystemState: Sendable, Equatable {
 
     // MARK: Indexes
 
-    /// The queue that a canonical recipient leads to.
+    /// Returns the queue that has exactly this normalized recipient address.
     func queueID(ofRecipient recipient: String) -> QueueID? {
         queueByRecipient[TextKey(recipient)]
     }
 
-    /// The queue that a mail, a call or a chat to a canonical recipient goes to: `billing+invoice-7@` is `billing@`, unless a queue
-    /// has that address for itself.
+    /// Returns the queue for a mail, call or chat to a normalized recipient. `billing+invoice-7@`
+    /// falls back to `billing@` unless a queue has the exact address.
     func queueID(serving recipient: String) -> QueueID? {
         queueID(ofRecipient: recipient)
             ?? ContactURI.withoutTag(recipient).flatMap(queueID(ofRecipient:))
     }
 
-    /// The entry that a canonical contact belongs to.
+    /// Returns the principal who has this normalized mail address or phone number.
     func principalID(ofContact contact: String) -> PrincipalID? {
         principalByContact[TextKey(contact)]
     }
 
-    /// The token with a secret's hash.
+    /// Returns the token whose secret has this hash.
     package func token(ofHash hash: SHA256Digest) -> AccessToken? {
         tokenByHash[TextKey("\(hash)")].flatMap { tokenTable[TextKey($0)] }
     }
 
-    /// A principal's tokens, dead ones included, by id.
+    /// Returns a principal's tokens, including expired and revoked ones, sorted by id.
     package func tokens(of principal: PrincipalID) -> [AccessToken] {
         (tokensByPrincipal[TextKey(principal.rawValue)] ?? [])
             .compactMap { tokenTable[TextKey($0)] }
     }
 
-    /// How many entries have the role.
+    /// Returns the number of principals with the role.
     func principalCount(_ role: Role) -> Int { principalsByRole[Int(role.rawValue)] }
 }

@@ -1,9 +1,9 @@
 import ClusterPrimitives
 
-/// A text as bytes: equal only to itself, ordered by Unicode scalars (which is UTF-8's byte order).
+/// A string key that is compared and ordered by its UTF-8 bytes, which equals Unicode scalar order.
 ///
-/// Why not String: `==` on strings is canonical equivalence, so that two different rows of the
-/// store would be one entry here, and the tables behind it change with the runtime's version.
+/// `String`'s `==` uses canonical equivalence, which could merge two different rows of the store
+/// into one entry. Its Unicode tables also depend on the runtime's version.
 struct TextKey: Hashable, Comparable, Sendable {
     let text: String
 
@@ -20,7 +20,8 @@ struct TextKey: Hashable, Comparable, Sendable {
     func hash(into hasher: inout Hasher) { text.hashBytes(into: &hasher) }
 }
 
-/// A hash table whose order can't be seen: it is read by key, or sorted by key.
+/// A dictionary that never exposes its nondeterministic order. It offers only lookups and access in
+/// key order.
 struct Table<Key: Hashable & Comparable & Sendable, Value: Sendable>: Sendable {
     private var rows: [Key: Value] = [:]
 
@@ -33,19 +34,19 @@ struct Table<Key: Hashable & Comparable & Sendable, Value: Sendable>: Sendable {
         set { rows[key] = newValue }
     }
 
-    /// All values, by key.
+    /// All values, sorted by key.
     var sorted: [Value] {
         rows.sorted { $0.key < $1.key }.map(\.value)
     }
 
-    /// The values that the condition holds for, by key.
+    /// Returns the values that satisfy the condition, sorted by key.
     func sorted(where condition: (Value) -> Bool) -> [Value] {
         rows.filter { condition($0.value) }.sorted { $0.key < $1.key }.map(\.value)
     }
 
     var sortedKeys: [Key] { rows.keys.sorted() }
 
-    /// The first value by key that the condition holds for.
+    /// Returns the first value in key order that satisfies the condition.
     func first(where condition: (Value) -> Bool) -> Value? {
         var best: (key: Key, value: Value)?
         for row in rows where condition(row.value) {
@@ -55,7 +56,7 @@ struct Table<Key: Hashable & Comparable & Sendable, Value: Sendable>: Sendable {
         return best?.value
     }
 
-    /// How many the condition holds for.
+    /// Counts the values that satisfy the condition.
     func count(where condition: (Value) -> Bool) -> Int {
         rows.values.reduce(0) { $0 + (condition($1) ? 1 : 0) }
     }
@@ -64,7 +65,7 @@ struct Table<Key: Hashable & Comparable & Sendable, Value: Sendable>: Sendable {
 extension Table: Equatable where Value: Equatable {}
 
 extension Array where Element == String {
-    /// Sorted by Unicode scalars, each once.
+    /// The strings sorted by Unicode scalars, without duplicates.
     var sortedOnce: [String] {
         var result: [String] = []
         for key in map(TextKey.init).sorted() where result.last.map(TextKey.init) != key {

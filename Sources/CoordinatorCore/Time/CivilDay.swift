@@ -17,16 +17,16 @@ struct CivilDay: Hashable, Comparable, Sendable {
         number = era * 146_097 + dayOfEra - 719_468
     }
 
-    /// The day that holds a count of local seconds since 1970-01-01 00:00.
+    /// Creates the day that contains a local time, given in seconds since 1970-01-01 00:00.
     init(localSeconds: Int64) { number = floorDivide(localSeconds, Self.seconds) }
 
-    /// 00:00, in local seconds since 1970-01-01 00:00.
+    /// The start of the day, in local seconds since 1970-01-01 00:00.
     var localSeconds: Int64 { number * Self.seconds }
 
     var next: CivilDay { CivilDay(number: number + 1) }
     var previous: CivilDay { CivilDay(number: number - 1) }
 
-    /// 0 for Sunday.
+    /// The day of the week, where 0 is Sunday.
     var weekday: Int64 { floorRemainder(number + 4, 7) }
 
     var year: Int64 {
@@ -47,13 +47,13 @@ struct CivilDay: Hashable, Comparable, Sendable {
     static func < (left: CivilDay, right: CivilDay) -> Bool { left.number < right.number }
 }
 
-/// Rounds towards the past, also before 1970.
+/// Divides and rounds down, even for negative values such as times before 1970.
 func floorDivide(_ value: Int64, _ divisor: Int64) -> Int64 {
     let quotient = value / divisor
     return value % divisor < 0 ? quotient - 1 : quotient
 }
 
-/// Never negative for a positive divisor.
+/// Returns the remainder of `floorDivide`, which is never negative for a positive divisor.
 func floorRemainder(_ value: Int64, _ divisor: Int64) -> Int64 {
     value - floorDivide(value, divisor) * divisor
 }

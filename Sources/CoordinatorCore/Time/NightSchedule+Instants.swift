@@ -1,14 +1,15 @@
 import ClusterPrimitives
 
 extension NightSchedule {
-    /// Days looked at around an instant: the day itself, its neighbours, and one that a zone may
-    /// have left out.
+    /// The number of days searched around a given time: that day, both neighbours, and one more in
+    /// case the time zone skipped a day.
     private static let daysAround: Int64 = 4
 
-    /// The last night that begins after one instant and not after another; nil if there is none.
+    /// Returns the last scheduled run time in the interval (`after`, `through`], or nil if there is
+    /// none.
     ///
-    /// Several missed nights are caught up as one: the last boundary covers what all of them would
-    /// have archived.
+    /// One run catches up on several missed runs, because the last boundary covers all cases that
+    /// they would have archived.
     package func last(
         after: Timestamp,
         through: Timestamp,
@@ -21,8 +22,8 @@ extension NightSchedule {
             let found = floorDivide(through.rawValue, period) * period
             return found > after.rawValue ? Timestamp(rawValue: found) : nil
         case .daily(let minute):
-            // One day ahead: where clocks go back over midnight, the next day's night may have
-            // begun.
+            // Start one day ahead. If clocks were set back across midnight, the next day's run time
+            // may have passed already.
             var day = zone.day(at: through).next
             for _ in 0..<Self.daysAround {
                 if let found = zone.instant(of: day, minute: minute), found <= through {
@@ -34,7 +35,7 @@ extension NightSchedule {
         }
     }
 
-    /// The first night that begins after an instant.
+    /// Returns the first scheduled run time after the given time.
     package func next(after: Timestamp, in zone: ZoneRules) -> Timestamp {
         switch self {
         case .every(let seconds):

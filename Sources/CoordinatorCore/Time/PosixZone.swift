@@ -1,9 +1,9 @@
 import ClusterPrimitives
 
-/// The rule for all years to come that stands at the end of a zone file: POSIX's TZ text, with the
-/// hours from -167 to 167 that RFC 8536 (3.3.1) adds.
+/// The rule for future years in a time zone file's footer. It is a POSIX TZ string, extended by RFC
+/// 8536 (3.3.1) to allow hours from -167 to 167.
 struct PosixZone: Hashable, Sendable {
-    /// When in a year one of the two changes happens.
+    /// The day of the year on which daylight saving time starts or ends.
     enum Day: Hashable, Sendable {
         /// `Jn`: day 1...365, 29 February not counted.
         case julian(Int64)
@@ -15,7 +15,7 @@ struct PosixZone: Hashable, Sendable {
 
     struct Change: Hashable, Sendable {
         var day: Day
-        /// Local seconds after that day's 00:00.
+        /// The local time of the transition, in seconds after midnight on `day`.
         var seconds: Int64
     }
 
@@ -28,10 +28,10 @@ struct PosixZone: Hashable, Sendable {
 
     /// Seconds east of UTC.
     var offset: Int64
-    /// Nil where the clock never changes.
+    /// The daylight saving rule, or nil if the zone has none.
     var summer: Summer?
 
-    /// Both changes of a year, in the order in which they happen.
+    /// Returns a year's two daylight saving transitions in chronological order.
     func changes(in year: Int64) -> [ZoneRules.Change] {
         guard let summer else { return [] }
         let start = ZoneRules.Change(
@@ -45,9 +45,11 @@ struct PosixZone: Hashable, Sendable {
         return start.at <= end.at ? [start, end] : [end, start]
     }
 
-    /// The changes of a year and its neighbours: enough to know the offset all through the year.
+    /// Returns the transitions of a year and both adjacent years, which determine the offset
+    /// throughout that year.
     func changes(around year: Int64) -> [ZoneRules.Change] {
-        // The sort is stable: where one year's end meets the next year's start, the start counts.
+        // The sort is stable. If daylight saving ends exactly when the next year's starts, the
+        // start comes last and wins.
         (year - 1...year + 1).flatMap { changes(in: $0) }.sorted { $0.at < $1.at }
     }
 }
@@ -81,7 +83,7 @@ extension PosixZone.Day {
 }
 
 extension PosixZone {
-    /// Reads `CET-1CEST,M3.5.0,M10.5.0/3` and the like.
+    /// Parses a TZ string such as `CET-1CEST,M3.5.0,M10.5.0/3`.
     init(parsing text: [UInt8]) throws(DecodingFault) {
         var scanner = Scanner(text: text)
         try scanner.name()
@@ -120,7 +122,7 @@ extension PosixZone {
             return true
         }
 
-        /// `CET`, or anything between `<` and `>`.
+        /// Skips a zone abbreviation such as `CET`, or any text between `<` and `>`.
         mutating func name() throws(DecodingFault) {
             let start = place
             if take(UInt8(ascii: "<")) {
@@ -147,7 +149,7 @@ extension PosixZone {
             return value
         }
 
-        /// `[+-]hh[:mm[:ss]]`, in seconds.
+        /// Parses `[+-]hh[:mm[:ss]]` and returns it in seconds.
         mutating func time(hoursMax: Int64) throws(DecodingFault) -> Int64 {
             let sign: Int64 = take(UInt8(ascii: "-")) ? -1 : 1
             if sign > 0 { _ = take(UInt8(ascii: "+")) }
@@ -159,7 +161,7 @@ extension PosixZone {
             return sign * seconds
         }
 
-        /// `,day[/time]`.
+        /// Parses `,day[/time]`.
         mutating func change() throws(DecodingFault) -> Change {
             guard take(UInt8(ascii: ",")) else { throw fault("a rule's date was expected") }
             let day = try day()

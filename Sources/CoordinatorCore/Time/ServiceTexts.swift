@@ -1,7 +1,7 @@
 import CaseModel
 import ClusterPrimitives
 
-// What customers are promised and when people work, as somebody writes them down.
+// Parses and formats service levels and opening hours.
 
 extension ServiceLevel {
     /// Reads `first-answer 4h`, or for one priority `urgent first-answer 30m`; nil for anything else.
@@ -15,7 +15,7 @@ extension ServiceLevel {
         self.init(promise, priority, within: within)
     }
 
-    /// As it is read.
+    /// The service level in the format that `init` parses.
     package var text: String {
         ([priority?.label, promise.label, "\(within)"] as [String?]).compactMap { $0 }
             .joined(separator: " ")
@@ -23,18 +23,18 @@ extension ServiceLevel {
 }
 
 extension OpeningHours {
-    /// Years for which the clocks of the zone are written down.
+    /// The number of years for which the time zone's UTC offsets are precomputed.
     private static let years: Int64 = 20
     private static let weekdays = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"]
 
-    /// Reads hours such as `mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00`.
+    /// Parses opening hours such as `mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00`.
     /// - Parameters:
-    ///   - text: empty for always.
-    ///   - holidays: days on which nobody works, as `2026-12-25`.
-    ///   - zone: the zone's name, for people.
-    ///   - rules: how its clocks go.
-    ///   - now: from when on they matter.
-    /// - Throws: which part can't be read.
+    ///   - text: the weekly hours, or empty for always open.
+    ///   - holidays: the closed days, such as `2026-12-25`.
+    ///   - zone: the time zone's name, for display.
+    ///   - rules: the time zone's rules.
+    ///   - now: the current time, which determines the range of precomputed UTC offsets.
+    /// - Throws: a refusal that names the invalid part.
     package init(
         _ text: String,
         holidays: [String],
@@ -94,7 +94,7 @@ extension OpeningHours {
         )
     }
 
-    /// As they are read.
+    /// The holidays in the format that `init` parses.
     package var holidayTexts: [String] {
         holidays.map { String((Timestamp.zero + .days($0)).description.prefix(10)) }
     }
@@ -107,7 +107,7 @@ extension OpeningHours {
         .invalid(field: "queue.hours", reason: reason)
     }
 
-    /// `mon`, or `mon-fri`.
+    /// Parses a weekday (`mon`) or a range of weekdays (`mon-fri`).
     private static func days(_ text: String) -> [Int]? {
         let ends = text.lowercased().split(separator: "-").map { name in
             weekdays.firstIndex { $0 == name }
@@ -118,7 +118,7 @@ extension OpeningHours {
         return Array(first...last)
     }
 
-    /// `08:00`, up to `24:00`.
+    /// Parses a time such as `08:00`, up to `24:00`, into minutes after midnight.
     private static func minute(_ text: String) -> UInt16? {
         let parts = text.split(separator: ":", omittingEmptySubsequences: false)
         guard parts.count == 2, parts[1].count == 2, let hour = UInt16(parts[0]), hour <= 24,
@@ -128,7 +128,7 @@ extension OpeningHours {
     }
 
     private static func offsets(_ rules: ZoneRules, from now: Timestamp) -> [Offset] {
-        // Cases of the last year may still be measured.
+        // Start one year back, because service times may still be computed for cases that old.
         var seconds = now.rawValue / 1_000 - 366 * CivilDay.seconds
         let end = seconds + years * 366 * CivilDay.seconds
         var found = [Offset(from: .zero, ahead: .seconds(rules.offset(at: seconds)))]
@@ -146,7 +146,8 @@ extension OpeningHours {
 }
 
 extension CivilDay {
-    /// Reads `2026-12-25`; nil for anything else, days that no month has among it.
+    /// Parses a date such as `2026-12-25`. Returns nil for other formats and for dates that don't
+    /// exist.
     init?(_ text: String) {
         let parts = text.split(separator: "-", omittingEmptySubsequences: false)
         guard parts.map(\.count) == [4, 2, 2], let year = Int64(parts[0]),

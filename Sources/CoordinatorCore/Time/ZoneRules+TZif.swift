@@ -1,13 +1,14 @@
 import ClusterPrimitives
 
 extension ZoneRules {
-    /// Bytes of a zone file: the largest in the zone database has 4 KiB.
+    /// The maximum size of a time zone file in bytes. The largest file in the zone database has 4
+    /// KiB.
     package static let fileBytesMax = 64 * 1_024
 
     private static let magic = Array("TZif".utf8)
     private static let headerBytes = 44
 
-    /// What a header counts.
+    /// The count fields of a TZif header.
     private struct Counts {
         var isUT: Int
         var isStandard: Int
@@ -16,15 +17,15 @@ extension ZoneRules {
         var type: Int
         var character: Int
 
-        /// The block's size, with times of `timeBytes` bytes.
+        /// Returns the size of the data block if each time value takes `timeBytes` bytes.
         func blockBytes(timeBytes: Int) -> Int {
             time * (timeBytes + 1) + type * 6 + character + leap * (timeBytes + 4)
                 + isStandard + isUT
         }
     }
 
-    /// Reads a zone file: RFC 8536, version 2 or later, without leap seconds.
-    /// - Throws: with the offset where the bytes stop to be one.
+    /// Parses a TZif file (RFC 8536) of version 2 or later, without leap seconds.
+    /// - Throws: an error with the offset of the invalid data.
     package init(tzif bytes: [UInt8]) throws(DecodingFault) {
         guard bytes.count <= Self.fileBytesMax else {
             throw DecodingFault(offset: Self.fileBytesMax, reason: "too long for a zone file")
@@ -104,8 +105,8 @@ extension ZoneRules {
         return changes
     }
 
-    /// Zone files may hold the Big Bang (-2^59); arithmetic on anything within stays within 64
-    /// bits.
+    /// The accepted range of transition times. It includes the "Big Bang" value (-2^59) found in
+    /// zone files, and rules out 64-bit overflow.
     private static let timesAllowed: ClosedRange<Int64> = -(1 << 60)...(1 << 60)
 
     private static func footer(_ reader: inout ByteReader) throws(DecodingFault) -> PosixZone? {

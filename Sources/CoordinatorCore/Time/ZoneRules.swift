@@ -1,9 +1,9 @@
 import ClusterPrimitives
 
-/// How one zone's clocks go: a value, made from the bytes of a zone file that somebody else read.
+/// A time zone's UTC offsets and transitions, parsed from a zone file that the caller has read.
 ///
-/// Why not the platform's: a night's instant must not depend on what a machine's libraries think of
-/// time zones; it is computed once, from these rules, and then replicated.
+/// The platform's time zone API is not used, because the time of a nightly run must not depend on a
+/// machine's libraries. That time is computed once from these rules and then replicated.
 package struct ZoneRules: Hashable, Sendable {
     /// From `at` on, local time is `offset` ahead of UTC.
     package struct Change: Hashable, Sendable {
@@ -13,17 +13,16 @@ package struct ZoneRules: Hashable, Sendable {
         package var offset: Int64
     }
 
-    /// Seconds that an offset may be away from UTC (RFC 8536, 3.2).
+    /// The valid range of UTC offsets in seconds (RFC 8536, 3.2).
     static let offsets: ClosedRange<Int64> = -89_999...93_599
 
-    /// Before the first change.
+    /// The UTC offset before the first transition.
     let initialOffset: Int64
-    /// Sorted, each later than the one before.
+    /// The transitions in strictly increasing order of time.
     let changes: [Change]
-    /// After the last change; nil where the last offset stays for ever.
+    /// The rule that applies after the last transition. Nil if the last offset is permanent.
     let rule: PosixZone?
 
-    /// No changes, ever.
     package static let utc = ZoneRules(initialOffset: 0, changes: [], rule: nil)
 
     init(initialOffset: Int64, changes: [Change], rule: PosixZone?) {
@@ -34,8 +33,8 @@ package struct ZoneRules: Hashable, Sendable {
         self.rule = rule
     }
 
-    /// Changes that somebody wrote down; the last offset stays for ever.
-    /// - Returns: nil unless the changes are in order and the offsets within a day or so.
+    /// Creates rules from an explicit list of transitions. The last offset is permanent.
+    /// - Returns: nil unless the transitions are in order and all offsets are within `offsets`.
     package init?(initialOffset: Int64, changes: [Change]) {
         guard zip(changes, changes.dropFirst()).allSatisfy({ $0.at < $1.at }),
             Self.offsets.contains(initialOffset),
@@ -44,7 +43,7 @@ package struct ZoneRules: Hashable, Sendable {
         self.init(initialOffset: initialOffset, changes: changes, rule: nil)
     }
 
-    /// Seconds east of UTC, `seconds` after 1970-01-01 UTC.
+    /// Returns the offset in seconds east of UTC at the given Unix time.
     package func offset(at seconds: Int64) -> Int64 {
         let position = firstChange(after: seconds)
         if position == changes.count, let rule {
@@ -55,7 +54,7 @@ package struct ZoneRules: Hashable, Sendable {
         return position == 0 ? initialOffset : changes[position - 1].offset
     }
 
-    /// The next time that somebody has to set a clock; nil where that never happens again.
+    /// Returns the first transition after the given Unix time, or nil if there is none.
     func nextChange(after seconds: Int64) -> Change? {
         let position = firstChange(after: seconds)
         if position < changes.count { return changes[position] }
@@ -75,12 +74,12 @@ package struct ZoneRules: Hashable, Sendable {
         return low
     }
 
-    /// The first instant at which local clocks show `localSeconds` or later.
+    /// Returns the first instant at which local clocks show `localSeconds` or later.
     ///
-    /// A time that the clocks skip becomes the first instant after the gap; of a time that they
-    /// show twice it is the first.
+    /// A skipped local time maps to the end of the gap. A repeated local time maps to its first
+    /// occurrence.
     func firstInstant(atOrAfterLocal localSeconds: Int64) -> Int64 {
-        // No offset reaches further: before this instant the clocks can't show it.
+        // Start early enough that even the largest offset can't give this local time yet.
         var start = localSeconds - Self.offsets.upperBound - 1
         var offset = offset(at: start)
         while true {
@@ -93,8 +92,8 @@ package struct ZoneRules: Hashable, Sendable {
         }
     }
 
-    /// When a day's clocks show `minute` (after midnight) for the first time, or the first instant
-    /// after the gap that swallows it; nil for a day that the calendar of this zone does not have.
+    /// Returns the first instant at which the local time on `day` is `minute` minutes after
+    /// midnight. A skipped time maps to the end of the gap. Nil if the zone skipped the whole day.
     func instant(of day: CivilDay, minute: Int) -> Timestamp? {
         let begin = firstInstant(atOrAfterLocal: day.localSeconds)
         guard begin + self.offset(at: begin) < day.next.localSeconds else { return nil }
@@ -103,14 +102,14 @@ package struct ZoneRules: Hashable, Sendable {
         return Timestamp(millisecondsSince1970: found * 1_000)
     }
 
-    /// The day that local clocks show.
+    /// Returns the local day at the given time.
     func day(at time: Timestamp) -> CivilDay {
         let seconds = floorDivide(time.rawValue, 1_000)
         return CivilDay(localSeconds: seconds + offset(at: seconds))
     }
 
-    /// The last days that local clocks showed, the present one last, and after them the next one: each with its first
-    /// instant and its date, as `2026-12-19`. A day that the zone left out is left out.
+    /// Returns `count` local days ending with the day of `time`, followed by the next day. Each has
+    /// its start time and its date, such as `2026-12-19`. Days that the zone skipped are omitted.
     package func days(_ count: Int, through time: Timestamp) -> [(start: Timestamp, name: String)] {
         var day = self.day(at: time).next
         var found: [(start: Timestamp, name: String)] = []

@@ -6,31 +6,31 @@ import Glibc
 import Darwin
 #endif
 
-/// What a certificate is to be used for.
+/// The purpose of a certificate.
 package enum CertificateUsage: Sendable {
     /// A server that clients verify.
     case server
     /// A client that servers verify.
     case client
-    /// A node: both, for it serves clients and calls its peers.
+    /// Both server and client. Nodes need this because they serve clients and call their peers.
     case both
 }
 
-/// Whom a certificate is to name, and for how long.
+/// The names and validity period of a certificate to be issued.
 package struct CertificateRequest: Sendable {
     /// The subject's common name, 1 to 64 characters.
     package var commonName: String
-    /// DNS names to verify against; `*.` may lead one.
+    /// The DNS names that the certificate is valid for. A name may start with `*.`.
     package var dnsNames: [String] = []
-    /// IP addresses to verify against, as text.
+    /// The IP addresses that the certificate is valid for, as text.
     package var addresses: [String] = []
     /// URIs, such as a node's id.
     package var uris: [String] = []
     package var usage: CertificateUsage
-    /// Valid for so many days from now on, 1 to 3,650.
+    /// The validity period in days from now, 1 to 3,650.
     package var days: Int
 
-    /// A request; names are checked when it is issued.
+    /// Creates a request. The names are validated when the certificate is issued.
     package init(
         commonName: String,
         dnsNames: [String] = [],
@@ -51,23 +51,24 @@ package struct CertificateRequest: Sendable {
 /// A certificate and its key, in PEM.
 package struct IssuedCertificate: Sendable {
     package let certificatePEM: [UInt8]
-    /// Its private key, without a passphrase: keep it in a file of mode 0600.
+    /// The unencrypted private key. Store it in a file with mode 0600.
     package let keyPEM: [UInt8]
 }
 
-/// A certificate authority for one cluster: P-256 keys, X.509 version 3, made by libcrypto.
+/// A certificate authority for one cluster. It uses libcrypto to create P-256 keys and X.509
+/// version 3 certificates.
 ///
-/// A cluster's own authority is what its nodes trust, and nothing else; so a node's certificate
-/// says "belongs to this cluster". The authority's key is needed to add nodes only.
+/// Nodes trust only their cluster's authority, so a node's certificate proves that it belongs to
+/// the cluster. The authority's key is needed only to add nodes or renew certificates.
 package struct CertificateAuthority: Sendable {
     /// The authority's certificate: the `roots` of every node and client.
     package let certificatePEM: [UInt8]
-    /// Its private key. Keep it off the nodes.
+    /// The authority's private key. Do not store it on the nodes.
     package let keyPEM: [UInt8]
 
-    /// Takes an authority that was made before.
+    /// Loads an existing authority.
     ///
-    /// - Throws: `.badCertificate` when the two don't parse or don't belong together.
+    /// - Throws: `.badCertificate` if the certificate and key can't be parsed or don't match.
     package init(certificatePEM: [UInt8], keyPEM: [UInt8]) throws(TransportError) {
         self.certificatePEM = certificatePEM
         self.keyPEM = keyPEM
@@ -79,9 +80,9 @@ package struct CertificateAuthority: Sendable {
         }
     }
 
-    /// Makes a new authority that signs itself.
+    /// Creates a self-signed authority.
     ///
-    /// - Throws: `.badRequest` naming the field.
+    /// - Throws: `.badRequest` with the name of the invalid field.
     package static func make(
         commonName: String,
         days: Int
@@ -100,9 +101,9 @@ package struct CertificateAuthority: Sendable {
         )
     }
 
-    /// Makes a key and signs a certificate for it.
+    /// Generates a key and signs a certificate for it.
     ///
-    /// - Throws: `.badRequest` naming the field; `.openSSL`.
+    /// - Throws: `.badRequest` with the name of the invalid field, or `.openSSL`.
     package func issue(_ request: CertificateRequest) throws(TransportError) -> IssuedCertificate {
         try withParsed { authority, authorityKey throws(TransportError) in
             let key = try X509Builder.makeKey()
@@ -133,10 +134,11 @@ package struct CertificateAuthority: Sendable {
         }
     }
 
-    /// Signs a certificate of this authority again, for so many days from now on: the same key, names and
-    /// uses, so that nothing but the one file changes.
+    /// Renews a certificate for `days` days from now. The key, names and usage stay the same, so
+    /// only the certificate file must be replaced.
     ///
-    /// - Throws: `.badCertificate` where this authority did not sign it; `.badRequest` for days out of range.
+    /// - Throws: `.badCertificate` if this authority did not sign the certificate, or `.badRequest`
+    ///   if `days` is out of range.
     package func renew(certificatePEM: [UInt8], days: Int) throws(TransportError) -> [UInt8] {
         try withParsed { authority, authorityKey throws(TransportError) in
             let found = try PEM.certificates(certificatePEM)
@@ -151,10 +153,10 @@ package struct CertificateAuthority: Sendable {
         }
     }
 
-    /// The authority with a certificate for so many days from now on. Its key stays: whatever it has signed
-    /// is as good as before for those who trust the new certificate.
+    /// Returns the authority with its own certificate renewed for `days` days from now. The key
+    /// stays the same, so certificates issued earlier remain valid.
     ///
-    /// - Throws: `.badRequest` for days out of range.
+    /// - Throws: `.badRequest` if `days` is out of range.
     package func renewed(days: Int) throws(TransportError) -> CertificateAuthority {
         try CertificateAuthority(
             certificatePEM: try renew(certificatePEM: certificatePEM, days: days),

@@ -4,24 +4,23 @@ import Glibc
 import Darwin
 #endif
 
-/// Writing certificates and keys to files.
+/// Writes certificates and keys to files.
 package enum PEMFiles {
-    /// Writes a certificate, readable by everybody. Fails when the file is there already.
+    /// Writes a world-readable certificate file. Fails if the file exists.
     package static func write(certificate: [UInt8], to path: String) throws(TransportError) {
         try write(certificate, to: path, mode: 0o644)
     }
 
-    /// Writes a key, readable by its owner alone from its first byte on. Fails when the file is
-    /// there already: a key is not to be lost by a mistyped command.
+    /// Writes a key to a file created with mode 0600. Fails if the file exists, so that a mistyped
+    /// command can't overwrite a key.
     package static func write(key: [UInt8], to path: String) throws(TransportError) {
         try write(key, to: path, mode: 0o600)
     }
 
-    /// Puts a certificate in the place of the one that is there, readable by everybody: whoever reads the file
-    /// finds the old one or the new one, whole.
+    /// Atomically replaces a certificate file. The new file is world-readable.
     package static func replace(certificate: [UInt8], at path: String) throws(TransportError) {
         let temporary = path + ".new"
-        // What a renewal that was cut short has left.
+        // Remove any leftover of an interrupted renewal.
         guard unlink(temporary) == 0 || errno == ENOENT else {
             throw .file(path: temporary, errno: errno)
         }
@@ -37,7 +36,7 @@ package enum PEMFiles {
         let descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode)
         guard descriptor >= 0 else { throw .file(path: path, errno: errno) }
         defer { close(descriptor) }
-        // The umask may have taken rights away, but never added any; the mode is as stated.
+        // Set the exact mode, because the umask may have removed permissions.
         guard fchmod(descriptor, mode) == 0 else { throw .file(path: path, errno: errno) }
         var offset = 0
         while offset < bytes.count {

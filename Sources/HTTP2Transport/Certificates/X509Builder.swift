@@ -1,12 +1,12 @@
 import COpenSSL
 
-/// One X.509 certificate in the making. Frees itself.
+/// Builds one X.509 certificate, and frees it on deinit.
 final class X509Builder {
-    /// A certificate of this cluster lives ten years at most.
+    /// The maximum validity of a certificate (ten years).
     static let daysMax = 3_650
-    /// X.520's bound of a common name.
+    /// The maximum length of a common name, from X.520.
     static let commonNameCharactersMax = 64
-    /// Certificates made now are valid from a little earlier, for clocks differ.
+    /// New certificates are backdated by this many seconds to allow for clock skew.
     private static let backdateSeconds = 300
 
     private let certificate: OpaquePointer
@@ -35,7 +35,7 @@ final class X509Builder {
         else { throw .openSSL(OpenSSLErrors.take()) }
     }
 
-    /// A copy to be signed again, with a serial number and a validity of its own.
+    /// Copies a certificate for renewal, with a new serial number and validity period.
     init(renewing old: OpaquePointer, days: Int) throws(TransportError) {
         guard (1...Self.daysMax).contains(days) else { throw .badRequest(field: "days") }
         OpenSSLErrors.clear()
@@ -59,7 +59,8 @@ final class X509Builder {
         return key
     }
 
-    /// 127 random bits: unguessable, positive and within the 20 bytes that X.509 allows.
+    /// Sets a random 127-bit serial number. It is unguessable, positive and within X.509's limit of
+    /// 20 bytes.
     private func setSerial() throws(TransportError) {
         var bytes = [UInt8](repeating: 0, count: 16)
         guard RAND_bytes(&bytes, Int32(bytes.count)) == 1 else {
@@ -75,7 +76,7 @@ final class X509Builder {
         }
     }
 
-    /// Nil: the certificate issues itself.
+    /// Sets the issuer name. Pass nil for a self-signed certificate.
     func setIssuer(_ issuer: OpaquePointer?) throws(TransportError) {
         let name = X509_get_subject_name(issuer ?? certificate)
         guard X509_set_issuer_name(certificate, name) == 1 else {
@@ -83,7 +84,8 @@ final class X509Builder {
         }
     }
 
-    /// `value` is in the syntax of OpenSSL's configuration: constants only, never a caller's text.
+    /// Adds an extension. `value` is parsed as OpenSSL configuration syntax, so pass only
+    /// constants, never user input.
     func addExtension(
         _ kind: Int32,
         _ value: String,
@@ -98,7 +100,8 @@ final class X509Builder {
         guard X509_add_ext(certificate, made, -1) == 1 else { throw .openSSL(OpenSSLErrors.take()) }
     }
 
-    /// The subject alternative names, built from bytes, so that no text is parsed twice.
+    /// Adds the subject alternative names. They are passed as raw bytes so that OpenSSL does not
+    /// parse them again.
     func addNames(_ request: CertificateRequest) throws(TransportError) {
         if request.dnsNames.isEmpty, request.addresses.isEmpty, request.uris.isEmpty { return }
         guard let names = shim_names_new() else { throw .openSSL(OpenSSLErrors.take()) }
@@ -132,7 +135,8 @@ final class X509Builder {
         }
     }
 
-    /// Labels of letters, digits and hyphens, 1 to 63 each, 253 in all; `*` as the first label.
+    /// Validates a DNS name of at most 253 bytes. Each label has 1 to 63 letters, digits or
+    /// hyphens. The first label may be `*`.
     static func isDNSName(_ name: String) -> Bool {
         guard (1...253).contains(name.utf8.count) else { return false }
         let labels = name.split(separator: ".", omittingEmptySubsequences: false)
@@ -148,7 +152,7 @@ final class X509Builder {
         return true
     }
 
-    /// A scheme and visible ASCII characters.
+    /// Returns true if the text has a scheme and only visible ASCII characters.
     static func isURI(_ text: String) -> Bool {
         guard (3...2_048).contains(text.utf8.count), let colon = text.firstIndex(of: ":"),
             colon != text.startIndex

@@ -1,11 +1,12 @@
 import NIOCore
 import NIOPosix
 
-/// Sockets with the right handlers on them.
+/// Creates server and client channels with TLS and HTTP/2 handlers.
 package enum HTTP2Bootstrap {
-    /// Listens; every connection gets a delegate made on its own loop. Port 0: any free one.
+    /// Starts listening. Each connection's delegate is created on that connection's event loop.
+    /// Port 0 selects any free port.
     ///
-    /// Fails with the system's error when the address can't be had.
+    /// Throws the system's error if the address can't be bound.
     package static func listen(
         host: String,
         port: Int,
@@ -27,7 +28,7 @@ package enum HTTP2Bootstrap {
         }
     }
 
-    /// Connects; the delegate hears of success, or of the end.
+    /// Connects to a server. The delegate is notified when the connection starts or closes.
     package static func connect(
         host: String,
         port: Int,

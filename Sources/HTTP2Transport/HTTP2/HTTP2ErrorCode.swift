@@ -1,4 +1,5 @@
-/// The reason in RST_STREAM and GOAWAY; open, for a peer may send any number.
+/// The error code in RST_STREAM and GOAWAY frames. This is not an enum, because a peer may send any
+/// number.
 package struct HTTP2ErrorCode: RawRepresentable, Hashable, Sendable, CustomStringConvertible {
     /// The number on the wire.
     package let rawValue: UInt32
@@ -6,19 +7,19 @@ package struct HTTP2ErrorCode: RawRepresentable, Hashable, Sendable, CustomStrin
     /// Wraps a number from the wire.
     package init(rawValue: UInt32) { self.rawValue = rawValue }
 
-    /// No fault: the stream is not needed any more.
+    /// The stream is no longer needed, and no error occurred.
     package static let noError = HTTP2ErrorCode(rawValue: 0)
     /// The peer broke the protocol.
     package static let protocolError = HTTP2ErrorCode(rawValue: 1)
-    /// This side failed.
+    /// The sender had an internal error.
     package static let internalError = HTTP2ErrorCode(rawValue: 2)
-    /// Not processed at all: safe to try again.
+    /// The stream was not processed at all, so retrying is safe.
     package static let refusedStream = HTTP2ErrorCode(rawValue: 7)
-    /// Nobody waits for it any more.
+    /// The sender no longer needs the stream's result.
     package static let cancel = HTTP2ErrorCode(rawValue: 8)
-    /// The peer makes too much load.
+    /// The peer is generating excessive load.
     package static let enhanceYourCalm = HTTP2ErrorCode(rawValue: 11)
-    /// The transport is not good enough.
+    /// The transport does not meet the security requirements.
     package static let inadequateSecurity = HTTP2ErrorCode(rawValue: 12)
 
     private static let names = [
@@ -27,18 +28,19 @@ package struct HTTP2ErrorCode: RawRepresentable, Hashable, Sendable, CustomStrin
         "CONNECT_ERROR", "ENHANCE_YOUR_CALM", "INADEQUATE_SECURITY", "HTTP_1_1_REQUIRED",
     ]
 
-    /// The protocol's name, or the number.
+    /// The code's name in the HTTP/2 specification, or its number if it is unknown.
     package var description: String {
         Int(rawValue) < Self.names.count ? Self.names[Int(rawValue)] : "HTTP2_ERROR_\(rawValue)"
     }
 }
 
-/// How a stream ended, with what a caller needs to know before it tries again.
+/// Describes how a stream ended, so that the caller can decide whether to retry.
 package struct HTTP2StreamEnd: Equatable, Sendable {
-    /// `noError` after a regular end.
+    /// The error code, or `noError` if the stream ended normally.
     package let code: HTTP2ErrorCode
-    /// The connection went away under the stream.
+    /// True if the connection was lost while the stream was open.
     package let isConnectionLost: Bool
-    /// The request's headers were given to the socket; false means that the peer saw nothing.
+    /// True if the request headers were written to the socket. If false, the peer never saw the
+    /// request.
     package let wasSent: Bool
 }

@@ -1,9 +1,10 @@
 import CNghttp2
 import NIOCore
 
-/// nghttp2's callbacks: capture-free closures that find the handler behind the session's user data.
+/// nghttp2's callbacks. C callbacks can't capture, so they get the handler from the session's user
+/// data pointer.
 extension HTTP2Handler {
-    /// The session of this handler, or nil when there is no memory.
+    /// Creates this handler's nghttp2 session. Returns nil if allocation fails.
     func makeSession() -> OpaquePointer? {
         var callbacks: OpaquePointer?
         var options: OpaquePointer?
@@ -15,7 +16,8 @@ extension HTTP2Handler {
         }
         Self.setCallbacks(callbacks)
         nghttp2_option_set_no_auto_window_update(options, 1)
-        // Those that no RFC knows are handed over too: they cost as much as others.
+        // Receive unknown frame types too, so that they can be rate-limited. They cost as much to
+        // process as known frames.
         for type in UInt8(NGHTTP2_CONTINUATION.rawValue + 1)...UInt8.max {
             nghttp2_option_set_user_recv_extension_type(options, type)
         }
@@ -25,7 +27,8 @@ extension HTTP2Handler {
             UInt64(limits.receivedResetsPerSecond)
         )
         var made: OpaquePointer?
-        // Unretained: the session dies in `handlerRemoved`, before the handler can.
+        // An unretained reference is safe: `handlerRemoved` deletes the session before the handler
+        // is deallocated.
         let user = Unmanaged.passUnretained(self).toOpaque()
         let result =
             role == .server
@@ -34,7 +37,7 @@ extension HTTP2Handler {
         return result == 0 ? made : nil
     }
 
-    /// Queues the SETTINGS and the connection's window.
+    /// Queues the initial SETTINGS frame and sets the connection's flow-control window.
     func submitPreface() {
         guard let session else { return }
         var settings = [
@@ -153,7 +156,7 @@ extension HTTP2Handler {
         }
         guard role == .server, frame.headers.cat == NGHTTP2_HCAT_REQUEST else { return 0 }
         guard state.admitStream() else {
-            // More handlers run than streams may be open: unprocessed, so the peer may try again.
+            // Too many handlers are running. REFUSED_STREAM tells the peer that retrying is safe.
             nghttp2_submit_rst_stream(session, 0, id, HTTP2ErrorCode.refusedStream.rawValue)
             return NGHTTP2_ERR_TEMPORAL_CALLBACK_FAILURE.rawValue
         }
@@ -171,7 +174,7 @@ extension HTTP2Handler {
     ) {
         guard let stream = streams[id] else { return }
         stream.pendingHeaderBytes += name.count + value.count + 32
-        // Past the limit fields are counted no further: a compressed list can expand a lot.
+        // Drop fields beyond the limit, because a compressed header list can expand enormously.
         guard stream.pendingHeaderBytes <= limits.headerListBytesMax else {
             stream.pendingHeaders.isTruncated = true
             return
@@ -229,13 +232,15 @@ extension HTTP2Handler {
     private func receivedData(_ id: Int32, _ bytes: UnsafeRawBufferPointer) {
         guard let stream = streams[id], stream.resetCode == nil, let delegate = stream.delegate
         else {
-            // Nobody will read it: its credit goes back at once, or other streams would starve.
+            // The data is discarded. Return its flow-control credit immediately, so that other
+            // streams don't starve.
             if let session { nghttp2_session_consume(session, id, bytes.count) }
             return
         }
         stream.heldBytes += bytes.count
         heldBytes += bytes.count
-        // The connection's part comes back at once, so that one slow reader stops nobody else.
+        // Return the connection-level credit immediately, so that one slow reader does not block
+        // other streams.
         if let session { nghttp2_session_consume_connection(session, bytes.count) }
         delegate.received(bytes, on: stream)
     }
@@ -272,7 +277,8 @@ extension HTTP2Handler {
         return 0
     }
 
-    /// A server that has answered before the request ended asks the peer to stop sending.
+    /// Asks the client to stop sending if the server finished its response before the request
+    /// ended.
     private func endUnreadRequest(_ id: Int32) {
         guard role == .server, let session,
             nghttp2_session_get_stream_remote_close(session, id) == 0

@@ -1,12 +1,12 @@
 import CNghttp2
 
-/// Streams' credit when a connection holds too much.
+/// Limits flow-control credit while a connection buffers too much received data.
 ///
-/// Past `HTTP2Limits.inboundHeldBytesMax` only one stream at a time gets credit, for one message.
-/// Why one and not none: were many messages half there, none could become whole, and nothing held
-/// would be freed. Why in turn: else a busy stream would keep the others waiting.
+/// Above `HTTP2Limits.inboundHeldBytesMax`, only one stream at a time gets credit, for one message.
+/// Withholding all credit would deadlock, because no partial message could complete and free its
+/// buffer. Streams take turns so that a busy stream can't starve the others.
 extension HTTP2Handler {
-    /// Gives a stream's credit to the peer, or lets it wait for its turn.
+    /// Sends a stream's flow-control credit to the peer, or withholds it until the stream's turn.
     func passCredit(to stream: HTTP2Stream) {
         if heldBytes > limits.inboundHeldBytesMax {
             guard isCreditFree(for: stream.id) else {
@@ -29,7 +29,7 @@ extension HTTP2Handler {
         return stream.heldBytes == 0
     }
 
-    /// A stream's message is whole: the next one in turn gets credit.
+    /// Ends a stream's turn after a complete message, and gives credit to the next waiting stream.
     func yieldCredit(_ id: Int32) {
         guard creditHolder == id else { return }
         creditHolder = nil
@@ -37,7 +37,8 @@ extension HTTP2Handler {
         if hasWithheldCredit { passWithheldCredit() }
     }
 
-    /// Bytes were freed, or the turn is free: whoever waits gets its credit, as far as that goes.
+    /// Gives withheld credit to waiting streams in round-robin order, as far as the limit allows.
+    /// Called when bytes are freed or a turn ends.
     func passWithheldCredit() {
         let waiting = streams.values.filter { $0.withheldCredit > 0 }.sorted { $0.id < $1.id }
         let later = waiting.filter { $0.id > lastCreditHolder }

@@ -1,11 +1,12 @@
 import NIOCore
 
-/// The life of one HTTP/2 connection, without its bytes: a value that is told events and the time.
+/// The lifecycle of one HTTP/2 connection. It does no I/O; the caller supplies events and the time.
 ///
-/// Invariants: `running` and `abandoned` are never negative; a stream counts until its handler has ended, from its
-/// close on the wire on as an abandoned one; nothing leaves `closed`; the second GOAWAY follows the first.
+/// Invariants: `running` and `abandoned` are never negative. A stream that is closed on the wire
+/// counts as abandoned until its handler ends. The `closed` phase is final. The second GOAWAY is
+/// sent only after the first.
 struct HTTP2StateMachine: Sendable {
-    /// What the handler has to do after a tick, in this order.
+    /// An action that the handler must perform after a tick. Actions run in the order returned.
     enum TickAction: Equatable {
         case sendPing
         case sendFinalGoAway
@@ -65,18 +66,19 @@ struct HTTP2StateMachine: Sendable {
 
     var isClosed: Bool { phase == .closed }
 
-    /// The peer's preface (its first SETTINGS) has come.
+    /// Records that the peer's preface (its first SETTINGS frame) has arrived.
     mutating func prefaceReceived() {
         if case .waiting = phase { phase = .open }
     }
 
-    /// Bytes came; any of them prove that the peer lives.
+    /// Records that bytes arrived. Any data proves that the peer is alive.
     mutating func received(now: NIODeadline) {
         lastReceived = now
         pingSent = nil
     }
 
-    /// A peer wants a stream, and may give credit for its answer; false: refuse it, unprocessed.
+    /// Admits a stream opened by the peer, or returns false if it must be refused. Also refills the
+    /// idle-frame budget, because the peer may send WINDOW_UPDATE frames for the response.
     mutating func admitStream() -> Bool {
         idleFrames.refund(limits.idleFramesPerUse)
         guard phase != .closed, running < limits.concurrentStreamsMax,
@@ -86,14 +88,15 @@ struct HTTP2StateMachine: Sendable {
         return true
     }
 
-    /// A stream is closed on the wire and its handler has ended.
+    /// Records that a stream is closed on the wire and its handler has ended.
     mutating func streamEnded(now: NIODeadline) {
         precondition(running > 0, "a stream ended twice")
         running -= 1
         lastStreamEnded = now
     }
 
-    /// A stream is closed on the wire, and its handler still runs: its place is free for another one.
+    /// Records that a stream is closed on the wire while its handler still runs. This frees a slot
+    /// for another stream.
     mutating func streamAbandoned(now: NIODeadline) {
         streamEnded(now: now)
         abandoned += 1
@@ -105,24 +108,28 @@ struct HTTP2StateMachine: Sendable {
         abandoned -= 1
     }
 
-    /// This side had to reset a stream; false: the peer has provoked too many.
+    /// Counts a stream reset sent by this side. Returns false if the peer has provoked too many
+    /// resets.
     mutating func resetSent(_ code: HTTP2ErrorCode, now: NIODeadline) -> Bool {
         guard isServer else { return true }
         switch code {
-        // NO_ERROR ends a request body nobody needs, CANCEL is the caller's own wish, and REFUSED_STREAM says that
-        // this side is busy: none is the peer's fault.
+        // These resets are not the peer's fault. NO_ERROR stops an unneeded request body, CANCEL is
+        // requested by the caller, and REFUSED_STREAM means that this side is busy.
         case .noError, .cancel, .refusedStream: return true
         default: return sentResets.take(now: now)
         }
     }
 
-    /// A DATA frame was sent: the peer may answer it with credit.
+    /// Refills the idle-frame budget after a DATA frame is sent, because the peer may respond with
+    /// WINDOW_UPDATE.
     mutating func dataSent() { idleFrames.refund(limits.idleFramesPerUse) }
 
-    /// A frame without use came; false: too many of them.
+    /// Counts a received frame that carries no application data. Returns false if the rate limit is
+    /// exceeded.
     mutating func idleFrameReceived(now: NIODeadline) -> Bool { idleFrames.take(now: now) }
 
-    /// The socket takes no more bytes although there are some, or takes them again.
+    /// Records whether output is stalled, meaning that data is queued but the socket is not
+    /// writable.
     mutating func writability(isStalled: Bool, now: NIODeadline) {
         if !isStalled {
             unwritableSince = nil
@@ -131,7 +138,7 @@ struct HTTP2StateMachine: Sendable {
         }
     }
 
-    /// Asks for a drain; true: send the first GOAWAY and a PING now.
+    /// Starts draining. Returns true if the caller must now send the first GOAWAY and a PING.
     mutating func drain(now: NIODeadline) -> Bool {
         switch phase {
         case .waiting, .open:
@@ -142,8 +149,9 @@ struct HTTP2StateMachine: Sendable {
         }
     }
 
-    /// The PING of a drain was answered: whatever the peer sent before it knew has arrived.
-    /// True: send the second GOAWAY now.
+    /// Records a PING acknowledgement. During a drain, it proves that all frames that the peer sent
+    /// before seeing the first GOAWAY have arrived. Returns true if the caller must now send the
+    /// second GOAWAY.
     mutating func pingAcknowledged() -> Bool {
         pingSent = nil
         return finishNotice()
@@ -156,7 +164,7 @@ struct HTTP2StateMachine: Sendable {
         return true
     }
 
-    /// Looks at the clock.
+    /// Checks all timeouts and returns the actions that are due.
     mutating func tick(now: NIODeadline) -> [TickAction] {
         switch phase {
         case .waiting(let since):
@@ -190,14 +198,15 @@ struct HTTP2StateMachine: Sendable {
         return actions
     }
 
-    /// The end; false if it was over before.
+    /// Marks the connection as closed. Returns false if it was already closed.
     mutating func close() -> Bool {
         guard phase != .closed else { return false }
         phase = .closed
         return true
     }
 
-    /// Drained to the last handler: the connection may be closed.
+    /// True once the final GOAWAY is sent and all handlers have ended, so the connection can be
+    /// closed.
     var isDrained: Bool {
         guard case .draining(let drain) = phase else { return false }
         return drain.isFinalSent && running + abandoned == 0

@@ -1,9 +1,10 @@
 import CNghttp2
 import NIOCore
 
-/// What the connection's user does with streams; on the connection's event loop.
+/// Stream operations. They must be called on the connection's event loop.
 extension HTTP2Handler {
-    /// Streams that this side may still open: the peer's limit less those open. 0 when it drains.
+    /// The number of additional streams that this side may open. It is 0 while the connection
+    /// drains.
     package var streamCapacity: Int {
         guard let session, !state.isClosed, canOpenStreams else { return 0 }
         let limit = nghttp2_session_get_remote_settings(
@@ -20,10 +21,11 @@ extension HTTP2Handler {
             && nghttp2_session_get_next_stream_id(session) < UInt32(Int32.max) - 2
     }
 
-    /// Streams that are open now.
+    /// The number of open streams.
     package var openStreams: Int { streams.count }
 
-    /// Client: opens a stream with its request headers; `endStream` when there is no body.
+    /// Opens a client stream and sends its request headers. Set `endStream` if the request has no
+    /// body.
     package func openStream(
         _ fixed: StaticHeaders,
         _ headers: HTTP2Headers,
@@ -54,7 +56,8 @@ extension HTTP2Handler {
         return stream
     }
 
-    /// A source that reads the stream's queue; the table in `streams` keeps the stream alive.
+    /// Creates an nghttp2 data provider that reads the stream's outbound queue. The `streams`
+    /// dictionary keeps the stream alive.
     static func provider(for stream: HTTP2Stream) -> nghttp2_data_provider {
         var provider = nghttp2_data_provider()
         provider.source.ptr = Unmanaged.passUnretained(stream).toOpaque()
@@ -110,7 +113,7 @@ extension HTTP2Handler {
         }
     }
 
-    /// Scans for streams whose peer gives no credit although bytes wait.
+    /// Resets streams whose queued data has waited too long for flow-control credit from the peer.
     func resetStalledStreams(now: NIODeadline) {
         let stalled = streams.values.filter { stream in
             guard let last = stream.lastProgress else { return false }
@@ -119,7 +122,7 @@ extension HTTP2Handler {
         for stream in stalled.sorted(by: { $0.id < $1.id }) { stream.reset(.cancel) }
     }
 
-    /// The last of a stream on the wire, whichever way it came.
+    /// Cleans up a stream that has closed on the wire for any reason, and notifies its delegate.
     func endStream(_ stream: HTTP2Stream, code: HTTP2ErrorCode, isConnectionLost: Bool) {
         guard !stream.isWireClosed else { return }
         stream.releaseHeld(stream.heldBytes)
@@ -150,7 +153,8 @@ extension HTTP2Handler {
         assert(outboundBytes >= 0 && heldBytes >= 0)
     }
 
-    /// A stream stops counting when it is closed on the wire and its handler has ended.
+    /// Stops counting a stream toward the limits once it is closed on the wire and its handler has
+    /// ended.
     func releaseIfOver(_ stream: HTTP2Stream) {
         guard stream.isWireClosed, stream.isWorkFinished, let connection = stream.connection else {
             return
@@ -166,7 +170,7 @@ extension HTTP2Handler {
 }
 
 extension HTTP2Stream {
-    /// Server: sends the response headers; `endStream` when that is the whole response.
+    /// Sends the server's response headers. Set `endStream` if the headers are the whole response.
     package func respond(_ fixed: StaticHeaders, _ headers: HTTP2Headers, endStream: Bool) {
         guard let connection, let session = connection.session, !isWireClosed, resetCode == nil
         else {
@@ -183,12 +187,15 @@ extension HTTP2Stream {
         connection.scheduleFlush()
     }
 
-    /// Queues bytes of the body.
+    /// Queues body bytes for sending.
     ///
     /// - Parameters:
-    ///   - bytes: at most `HTTP2Limits.streamOutboundBytesMax` with what waits already.
-    ///   - startsMessage: the bytes begin a message, so the queue may be cut before them.
-    /// - Throws: `.outboundQueueFull`: nothing was queued. `.closed`: nobody will read it.
+    ///   - bytes: the data. Together with the data already queued, it must not exceed
+    ///     `HTTP2Limits.streamOutboundBytesMax`.
+    ///   - startsMessage: true if the bytes begin a message, so the queue can safely be truncated
+    ///     before them.
+    /// - Throws: `.outboundQueueFull` if a limit is exceeded (nothing is queued), or `.closed` if
+    ///   the stream has ended.
     package func write(_ bytes: [UInt8], startsMessage: Bool) throws(TransportError) {
         guard let connection, !isWireClosed, resetCode == nil, case .open = finish else {
             throw .closed
@@ -202,7 +209,7 @@ extension HTTP2Stream {
             throw .outboundQueueFull(limitBytes: limits.connectionOutboundBytesMax)
         }
         if queued > limits.smallMessageBytes, let memory = limits.memory {
-            // Half of it is kept for those who are known.
+            // Half of the memory budget is reserved for authenticated callers.
             let reserve = connection.isStranger ? memory.bytesMax / 2 : 0
             guard memory.hasRoom(for: bytes.count + reserve) else {
                 throw .outboundQueueFull(limitBytes: memory.bytesMax)
@@ -216,15 +223,16 @@ extension HTTP2Stream {
         resume(connection)
     }
 
-    /// Ends this side's half after what is queued: with trailers (server) or without (client).
+    /// Half-closes the stream after the queued data is sent. A server passes trailers; a client
+    /// does not.
     package func end(_ fixed: StaticHeaders = .none, trailers: HTTP2Headers? = nil) {
         guard let connection, !isWireClosed, resetCode == nil, case .open = finish else { return }
         finish = trailers.map { .trailers(fixed, $0) } ?? .endStream
         resume(connection)
     }
 
-    /// Drops what is queued and ends with trailers at once. Where half a message is on the wire
-    /// already, the stream can only be reset, with `code`.
+    /// Discards the queued data and ends the stream with trailers immediately. If a message is
+    /// partially sent, resets the stream with `code` instead.
     package func cutShort(
         _ fixed: StaticHeaders,
         trailers: HTTP2Headers,
@@ -241,7 +249,8 @@ extension HTTP2Stream {
         if nghttp2_session_get_stream_remote_window_size(session, id) <= 0
             || nghttp2_session_get_remote_window_size(session) <= 0
         {
-            // The body can't end without credit; a header list needs none.
+            // Submit the trailers directly. Ending the body needs flow-control credit, but a
+            // HEADERS frame does not.
             connection.submitTrailers(self, fixed, trailers)
             connection.scheduleFlush()
         } else {
@@ -258,7 +267,8 @@ extension HTTP2Stream {
         connection.scheduleFlush()
     }
 
-    /// Resets the stream; `closed` follows when the frame was laid out.
+    /// Resets the stream. The delegate's `closed` is called once the RST_STREAM frame is
+    /// serialized.
     package func reset(_ code: HTTP2ErrorCode) {
         guard let connection, let session = connection.session, !isWireClosed, resetCode == nil
         else {
@@ -269,14 +279,15 @@ extension HTTP2Stream {
         connection.scheduleFlush()
     }
 
-    /// The peer's side has ended and nothing more is to be said: resets the stream only if this
-    /// side has not ended too.
+    /// Resets the stream unless this side has already ended it. Call this when the peer has
+    /// finished and nothing more will be sent.
     package func abandon() {
         guard let session = connection?.session, !isWireClosed else { return }
         if nghttp2_session_get_stream_local_close(session, id) == 0 { reset(.cancel) }
     }
 
-    /// The server's connections hold too much, and this stream is one of those that hold most.
+    /// True if the server's memory budget is exhausted and this stream buffers more than
+    /// `smallMessageBytes`.
     package var isShortOfMemory: Bool {
         guard let limits = connection?.limits, heldBytes > limits.smallMessageBytes else {
             return false
@@ -284,19 +295,20 @@ extension HTTP2Stream {
         return limits.memory?.hasRoom(for: 0) == false
     }
 
-    /// Gives the peer credit for bytes of this stream that were received.
+    /// Returns flow-control credit to the peer for bytes received on this stream.
     package func grantCredit(_ bytes: Int) {
         guard let connection, !isWireClosed, bytes > 0 else { return }
         withheldCredit += bytes
         connection.passCredit(to: self)
     }
 
-    /// Says that a message is whole: where credit is scarce, other streams have their turn.
+    /// Reports that a complete message has arrived. If credit is being withheld, the next stream
+    /// gets its turn.
     package func messageCompleted() {
         connection?.yieldCredit(id)
     }
 
-    /// Says that received bytes are no longer kept for this stream.
+    /// Reports that received bytes of this stream are no longer buffered.
     package func releaseHeld(_ bytes: Int) {
         guard let connection, !isWireClosed, bytes > 0 else { return }
         precondition(bytes <= heldBytes, "more released than received")
@@ -311,7 +323,8 @@ extension HTTP2Stream {
         if let deadline { connection?.armDeadline(deadline) }
     }
 
-    /// Server: the handler of this stream has ended; before that the stream counts as running.
+    /// Reports that the server's handler for this stream has ended. Until then, the stream counts
+    /// toward the connection's limits.
     package func workFinished() {
         guard !isWorkFinished else { return }
         isWorkFinished = true

@@ -1,24 +1,29 @@
 import CNghttp2
 import NIOCore
 
-/// What a connection tells its user; always on the connection's event loop.
+/// Receives a connection's events, always on the connection's event loop.
 package protocol HTTP2ConnectionDelegate: AnyObject {
-    /// The handler stands in its pipeline; nothing is connected or secured yet.
+    /// Called when the handler is added to the pipeline, before the connection and TLS are
+    /// established.
     func connectionMade(_ connection: HTTP2Handler)
-    /// Connected and secured; `peer` is who TLS has verified, if it did. A client may open streams.
+    /// Called once the connection and TLS are established. `peer` is the identity verified by TLS,
+    /// if any. A client may now open streams.
     func connectionStarted(_ connection: HTTP2Handler, peer: PeerIdentity?)
-    /// Server: the peer opened a stream. Gives the delegate that hears its headers next.
+    /// Called on a server when the peer opens a stream. Returns the stream's delegate, which
+    /// receives the headers next.
     func streamOpened(_ stream: HTTP2Stream, on connection: HTTP2Handler) -> any HTTP2StreamDelegate
-    /// The peer's limit of streams, or the end of new streams, may have changed.
+    /// Called when `streamCapacity` or `canOpenStreams` may have changed.
     func capacityChanged(_ connection: HTTP2Handler)
-    /// The end; every stream was closed before. `error` is nil after a regular end.
+    /// Called when the connection has closed, after all its streams. `error` is nil for a normal
+    /// close.
     func connectionClosed(_ connection: HTTP2Handler, error: TransportError?)
 }
 
-/// One HTTP/2 connection, either side: bytes below, streams above, nghttp2 between.
+/// The client or server side of one HTTP/2 connection. Uses nghttp2 to translate between bytes and
+/// streams.
 ///
-/// Confined to its event loop. Frames are gathered and written once a read burst, and not at all
-/// while the socket takes no more. The session is deleted in `handlerRemoved` only, never inside
+/// Confined to its event loop. Outgoing frames are batched and written once per read burst, and
+/// only while the socket is writable. The session is deleted only in `handlerRemoved`, never inside
 /// one of its callbacks.
 package final class HTTP2Handler: ChannelInboundHandler {
     /// Plain bytes from the socket or from TLS.
@@ -34,16 +39,14 @@ package final class HTTP2Handler: ChannelInboundHandler {
         case server
     }
 
-    /// The bounds in force.
     package let limits: HTTP2Limits
-    /// Which end this is.
     package let role: Role
-    /// The loop that everything here runs on.
+    /// The event loop to which the handler is confined.
     package let eventLoop: any EventLoop
-    /// Where the peer is, if the socket knows.
+    /// The peer's address, if known.
     package private(set) var remoteAddress: SocketAddress?
 
-    /// The socket's channel, while the handler stands in its pipeline.
+    /// The socket's channel, or nil while the handler is not in a pipeline.
     package var channel: (any Channel)? { context?.channel }
 
     let delegate: any HTTP2ConnectionDelegate
@@ -58,18 +61,21 @@ package final class HTTP2Handler: ChannelInboundHandler {
     var heldBytes = 0 {
         didSet { limits.memory?.change(by: heldBytes - oldValue) }
     }
-    /// Some streams wait for credit because too much is held.
+    /// True if some streams are waiting for flow-control credit because too much received data is
+    /// buffered.
     var hasWithheldCredit = false
-    /// The stream that gets credit while too much is held.
+    /// The only stream that gets credit while too much received data is buffered.
     var creditHolder: Int32?
-    /// The one before it: the turn goes round from there.
+    /// The previous `creditHolder`. The round-robin order continues after this stream.
     var lastCreditHolder: Int32 = 0
-    /// Why the session must end, found inside one of its callbacks.
+    /// A fatal error detected inside an nghttp2 callback. The connection is closed after the
+    /// callback returns.
     var failure: TransportError?
     var hasReceivedGoAway = false
-    /// Nobody is known on it yet: it may take up half of the memory that all share.
+    /// True while the connection is unauthenticated. Such connections may use only half of the
+    /// shared memory budget.
     package var isStranger = false
-    /// nghttp2's last complaint: the text of a protocol violation.
+    /// nghttp2's last error message, which describes a protocol violation.
     var lastLibraryError: String?
 
     private var context: ChannelHandlerContext?
@@ -85,7 +91,7 @@ package final class HTTP2Handler: ChannelInboundHandler {
     private var tickTimer: Scheduled<Void>?
     private var closeTimer: Scheduled<Void>?
 
-    /// Made on `eventLoop`, for one channel.
+    /// Creates the handler for one channel. Must be called on `eventLoop`.
     package init(
         role: Role,
         limits: HTTP2Limits,
@@ -110,7 +116,7 @@ package final class HTTP2Handler: ChannelInboundHandler {
 
     // MARK: - Channel events
 
-    /// The handshake's time runs from here; the session starts with `channelActive`.
+    /// Starts the handshake timer. The session starts later, in `channelActive`.
     package func handlerAdded(context: ChannelHandlerContext) {
         assert(!context.channel.isActive, "added too late: `channelActive` would be missed")
         self.context = context
@@ -119,7 +125,7 @@ package final class HTTP2Handler: ChannelInboundHandler {
         delegate.connectionMade(self)
     }
 
-    /// The end of the session's memory.
+    /// Ends the connection and frees the nghttp2 session.
     package func handlerRemoved(context: ChannelHandlerContext) {
         finish(error: closeError)
         if let session { nghttp2_session_del(session) }
@@ -128,20 +134,20 @@ package final class HTTP2Handler: ChannelInboundHandler {
         link.handler = nil
     }
 
-    /// Connected, and secured if TLS is in front.
+    /// Starts the session. The TLS handshake, if any, is complete at this point.
     package func channelActive(context: ChannelHandlerContext) {
         remoteAddress = context.remoteAddress
         start()
         context.fireChannelActive()
     }
 
-    /// Who the peer is comes as an event of the TLS handler, before `channelActive`.
+    /// Records the peer's identity, which the TLS handler sends as an event before `channelActive`.
     package func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
         if let ready = event as? TLSReady { peer = ready.peer }
         context.fireUserInboundEventTriggered(event)
     }
 
-    /// Feeds the session.
+    /// Passes received bytes to nghttp2.
     package func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         let buffer = unwrapInboundIn(data)
         guard let session, !isClosing else { return }
@@ -159,26 +165,26 @@ package final class HTTP2Handler: ChannelInboundHandler {
         }
     }
 
-    /// Writes what the burst has caused.
+    /// Writes the frames produced during the read burst.
     package func channelReadComplete(context: ChannelHandlerContext) {
         isReading = false
         flush()
         context.fireChannelReadComplete()
     }
 
-    /// Goes on writing when the socket takes bytes again.
+    /// Resumes writing when the socket becomes writable.
     package func channelWritabilityChanged(context: ChannelHandlerContext) {
         flush()
         context.fireChannelWritabilityChanged()
     }
 
-    /// The socket is gone.
+    /// Ends all streams after the socket has closed.
     package func channelInactive(context: ChannelHandlerContext) {
         finish(error: closeError ?? failure)
         context.fireChannelInactive()
     }
 
-    /// A fault below ends the connection.
+    /// Closes the connection after a socket or TLS error.
     package func errorCaught(context: ChannelHandlerContext, error: any Error) {
         close(error: (error as? TransportError) ?? .closed)
     }
@@ -195,19 +201,19 @@ package final class HTTP2Handler: ChannelInboundHandler {
         scheduleFlush()
     }
 
-    /// Closes the socket after what is queued was written, as far as that goes at once.
+    /// Closes the socket. If the socket is writable, flushes the queued bytes first.
     func close(error: TransportError?) {
         guard !isClosing else { return }
         isClosing = true
         closeError = error
         guard let context else { return finish(error: error) }
         let channel = context.channel
-        // An empty write's completion follows all earlier bytes into the socket.
+        // An empty write completes only after all earlier bytes are written to the socket.
         if channel.isActive, channel.isWritable, error != .keepaliveTimeout {
             let written = context.eventLoop.makePromise(of: Void.self)
             context.writeAndFlush(wrapOutboundOut(ByteBuffer()), promise: written)
             written.futureResult.whenComplete { _ in channel.close(promise: nil) }
-            // A peer that reads nothing must not keep the connection by that.
+            // Time out the flush, so that a peer that never reads can't keep the connection open.
             closeTimer = eventLoop.assumeIsolated().scheduleTask(in: limits.closeTime) {
                 channel.close(promise: nil)
             }
@@ -216,7 +222,7 @@ package final class HTTP2Handler: ChannelInboundHandler {
         }
     }
 
-    /// Ends every stream and tells the delegate; once.
+    /// Ends all streams and notifies the delegate. Later calls do nothing.
     private func finish(error: TransportError?) {
         guard state.close() else { return }
         tickTimer?.cancel()
@@ -256,7 +262,7 @@ package final class HTTP2Handler: ChannelInboundHandler {
         scheduleFlush()
     }
 
-    /// Cuts the connection now; open streams end as lost.
+    /// Closes the connection immediately. Open streams end with `isConnectionLost`.
     package func abort() {
         eventLoop.assertInEventLoop()
         isClosing = true
@@ -265,7 +271,7 @@ package final class HTTP2Handler: ChannelInboundHandler {
 
     // MARK: - Writing
 
-    /// Runs several operations, and writes what they have caused in one go.
+    /// Runs `body` and writes all frames that it produces in one flush.
     package func batch(_ body: () -> Void) {
         eventLoop.assertInEventLoop()
         guard !isReading, !isFlushing else { return body() }
@@ -275,7 +281,8 @@ package final class HTTP2Handler: ChannelInboundHandler {
         flush()
     }
 
-    /// Writes at the end of the read burst, or in the loop's next round.
+    /// Schedules a flush for the end of the current read burst, or for the next event loop
+    /// iteration.
     func scheduleFlush() {
         guard !isReading, !isFlushing, !isFlushScheduled else { return }
         isFlushScheduled = true
@@ -289,21 +296,22 @@ package final class HTTP2Handler: ChannelInboundHandler {
         guard !isFlushing, !isReading else { return }
         isFlushing = true
         defer { isFlushing = false }
-        // Once the connection has ended, the session still points at streams that nobody keeps any more.
+        // Never write after closing, because the session still has pointers to deallocated streams.
         while let session, let context, !isClosing, !state.isClosed, context.channel.isWritable,
             nghttp2_session_want_write(session) != 0
         {
             guard fillBatch(session) else { break }
             let bytes = outgoing
             outgoing = ByteBuffer()
-            // May run `channelInactive` synchronously: everything is read again afterwards.
+            // This may call `channelInactive` synchronously, so the loop condition checks all state
+            // again.
             context.writeAndFlush(wrapOutboundOut(bytes), promise: nil)
         }
         noteWritability()
         closeIfOver()
     }
 
-    /// Lays frames into `outgoing`; false if there were none.
+    /// Serializes pending frames into `outgoing`. Returns false if there were none.
     private func fillBatch(_ session: OpaquePointer) -> Bool {
         guard let context else { return false }
         outgoing = context.channel.allocator.buffer(capacity: 4_096)
@@ -377,7 +385,8 @@ package final class HTTP2Handler: ChannelInboundHandler {
         }
     }
 
-    /// One timer a connection and a scan: cheaper than a timer a call, of which most are cancelled.
+    /// Notifies the streams whose deadline has passed. One timer per connection plus a scan is
+    /// cheaper than one timer per call, because most calls finish in time.
     private func checkDeadlines() {
         nextDeadline = nil
         let now = eventLoop.now

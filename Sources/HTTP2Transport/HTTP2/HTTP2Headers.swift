@@ -1,33 +1,32 @@
 import CNghttp2
 
-/// A header list as it was received, or the part of one to send that changes from call to call.
+/// A received header list, or the per-call part of a header list to send.
 package struct HTTP2Headers: Sendable, Equatable {
-    /// One field; the name in lower case.
     package struct Field: Sendable, Equatable {
         /// The name in lower case.
         package let name: String
-        /// The value; bytes that are not UTF-8 were replaced.
+        /// The value. Invalid UTF-8 bytes have been replaced.
         package let value: String
     }
 
-    /// In the order of the wire.
+    /// The fields in wire order.
     package private(set) var fields: [Field] = []
 
     /// The list was longer than `HTTP2Limits.headerListBytesMax`; the rest was dropped.
     package internal(set) var isTruncated = false
 
-    /// Whether the stream's sender ended it with this list.
+    /// Whether the sender ended the stream with this header list.
     package internal(set) var endsStream = false
 
     package init() {}
 
-    /// Adds a field; `name` must be in lower case, as the protocol wants it.
+    /// Adds a field. HTTP/2 requires `name` to be in lower case.
     package mutating func append(_ name: String, _ value: String) {
         assert(!name.utf8.contains { $0 >= 65 && $0 <= 90 }, "upper case in a header name")
         fields.append(Field(name: name, value: value))
     }
 
-    /// The first value of a name.
+    /// Returns the value of the first field with this name.
     package subscript(name: String) -> String? {
         for field in fields where field.name == name { return field.value }
         return nil
@@ -40,7 +39,7 @@ package struct HTTP2Headers: Sendable, Equatable {
 package struct StaticHeaders: @unchecked Sendable {
     let vectors: UnsafeBufferPointer<nghttp2_nv>
 
-    /// Makes a list out of literals; it lives as long as the process, so make it in a `static let`.
+    /// Creates a list from literals. Its memory is never freed, so store it in a `static let`.
     package init(_ fields: [(StaticString, StaticString)]) {
         let memory = UnsafeMutableBufferPointer<nghttp2_nv>.allocate(capacity: fields.count)
         let flags = UInt8(
@@ -62,17 +61,17 @@ package struct StaticHeaders: @unchecked Sendable {
         vectors = UnsafeBufferPointer(memory)
     }
 
-    /// No fields.
     package static let none = StaticHeaders([])
 }
 
-/// Lays a header list out for nghttp2; one a connection, so that its memory is used again.
+/// Builds nghttp2's header array. Each connection has one encoder, so that its buffers are reused.
 struct HeaderEncoder {
     private var bytes: [UInt8] = []
     private var vectors: [nghttp2_nv] = []
 
-    /// Calls `body` with all fields; the pointers die with the call. The protocol wants names with
-    /// a colon first, so those of `headers` come before the fixed ones, and the rest after them.
+    /// Calls `body` with all fields. The pointers are valid only during the call. HTTP/2 requires
+    /// pseudo-headers first, so the order is: pseudo-headers of `headers`, `fixed`, then the rest
+    /// of `headers`.
     mutating func encode<Result>(
         _ fixed: StaticHeaders,
         _ headers: HTTP2Headers,
@@ -81,12 +80,13 @@ struct HeaderEncoder {
         if headers.fields.isEmpty { return body(fixed.vectors.baseAddress, fixed.vectors.count) }
         let pseudoCount = headers.fields.prefix { $0.name.utf8.first == 0x3a }.count
         bytes.removeAll(keepingCapacity: true)
-        // By position: a field that is taken out has its references counted.
+        // Iterate by index to avoid the reference counting caused by copying a field.
         for index in headers.fields.indices {
             bytes.append(contentsOf: headers.fields[index].name.utf8)
             bytes.append(contentsOf: headers.fields[index].value.utf8)
         }
-        // Moved out for the closure, which may not touch `self` while `bytes` is borrowed.
+        // Move `vectors` into a local, because the closure must not access `self` while `bytes` is
+        // borrowed.
         var vectors = self.vectors
         self.vectors = []
         vectors.removeAll(keepingCapacity: true)

@@ -1,91 +1,99 @@
 import NIOCore
 
-/// Every bound of one HTTP/2 connection, with its unit and its reason.
+/// The limits of one HTTP/2 connection.
 ///
-/// The defaults suit a node that speaks to some hundred clients and a handful of peers.
+/// The defaults suit a node with a few hundred clients and a handful of peers.
 package struct HTTP2Limits: Sendable {
-    /// Streams that a peer may have open at once. Why: the protocol's default is unlimited.
+    /// The maximum number of streams that a peer may have open. The protocol's default is
+    /// unlimited.
     package var concurrentStreamsMax = 256
 
-    /// Handlers that may still run although their streams are closed; new streams are refused then. Above
-    /// `concurrentStreamsMax`, so that a caller whose calls all timed out at once may repeat them at once.
+    /// The maximum number of handlers still running after their streams closed. At this limit, new
+    /// streams are refused. It exceeds `concurrentStreamsMax`, so that a caller can retry
+    /// immediately after all its calls timed out together.
     package var abandonedHandlersMax = 1_024
 
-    /// Bytes of one header list, counted as the protocol does (name + value + 32 a field).
+    /// The maximum size of a header list in bytes, counted as in HTTP/2: name + value + 32 per
+    /// field.
     package var headerListBytesMax = 16 * 1024
 
-    /// Bytes that a peer may send on one stream before the reader has taken some.
+    /// The flow-control window of a stream: the bytes that a peer may send before the reader
+    /// consumes any.
     package var streamWindowBytes = 256 * 1024
 
-    /// Bytes that a peer may send on one connection before they were received here.
+    /// The flow-control window of the connection: the bytes that a peer may have in flight.
     package var connectionWindowBytes = 4 * 1024 * 1024
 
-    /// Bytes received and not yet taken by their readers, over all streams of a connection; past
-    /// it one stream at a time gets credit for more. What is held at most is this and a window a
-    /// stream.
+    /// The limit on received but unread bytes across all streams of a connection. Above it, only
+    /// one stream at a time gets flow-control credit. A connection therefore buffers at most this
+    /// amount plus one window per stream.
     package var inboundHeldBytesMax = 64 * 1024 * 1024
 
-    /// What this connection shares with the server's others; nil for no common bound.
+    /// The memory budget shared by all connections of the server, or nil for no shared limit.
     package var memory: MemoryBudget?
 
-    /// Bytes of one message, and of one connection's queue, that need no room in `memory`: small calls go on
-    /// while large ones are refused.
+    /// Messages and connection queues up to this size need no free capacity in `memory`, so small
+    /// calls continue while large calls are refused.
     package var smallMessageBytes = 64 * 1024
 
-    /// Bytes that wait to be sent on one stream. Above the longest message.
+    /// The maximum bytes queued for sending on one stream. It must exceed the largest message.
     package var streamOutboundBytesMax = 16 * 1024 * 1024
 
-    /// Bytes that wait to be sent on one connection, over all streams.
+    /// The maximum bytes queued for sending across all streams of a connection.
     package var connectionOutboundBytesMax = 64 * 1024 * 1024
 
-    /// Bytes gathered for one write to the socket. Large enough to pay for the system call.
+    /// The bytes batched into one socket write, enough to amortize the system call.
     package var writeBatchBytes = 64 * 1024
 
-    /// Resets that this side has to send because of the peer's faults: at once, and per second.
-    /// Why: a peer that provokes resets makes work and keeps its stream count low.
+    /// The burst limit for stream resets that this side sends because of peer errors. By provoking
+    /// resets, a peer could otherwise cause work while staying below the stream limit.
     package var sentResetsBurst = 200
-    /// Provoked resets allowed again per second.
+    /// The refill rate of `sentResetsBurst`.
     package var sentResetsPerSecond = 20
 
-    /// Resets that a peer may send: at once, and per second (enforced by nghttp2).
+    /// The burst limit for stream resets sent by the peer. nghttp2 enforces it.
     package var receivedResetsBurst = 1_000
-    /// Received resets allowed again per second: twice `concurrentStreamsMax`, for callers whose calls all time
-    /// out after a second, again and again.
+    /// The refill rate of `receivedResetsBurst`. It is twice `concurrentStreamsMax`, to tolerate a
+    /// caller whose calls all keep timing out after one second.
     package var receivedResetsPerSecond = 512
 
-    /// Frames that carry nothing (PING, SETTINGS, PRIORITY, WINDOW_UPDATE, DATA without content, unknown
-    /// types): at once, and per second. Below nghttp2's own 1,000 of queued acknowledgements, so that the peer
-    /// is told why it is cut off. Each stream opened and each DATA frame sent allows `idleFramesPerUse` more.
+    /// The burst limit for frames without application data (PING, SETTINGS, PRIORITY,
+    /// WINDOW_UPDATE, empty DATA, unknown types). It is below nghttp2's limit of 1,000 queued
+    /// acknowledgements, so that the peer learns why it is disconnected. Each stream opened and
+    /// each DATA frame sent allows `idleFramesPerUse` more frames.
     package var idleFramesBurst = 500
-    /// Frames without use allowed again per second.
+    /// The refill rate of `idleFramesBurst`.
     package var idleFramesPerSecond = 100
-    /// Clients give credit for the stream and for the connection, many as soon as they open a stream.
+    /// The extra idle frames allowed per stream opened or DATA frame sent. Clients send one window
+    /// update for the stream and one for the connection, often as soon as they open a stream.
     package var idleFramesPerUse = 2
 
-    /// Time for TLS and the HTTP/2 preface. Why: a silent connection costs memory.
+    /// The timeout for the TLS handshake and the HTTP/2 preface. Even a silent connection uses
+    /// memory.
     package var handshakeTime: TimeAmount = .seconds(10)
 
-    /// A connection without streams is drained after this time; nil keeps it.
+    /// A connection without streams is drained after this time. Nil keeps idle connections open.
     package var idleTime: TimeAmount? = .minutes(10)
 
-    /// Nothing received for so long: send a PING; nil sends none.
+    /// A PING is sent after this time without incoming data. Nil disables keepalive.
     package var keepaliveInterval: TimeAmount? = .seconds(20)
 
-    /// Time that the answer to a PING may take before the connection counts as dead.
+    /// The connection is considered dead if a PING is not acknowledged within this time.
     package var keepaliveTimeout: TimeAmount = .seconds(10)
 
-    /// Bytes are waiting and the socket or the stream's window took none for so long: give up.
+    /// Sending fails if the socket or the stream's window accepts none of the queued bytes for this
+    /// long.
     package var writeStallTime: TimeAmount = .seconds(30)
 
-    /// Time for the last bytes of a connection that is being closed to reach the socket.
+    /// The time allowed for a closing connection to flush its last bytes to the socket.
     package var closeTime: TimeAmount = .seconds(2)
 
-    /// Between the two GOAWAYs of a drain when the peer doesn't answer the PING between them.
+    /// The delay between the two GOAWAY frames of a drain if the peer does not acknowledge the PING
+    /// sent between them.
     package var drainNoticeTime: TimeAmount = .seconds(1)
 
-    /// How often the times above are looked at; they are kept to this much.
+    /// How often the timeouts above are checked. This determines their precision.
     package var tickInterval: TimeAmount = .milliseconds(250)
 
-    /// The defaults.
     package init() {}
 }

@@ -1,29 +1,30 @@
 import CNghttp2
 import NIOCore
 
-/// What a stream tells its user; always on the connection's event loop.
+/// Receives a stream's events, always on the connection's event loop.
 package protocol HTTP2StreamDelegate: AnyObject {
-    /// A header list came: the head, or the trailers after a body.
+    /// Called when the initial headers or the trailers arrive.
     func received(_ headers: HTTP2Headers, on stream: HTTP2Stream)
-    /// A piece of the body; the memory is valid during the call only. The delegate owes
-    /// `stream.grantCredit` and `stream.releaseHeld` for its bytes.
+    /// Called with a chunk of the body. The memory is valid only during the call. The delegate must
+    /// eventually call `stream.grantCredit` and `stream.releaseHeld` for these bytes.
     func received(_ bytes: UnsafeRawBufferPointer, on stream: HTTP2Stream)
     /// The peer's side of the stream has ended.
     func receivedEnd(on stream: HTTP2Stream)
-    /// So many bytes of the outbound queue were laid into frames.
+    /// Called when `bytes` bytes of the outbound queue have been written into frames.
     func sent(_ bytes: Int, on stream: HTTP2Stream)
-    /// `stream.deadline` has passed; it is nil again.
+    /// Called when `stream.deadline` has passed. The deadline has been reset to nil.
     func deadlineReached(on stream: HTTP2Stream)
-    /// The end. Nothing is called afterwards.
+    /// Called when the stream has closed. This is the last callback.
     func closed(_ end: HTTP2StreamEnd, on stream: HTTP2Stream)
 }
 
-/// The way from streams to their connection, which is cut when the connection leaves its pipeline.
+/// The reference from streams to their connection. It is cleared when the connection leaves its
+/// pipeline.
 ///
-/// Why not weak references: an object that has any counts all its references in a table beside it, some fifty times a
-/// call. Confined to the connection's event loop.
+/// A weak reference would be slower: it moves the object's reference counts to a side table, and
+/// they change about fifty times per call. Confined to the connection's event loop.
 final class ConnectionLink {
-    /// From `handlerAdded` to `handlerRemoved`.
+    /// Set in `handlerAdded` and cleared in `handlerRemoved`.
     var handler: HTTP2Handler?
 }
 
@@ -32,16 +33,16 @@ final class ConnectionLink {
 /// Invariants: `outboundBytes` is the sum of what `outbound` holds; nothing is queued after
 /// `finish`; the session holds a pointer to the stream only while the handler's table owns it.
 package final class HTTP2Stream {
-    /// The stream's number on the wire.
+    /// The stream identifier on the wire.
     package internal(set) var id: Int32
     /// The connection; nil when the stream is closed.
     package var connection: HTTP2Handler? { link?.handler }
     private var link: ConnectionLink?
-    /// The user; dropped when the stream is closed.
+    /// The receiver of the stream's events. It is released when the stream closes.
     package internal(set) var delegate: (any HTTP2StreamDelegate)?
-    /// When `deadlineReached` is called; kept to a few milliseconds.
+    /// The time at which `deadlineReached` is called, accurate to a few milliseconds.
     package internal(set) var deadline: NIODeadline?
-    /// Bytes that wait to be sent.
+    /// The number of bytes queued for sending.
     package internal(set) var outboundBytes = 0
 
     enum Finish {
@@ -59,21 +60,23 @@ package final class HTTP2Stream {
     var outbound = CircularBuffer<Chunk>(initialCapacity: 2)
     var frontOffset = 0
     var finish = Finish.open
-    /// The read callback found nothing; `resume_data` is due when there is something.
+    /// True if nghttp2's read callback found no data. `resume_data` must be called once data is
+    /// queued.
     var isDeferred = false
     var hasResponded = false
     var isWireClosed = false
     var isWorkFinished = false
-    /// It was closed on the wire before its handler had ended.
+    /// True if the stream closed on the wire before its handler finished.
     var isAbandoned = false
     var wasSent = false
     var resetCode: HTTP2ErrorCode?
-    /// Of the header list that is being received.
+    /// The fields received so far of the current header list.
     var pendingHeaders = HTTP2Headers()
     var pendingHeaderBytes = 0
-    /// Received, and not yet released by the delegate.
+    /// The bytes received that the delegate has not released yet.
     package internal(set) var heldBytes = 0
-    /// Granted by the delegate, and not given to the peer because too much is held.
+    /// Flow-control credit that the delegate granted, but that is withheld from the peer because
+    /// too much data is buffered.
     var withheldCredit = 0
     /// When the outbound queue last shrank; nil while it is empty.
     var lastProgress: NIODeadline?
@@ -83,16 +86,16 @@ package final class HTTP2Stream {
         link = connection.link
     }
 
-    /// The stream counts no more.
+    /// Detaches the stream from its connection.
     func leaveConnection() { link = nil }
 
-    /// Whether the queue may be cut without leaving half a message on the wire.
+    /// Whether the queue can be discarded without leaving a partial message on the wire.
     var isAtMessageBoundary: Bool {
         guard let front = outbound.first else { return true }
         return frontOffset == 0 && front.startsMessage
     }
 
-    /// Copies queued bytes into `target`; gives the number copied.
+    /// Moves queued bytes into `target` and returns their count.
     func dequeue(into target: UnsafeMutableRawBufferPointer) -> Int {
         var copied = 0
         while copied < target.count, let front = outbound.first {

@@ -1,11 +1,12 @@
 import Synchronization
 
-/// Bytes that all connections of a server hold together: received and not taken by a reader yet, or queued and not
-/// sent yet.
+/// Tracks the bytes buffered by all connections of a server: received but unread, or queued but
+/// unsent.
 ///
-/// Each connection has limits of its own, which suit one connection: a few of them together could take all memory.
+/// The per-connection limits are not enough, because a few connections together could use all
+/// memory.
 package final class MemoryBudget: Sendable {
-    /// The most bytes that they may hold before large messages are refused.
+    /// Large messages are refused once the connections buffer this many bytes in total.
     package let bytesMax: Int
     private let heldBytes = Atomic(0)
 
@@ -16,6 +17,6 @@ package final class MemoryBudget: Sendable {
         heldBytes.load(ordering: .relaxed) + count <= bytesMax
     }
 
-    /// Counts what a connection holds more, or less, than before.
+    /// Adds `count`, which may be negative, to the total of buffered bytes.
     package func change(by count: Int) { heldBytes.add(count, ordering: .relaxed) }
 }

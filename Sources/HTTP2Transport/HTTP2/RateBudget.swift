@@ -1,6 +1,7 @@
 import NIOCore
 
-/// A token bucket: `burst` at once, `perSecond` afterwards. A value; it is told the time.
+/// A token bucket with capacity `burst` and refill rate `perSecond`. The caller supplies the
+/// current time.
 struct RateBudget: Sendable {
     private let burst: Int
     private let perSecond: Int
@@ -15,14 +16,15 @@ struct RateBudget: Sendable {
         refilled = now
     }
 
-    /// Gives some back, up to the burst.
+    /// Returns tokens to the bucket, up to its capacity.
     mutating func refund(_ count: Int) { tokens = min(burst, tokens + count) }
 
-    /// Takes one; false when there is none left.
+    /// Consumes one token. Returns false if the bucket is empty.
     mutating func take(now: NIODeadline) -> Bool {
         let seconds = (now - refilled).nanoseconds / 1_000_000_000
         if seconds > 0 {
-            // Whole seconds only, so that many small steps don't lose their fractions.
+            // Advance by whole seconds only, so that frequent calls do not lose fractions of a
+            // second.
             let (refill, overflow) = perSecond.multipliedReportingOverflow(by: Int(seconds))
             tokens = overflow ? burst : min(burst, tokens + min(burst, refill))
             refilled = refilled + .seconds(seconds)

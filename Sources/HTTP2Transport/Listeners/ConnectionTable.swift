@@ -1,24 +1,26 @@
 import NIOCore
 import Synchronization
 
-/// The connections of one listener. There is always a place for the next one: where all are taken, the connection is
-/// closed that has been silent longest among callers who have not signed in.
+/// The connections of one listener. A new connection always gets a slot: if the table is full, it
+/// evicts the unauthenticated connection that has been idle longest.
 ///
-/// Strangers, customers and staff each have a share of the places that the others can't take, so the most that a flood
-/// of one kind does is to close connections of its own kind.
+/// Unauthenticated callers, customers and staff each have a reserved share of the slots. A flood
+/// from one class can therefore evict only connections of that class.
 ///
-/// Rejected: a number of connections for each address. A whole centre may sit behind one.
+/// There is no per-address limit, because a whole support centre may share one address.
 package final class ConnectionTable: Sendable {
-    /// The other end of a connection, as far as it is known.
+    /// The class of caller on a connection, as far as it is known.
     package enum Caller: Int, CaseIterable, Sendable {
-        /// No request with an accepted token has come yet.
+        /// The caller has not sent a request with a valid token yet.
         case stranger
         case customer
-        /// Agents, supervisors and programs of the centre; between nodes, a member of the cluster.
+        /// Agents, supervisors and programs of the support centre. On node-to-node connections, a
+        /// cluster member.
         case staff
     }
 
-    /// Time without a new request after which a connection is closed; nil for none.
+    /// Idle timeouts: a connection is closed after this time without a new request. Nil means no
+    /// timeout.
     package struct Patience: Sendable {
         package var strangers: TimeAmount?
         package var known: TimeAmount?
@@ -29,18 +31,20 @@ package final class ConnectionTable: Sendable {
         }
     }
 
-    /// Descriptors that its connections use at most, those included that are being closed.
+    /// The maximum number of file descriptors for connections, including connections that are
+    /// closing.
     package let descriptorsMax: Int
-    /// Connections that may stay.
+    /// The maximum number of connections, excluding connections that are closing.
     package let placesMax: Int
     private let patience: Patience
     private let onCut: @Sendable (_ reason: String, _ address: String) -> Void
     private let state = Mutex(State())
 
     /// - Parameters:
-    ///   - descriptorsMax: an eighth of them is for connections that are being closed.
-    ///   - patience: the default suits callers that connect anew each time.
-    ///   - onCut: hears of each connection that had to go for another one. Must not block.
+    ///   - descriptorsMax: The file descriptor limit. One eighth is reserved for closing
+    ///     connections.
+    ///   - patience: The idle timeouts. The default suits callers that reconnect each time.
+    ///   - onCut: Called for each evicted connection. Must not block.
     package init(
         descriptorsMax: Int,
         patience: Patience = Patience(strangers: .seconds(60), known: nil),
@@ -53,12 +57,12 @@ package final class ConnectionTable: Sendable {
         self.onCut = onCut
     }
 
-    /// Connections that are open now, those included that are being closed.
+    /// The number of open connections, including connections that are closing.
     package var count: Int { state.withLock { $0.open } }
 
     // MARK: For the listener
 
-    /// Takes a connection in, and closes another one for it if all places are taken.
+    /// Adds a connection. Evicts another connection if the table is full.
     func admit(_ channel: any Channel) {
         let now = NIODeadline.now()
         let victim = state.withLock { state in
@@ -69,8 +73,8 @@ package final class ConnectionTable: Sendable {
         if let victim { cut(victim, "others need its place") }
     }
 
-    /// False while so many connections are being closed that no descriptor is left for another one: `closed` then says
-    /// when there is.
+    /// Returns false while closing connections use up all spare descriptors. `closed` then reports
+    /// when a descriptor is free again.
     func mayAccept() -> Bool {
         state.withLock { state in
             state.isAwaited = state.open >= descriptorsMax
@@ -78,8 +82,8 @@ package final class ConnectionTable: Sendable {
         }
     }
 
-    /// A connection that was taken in has closed.
-    /// - Returns: whether somebody was told to wait for that.
+    /// Records that an admitted connection has closed.
+    /// - Returns: Whether the listener was waiting for a free descriptor.
     func closed(_ channel: any Channel) -> Bool {
         state.withLock { state in
             state.open -= 1
@@ -89,13 +93,14 @@ package final class ConnectionTable: Sendable {
         }
     }
 
-    /// The process or the machine has no descriptor left: closes one connection, so that it gets one back.
+    /// Evicts one connection to free a descriptor. Called when the process or the system has run
+    /// out of descriptors.
     func giveWay() {
         let victim = state.withLock { $0.takeVictim(of: placesMax) }
         if let victim { cut(victim, "no file descriptor is left") }
     }
 
-    /// Closes what has been silent for too long.
+    /// Closes connections that have been idle too long.
     func sweep(now: NIODeadline) {
         let due = state.withLock { state in
             Caller.allCases.flatMap { caller in
@@ -114,11 +119,11 @@ package final class ConnectionTable: Sendable {
 
     // MARK: For those who serve a connection. Any thread; a connection that has been given up is ignored.
 
-    /// A request has begun.
+    /// Resets the connection's idle time because a request has begun.
     package func heard(_ channel: any Channel) { change(channel) { _ in } }
 
-    /// A request was accepted with this caller's token. A connection that several people use counts as the one of them
-    /// who has the largest share.
+    /// Records that a request on this connection authenticated as `caller`. A connection shared by
+    /// several callers keeps the highest class seen.
     package func isKnown(_ channel: any Channel, as caller: Caller) {
         change(channel) { entry in
             guard caller.rawValue > entry.caller.rawValue else { return }
@@ -126,18 +131,18 @@ package final class ConnectionTable: Sendable {
         }
     }
 
-    /// Says whether this side works on a whole request. Meanwhile others go first, and the time for silence stands still.
-    /// Never to be set while the other end is waited for: whoever is slow would keep the place by that.
+    /// Marks whether the server is processing a fully received request. While set, other
+    /// connections are evicted first and the idle timeout is suspended. Never set it while waiting
+    /// for the client, or a slow client could hold the slot.
     package func keepsPlace(_ channel: any Channel, _ keepsPlace: Bool) {
         change(channel) { $0.keepsPlace = keepsPlace }
     }
 
-    /// The other end, as far as it is known.
+    /// Returns the class of caller on the connection, as far as it is known.
     package func caller(_ channel: any Channel) -> Caller {
         state.withLock { $0.entries[ObjectIdentifier(channel)]?.caller } ?? .stranger
     }
 
-    /// Closes all of them.
     package func closeAll() {
         let all = state.withLock { Array($0.entries.values.map(\.channel)) }
         for channel in all { channel.close(promise: nil) }
@@ -160,7 +165,7 @@ extension ConnectionTable {
         let channel: any Channel
         var caller = Caller.stranger
         var keepsPlace = false
-        /// Of its latest mark: the older ones count no more.
+        /// The stamp of this entry's latest mark. Older marks are stale.
         var stamp: UInt64 = 0
 
         var line: Int { caller.rawValue * 2 + (keepsPlace ? 1 : 0) }
@@ -172,21 +177,22 @@ extension ConnectionTable {
         let time: NIODeadline
     }
 
-    /// Marks in the order in which they were made. A connection that is heard again gets a new one behind the others,
-    /// so that the first valid mark is that of the connection that has been silent longest.
+    /// An LRU queue of marks, oldest first. Each activity on a connection appends a new mark, so
+    /// the first valid mark belongs to the connection that has been idle longest.
     private struct Line {
         var marks: [Mark] = []
         var first = 0
     }
 
-    /// Invariants: each entry has exactly one valid mark, in the line of its caller and state; `counts` are the entries by
-    /// caller.
+    /// Invariants: each entry has exactly one valid mark, in the `Line` for its caller class and
+    /// state. `counts` holds the number of entries per caller class.
     private struct State {
         var entries: [ObjectIdentifier: Entry] = [:]
         var counts = [Int](repeating: 0, count: Caller.allCases.count)
         var lines = [Line](repeating: Line(), count: Caller.allCases.count * 2)
         var stamp: UInt64 = 0
-        /// Those included that are being closed, and have no entry any more.
+        /// The number of open connections, including closing connections that no longer have an
+        /// entry.
         var open = 0
         /// The listener waits for a descriptor.
         var isAwaited = false
@@ -198,7 +204,8 @@ extension ConnectionTable {
             put(ObjectIdentifier(channel), Entry(channel: channel), now)
         }
 
-        /// Stores an entry that is in no count, and puts its mark behind the others.
+        /// Stores an entry and appends a new mark for it. The entry must not be included in
+        /// `counts` yet.
         mutating func put(_ id: ObjectIdentifier, _ entry: Entry, _ now: NIODeadline) {
             var entry = entry
             stamp += 1
@@ -206,7 +213,7 @@ extension ConnectionTable {
             counts[entry.caller.rawValue] += 1
             entries[id] = entry
             lines[entry.line].marks.append(Mark(id: id, stamp: stamp, time: now))
-            // Marks that count no more go before they are more than those that do.
+            // Remove stale marks once they outnumber the valid marks.
             if lines[entry.line].marks.count > 2 * entries.count + 64 { tidy(entry.line) }
         }
 
@@ -222,7 +229,7 @@ extension ConnectionTable {
             lines[line] = Line(marks: valid)
         }
 
-        /// The first valid mark of a line.
+        /// Returns the first valid mark in `lines[line]`.
         private mutating func oldest(_ line: Int) -> Mark? {
             while lines[line].first < lines[line].marks.count {
                 let mark = lines[line].marks[lines[line].first]
@@ -239,8 +246,9 @@ extension ConnectionTable {
             return channel
         }
 
-        /// Gives a place up: a stranger's while strangers have their share, else one of the known callers who have more
-        /// than theirs.
+        /// Removes and returns a connection to evict. Picks an unauthenticated connection if that
+        /// class has filled its share, otherwise a connection of an authenticated class that
+        /// exceeds its share.
         mutating func takeVictim(of places: Int) -> (any Channel)? {
             let share = places / 4
             let (strangers, customers) = (counts[0], counts[1])
@@ -260,7 +268,7 @@ extension ConnectionTable {
             return nil
         }
 
-        /// Takes out the idle connections that were last heard before `time`.
+        /// Removes and returns the idle connections that were last active before `time`.
         mutating func takeSilent(_ caller: Caller, since time: NIODeadline) -> [any Channel] {
             var silent: [any Channel] = []
             while let mark = oldest(caller.rawValue * 2), mark.time < time {

@@ -2,19 +2,21 @@ import Glibc
 import NIOCore
 import NIOPosix
 
-/// A socket that listens, and never stops accepting: see `ConnectionTable`.
+/// A listening socket that keeps accepting connections even at capacity. See `ConnectionTable`.
 package enum Listener {
-    /// Connections that the kernel keeps ready for `accept`: a burst of strangers must not make a good client's first
-    /// packet be dropped, which costs it a second. The system's own limit (`somaxconn`) is the same by default.
+    /// The size of the kernel's accept queue. It is large so that a connection flood does not cause
+    /// a legitimate client's first packet to be dropped, which would delay that client by a second.
+    /// It equals the default system limit (`somaxconn`).
     private static let backlog: Int32 = 4_096
-    /// Connections accepted in one go.
+    /// The maximum number of connections accepted in one batch.
     private static let acceptsMax: UInt = 8
-    /// How often connections are looked at that have been silent.
+    /// How often idle timeouts are checked.
     private static let sweepInterval = TimeAmount.milliseconds(500)
 
-    /// Listens on an address; port 0 is any free one. `prepare` runs on each connection's own loop.
+    /// Listens on an address. Port 0 selects any free port. `prepare` runs on each connection's
+    /// event loop.
     ///
-    /// Fails with the system's error when the address can't be had.
+    /// Throws the system error if the address cannot be bound.
     package static func bind(
         host: String,
         port: Int,
@@ -51,7 +53,8 @@ private final class Doorkeeper: ChannelInboundHandler {
     typealias InboundIn = any Channel
     typealias InboundOut = any Channel
 
-    /// Time until the next try where there was no descriptor for a connection. Those that were closed for it need less.
+    /// The delay before retrying `accept` after running out of descriptors. An evicted connection
+    /// closes within this time.
     private static let pause = TimeAmount.milliseconds(5)
 
     private let connections: ConnectionTable
@@ -72,7 +75,8 @@ private final class Doorkeeper: ChannelInboundHandler {
         context.fireChannelRead(data)
     }
 
-    /// `accept` failed. NIO would try again at once, for ever, while there is no descriptor.
+    /// Handles a failed `accept`. Without a pause, NIO would retry in a busy loop while no
+    /// descriptor is free.
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
         guard let code = (error as? IOError)?.errnoCode,
             [EMFILE, ENFILE, ENOBUFS, ENOMEM].contains(code)

@@ -2,14 +2,15 @@ import Glibc
 import NIOCore
 import Synchronization
 
-/// Lookups of host names that are under way, for the whole process.
+/// The in-flight DNS lookups of the whole process.
 ///
-/// Why not the library's own: it asks one name after the other on each event loop. A server of names that keeps
-/// silent about one host, as about a container that is gone, costs tens of seconds a question, and the
-/// links to all other hosts wait behind it.
+/// NIO's resolver looks up one name at a time per event loop. If the DNS server does not respond
+/// for one host, such as a removed container, each query takes tens of seconds and delays
+/// connections to all other hosts.
 ///
-/// A lookup can't be broken off. So who asks while one is fresh waits for it; behind one that takes its time
-/// another is begun, because the host may be back by now, and whichever answers first answers everybody.
+/// A lookup cannot be cancelled, so callers share a recently started lookup. If that lookup is
+/// slow, another one starts, because the host may be back by now. The first successful result goes
+/// to all callers.
 final class HostLookups: Sendable {
     /// The addresses of a host, in the system's order.
     struct Addresses: Sendable {
@@ -17,17 +18,19 @@ final class HostLookups: Sendable {
         var v6: [SocketAddress] = []
     }
 
-    /// What asks the system; blocks.
+    /// A blocking function that queries the system resolver.
     typealias Lookup = @Sendable (_ host: String, _ port: Int) -> Result<Addresses, any Error>
     typealias Reply = @Sendable (Result<Addresses, any Error>) -> Void
 
-    /// A lookup that is older than this is not waited for alone, in milliseconds; it doubles with each one
-    /// that is under way. Names of a working network are found in a few.
+    /// The age at which a lookup is considered slow, so that the next caller starts another one.
+    /// The threshold doubles with each lookup in flight. On a healthy network, a lookup takes a few
+    /// milliseconds.
     static let freshMillisecondsMin: Int64 = 500
-    /// It doubles up to this: a host that is back is found within so many milliseconds.
+    /// The cap for doubling `freshMillisecondsMin`. A host that comes back is found within this
+    /// time.
     static let freshMillisecondsMax: Int64 = 4_000
-    /// Lookups of one host under way: as many as begin while the first is given up by the system after 40 s,
-    /// each a thread that waits.
+    /// The maximum number of in-flight lookups per host. Each blocks a thread. The limit covers the
+    /// lookups that can start before the first one times out after 40 s.
     static let perHostMax = 16
 
     static let shared = HostLookups()
@@ -35,10 +38,10 @@ final class HostLookups: Sendable {
     private struct Host {
         var running = 0
         var latest: NIODeadline
-        /// By lookup, then by who asks.
+        /// The waiting callers by request ID, each with the ID of the lookup that it waits for.
         var waiters: [UInt64: (lookup: UInt64, reply: Reply)] = [:]
 
-        /// The latest lookup takes so long that another is worth its thread.
+        /// Whether the latest lookup is slow enough to justify starting another thread.
         func isStale(at time: NIODeadline) -> Bool {
             guard running < HostLookups.perHostMax else { return false }
             let doublings = min(running - 1, 8)
@@ -60,7 +63,7 @@ final class HostLookups: Sendable {
     private let now: @Sendable () -> NIODeadline
     private let start: @Sendable (@escaping @Sendable () -> Void) -> Void
 
-    /// Others than the system's are for tests.
+    /// Tests can replace the system's resolver, clock and threads.
     init(
         lookup: @escaping Lookup = systemLookup,
         now: @escaping @Sendable () -> NIODeadline = { .now() },
@@ -71,8 +74,8 @@ final class HostLookups: Sendable {
         self.start = start
     }
 
-    /// Asks for a host; the reply comes once, on any thread, unless it is cancelled.
-    /// - Returns: what `cancel` takes.
+    /// Resolves a host. `reply` is called once, on any thread, unless the request is cancelled.
+    /// - Returns: The request ID to pass to `cancel`.
     func ask(_ host: String, port: Int, reply: @escaping Reply) -> UInt64 {
         let key = "\(host):\(port)"
         let time = now()
@@ -85,7 +88,7 @@ final class HostLookups: Sendable {
                 entry.running += 1
                 entry.latest = time
             }
-            // Who joins ends with the latest lookup; who begins one, with it.
+            // A caller waits for the lookup that it starts, or otherwise for the latest lookup.
             let lookup = begins ? id : entry.waiters.values.map(\.lookup).max() ?? id
             entry.waiters[id] = (lookup, reply)
             state.hosts[key] = entry
@@ -100,7 +103,7 @@ final class HostLookups: Sendable {
         return id
     }
 
-    /// Nobody waits for that reply any more.
+    /// Cancels a request, so that its reply callback is not called.
     func cancel(_ id: UInt64, _ host: String, port: Int) {
         state.withLock { _ = $0.hosts["\(host):\(port)"]?.waiters.removeValue(forKey: id) }
     }
@@ -110,8 +113,8 @@ final class HostLookups: Sendable {
             guard var host = state.hosts[key] else { return [] }
             host.running -= 1
             let isFound = if case .success = result { true } else { false }
-            // Found is found for all. A failure is the answer of those who waited for this one; where it is
-            // the last one under way, of all.
+            // A success completes all waiters. A failure completes only the waiters of this lookup
+            // and earlier ones, unless no other lookup is in flight.
             let done = host.waiters.filter {
                 isFound || host.running == 0 || $0.value.lookup <= lookup
             }
@@ -122,7 +125,8 @@ final class HostLookups: Sendable {
         for reply in replies { reply(result) }
     }
 
-    /// Threads of their own: they may be blocked for long, and nobody else may wait for them.
+    /// Runs `body` on a dedicated thread, because a lookup may block for a long time and must not
+    /// delay other work.
     static func onThread(_ body: @escaping @Sendable () -> Void) {
         let box = Unmanaged.passRetained(ThreadBody(body))
         var thread = pthread_t()
@@ -139,7 +143,7 @@ final class HostLookups: Sendable {
         if code == 0 {
             pthread_detach(thread)
         } else {
-            // The system has no thread left: the caller's has to do.
+            // No thread could be created, so run on the caller's thread.
             box.takeRetainedValue().body()
         }
     }

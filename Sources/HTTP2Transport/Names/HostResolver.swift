@@ -2,9 +2,10 @@ import Glibc
 import NIOCore
 import NIOPosix
 
-/// The names of one connection's target, looked up where nothing else waits (`HostLookups`).
+/// Resolves one connection's target host through `HostLookups`, without blocking other lookups.
 ///
-/// `@unchecked Sendable`: `question` is touched on the loop alone, where the library makes every call.
+/// `@unchecked Sendable`: `question` is accessed only on the event loop, where NIO makes every
+/// call.
 final class HostResolver: Resolver, @unchecked Sendable {
     private let v4: EventLoopPromise<[SocketAddress]>
     private let v6: EventLoopPromise<[SocketAddress]>
@@ -17,7 +18,8 @@ final class HostResolver: Resolver, @unchecked Sendable {
         self.lookups = lookups
     }
 
-    /// The library asks for both; the system answers both at once, when asked for the other.
+    /// NIO always sends both an A and an AAAA query. The lookup started by `initiateAAAAQuery`
+    /// completes both.
     func initiateAQuery(host: String, port: Int) -> EventLoopFuture<[SocketAddress]> {
         v4.futureResult
     }
@@ -35,13 +37,13 @@ final class HostResolver: Resolver, @unchecked Sendable {
     func cancelQueries() {
         guard let question else { return }
         lookups.cancel(question.id, question.host, port: question.port)
-        // Without effect where they have been answered.
+        // This has no effect if the promises are already completed.
         v6.fail(TransportError.closed)
         v4.fail(TransportError.closed)
     }
 }
 
-/// The system's own lookup; an address is its own name.
+/// Resolves a host with `getaddrinfo`. An IP address resolves to itself.
 func systemLookup(
     _ host: String,
     _ port: Int

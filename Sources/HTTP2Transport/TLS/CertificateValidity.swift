@@ -6,20 +6,21 @@ import Glibc
 import Darwin
 #endif
 
-/// How long a certificate lasts, and where it came from: what an operator has to know in time.
+/// A certificate's validity period and source, so that an operator can renew it in time.
 package struct CertificateValidity: Hashable, Sendable {
     /// The file, or "memory".
     package let file: String
     /// The subject's common name.
     package let subject: String
-    /// Valid from then on, in seconds since 1970.
+    /// The start of the validity period, in seconds since 1970.
     package let notBefore: Int64
-    /// Not valid any more after that, in seconds since 1970.
+    /// The end of the validity period, in seconds since 1970.
     package let notAfter: Int64
 }
 
 extension TLSMaterial {
-    /// Everything that was loaded has been parsed before: what does not parse here says nothing.
+    /// Returns the validity of each certificate. Parse errors are ignored, because loading has
+    /// already validated the material.
     func validities(_ configuration: TLSConfiguration) -> [CertificateValidity] {
         Self.validities(certificate, configuration.certificate)
             + Self.validities(roots, configuration.roots)
@@ -48,7 +49,7 @@ extension CertificateValidity {
         notAfter = Self.seconds(X509_get0_notAfter(certificate))
     }
 
-    /// Seconds since 1970; 0 for what is no time.
+    /// Converts `time` to seconds since 1970. Returns 0 if it is invalid.
     private static func seconds(_ time: UnsafePointer<ASN1_TIME>?) -> Int64 {
         var broken = tm()
         guard ASN1_TIME_to_tm(time, &broken) == 1 else { return 0 }

@@ -4,7 +4,7 @@ import COpenSSL
 enum OpenSSLErrors {
     static func clear() { ERR_clear_error() }
 
-    /// The oldest error in OpenSSL's words, and an empty queue.
+    /// Returns OpenSSL's message for the oldest error and clears the error queue.
     static func take() -> String {
         let code = ERR_get_error()
         ERR_clear_error()

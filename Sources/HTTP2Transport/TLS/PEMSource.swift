@@ -6,17 +6,17 @@ import Glibc
 import Darwin
 #endif
 
-/// Where a certificate or key is: text in PEM, in a file or in memory.
+/// The source of a PEM-encoded certificate or key: a file or memory.
 package enum PEMSource: Sendable {
-    /// A file, read when the context is made.
+    /// A file that is read when the TLS context is created.
     case file(String)
-    /// The text itself.
+    /// PEM text in memory.
     case bytes([UInt8])
 
-    /// A PEM file longer than this is none, in bytes.
+    /// The maximum size of a PEM file. Larger files are rejected.
     static let fileBytesMax = 1 << 20
 
-    /// For people: the file's path, or that there is none.
+    /// The name for messages: the file's path, or "memory".
     var name: String {
         switch self {
         case .file(let path): path
@@ -48,9 +48,9 @@ package enum PEMSource: Sendable {
     }
 }
 
-/// Parsing of PEM text by libcrypto. The objects belong to the caller.
+/// Parses PEM text with libcrypto. The caller must free the returned objects.
 enum PEM {
-    /// Every certificate of the text, in order; at least one.
+    /// Returns all certificates in the text, in order. Throws if there are none.
     static func certificates(_ text: [UInt8]) throws(TransportError) -> [OpaquePointer] {
         OpenSSLErrors.clear()
         guard let bio = BIO_new_mem_buf(text, Int32(clamping: text.count)) else {
@@ -63,7 +63,8 @@ enum PEM {
         }
         let last = ERR_peek_last_error()
         ERR_clear_error()
-        // The regular end is "no start line"; anything else is a broken block.
+        // OpenSSL reports the normal end of input as "no start line". Any other error means a
+        // malformed block.
         guard shim_ERR_reason(last) == PEM_R_NO_START_LINE, !found.isEmpty else {
             for certificate in found { X509_free(certificate) }
             throw .badCertificate(found.isEmpty ? "no certificate in PEM text" : "broken PEM text")
@@ -71,14 +72,15 @@ enum PEM {
         return found
     }
 
-    /// The private key of the text.
+    /// Parses the private key in the PEM text.
     static func key(_ text: [UInt8]) throws(TransportError) -> OpaquePointer {
         OpenSSLErrors.clear()
         guard let bio = BIO_new_mem_buf(text, Int32(clamping: text.count)) else {
             throw .openSSL(OpenSSLErrors.take())
         }
         defer { BIO_free(bio) }
-        // The callback stands in for libcrypto's default, which asks the terminal.
+        // The callback replaces libcrypto's default, which prompts for a passphrase on the
+        // terminal.
         guard let key = PEM_read_bio_PrivateKey(bio, nil, { _, _, _, _ in -1 }, nil) else {
             _ = OpenSSLErrors.take()
             throw .badCertificate("no private key in PEM text, or one with a passphrase")
@@ -86,7 +88,7 @@ enum PEM {
         return key
     }
 
-    /// What a writer put into a memory BIO.
+    /// Returns the bytes that `write` writes to a memory BIO.
     static func text(
         _ write: (OpaquePointer) -> Int32
     ) throws(TransportError) -> [UInt8] {

@@ -6,7 +6,7 @@ import Glibc
 import Darwin
 #endif
 
-/// Whom a verified certificate names. It exists for verified peers only.
+/// The names in a peer's certificate. Only verified peers have an identity.
 package struct PeerIdentity: Sendable, Hashable {
     /// The subject's common name, if it has one.
     package let commonName: String?
@@ -17,7 +17,7 @@ package struct PeerIdentity: Sendable, Hashable {
     /// The subject alternative names that are IP addresses, as text.
     package let addresses: [String]
 
-    /// An identity made by hand, for tests of what decides by it.
+    /// Creates an identity from explicit names, for example to test authorization.
     package init(commonName: String?, dnsNames: [String], uris: [String], addresses: [String]) {
         self.commonName = commonName
         self.dnsNames = dnsNames
@@ -25,7 +25,7 @@ package struct PeerIdentity: Sendable, Hashable {
         self.addresses = addresses
     }
 
-    /// Reads a certificate that stays the caller's.
+    /// Reads the names from a certificate. The caller keeps ownership of the certificate.
     init(certificate: OpaquePointer) {
         var dnsNames: [String] = []
         var uris: [String] = []
@@ -37,7 +37,7 @@ package struct PeerIdentity: Sendable, Hashable {
                 var count: Int32 = 0
                 let kind = shim_names_get(names, index, &bytes, &count)
                 let raw = [UInt8](UnsafeBufferPointer(start: bytes, count: Int(max(0, count))))
-                // A zero byte inside a name has fooled comparisons before: not a name.
+                // Ignore names that contain a NUL byte, which is a known attack on name comparison.
                 if kind == GEN_IPADD {
                     if let text = IPAddress.text(raw) { addresses.append(text) }
                 } else if !raw.contains(0) {
@@ -70,9 +70,9 @@ package struct PeerIdentity: Sendable, Hashable {
     }
 }
 
-/// Addresses as certificates hold them: 4 or 16 bytes.
+/// Converts IP addresses to and from their form in certificates: 4 or 16 bytes.
 enum IPAddress {
-    /// The bytes of an address written as text; nil for anything else.
+    /// Parses an IP address into bytes. Returns nil if the text is not an IP address.
     static func bytes(_ text: String) -> [UInt8]? {
         var four = in_addr()
         if inet_pton(AF_INET, text, &four) == 1 { return withUnsafeBytes(of: four) { Array($0) } }

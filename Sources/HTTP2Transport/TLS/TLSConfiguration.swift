@@ -1,29 +1,30 @@
-/// What a server asks of the certificates of its clients.
+/// A server's policy for client certificates.
 package enum ClientVerification: Sendable {
-    /// Asks for none.
+    /// Does not request a client certificate.
     case none
-    /// Verifies one if the client has one.
+    /// Verifies the certificate if the client presents one.
     case optional
-    /// Refuses clients without a valid one.
+    /// Refuses clients without a valid certificate.
     case required
 }
 
-/// What one side of TLS 1.3 needs, by default with ALPN `h2`.
+/// The TLS 1.3 settings of a client or server. ALPN `h2` is required by default.
 package struct TLSConfiguration: Sendable {
-    /// Which end of the connection.
+    /// Whether this side is the client or the server.
     package var role: HTTP2Handler.Role
-    /// The own certificate, followed by its chain; nil for a client without one.
+    /// This side's certificate, followed by its chain. Nil for a client without a certificate.
     package var certificate: PEMSource?
     /// The key of `certificate`.
     package var key: PEMSource?
-    /// Whom to trust; a server needs them only when it verifies clients.
+    /// The trusted root certificates. A server needs them only to verify clients.
     package var roots: PEMSource?
-    /// Server: what it asks of its clients.
+    /// The policy for client certificates. Only servers use it.
     package var clients: ClientVerification
-    /// Whether both sides have to agree on HTTP/2. Browsers that offer it get HTTP/1.1 where not.
+    /// Whether both sides must negotiate HTTP/2. If false, browsers get HTTP/1.1 even if they offer
+    /// HTTP/2.
     package var speaksHTTP2 = true
 
-    /// A server, by default without a look at its clients.
+    /// Returns a server configuration. By default, clients are not verified.
     package static func server(
         certificate: PEMSource,
         key: PEMSource,
@@ -39,8 +40,8 @@ package struct TLSConfiguration: Sendable {
         )
     }
 
-    /// A client that verifies the server's certificate and name; with a certificate of its own for
-    /// mutual TLS.
+    /// Returns a client configuration that verifies the server's certificate and name. Pass a
+    /// certificate and key for mutual TLS.
     package static func client(
         roots: PEMSource,
         certificate: PEMSource? = nil,

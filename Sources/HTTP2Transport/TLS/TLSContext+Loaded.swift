@@ -1,6 +1,6 @@
 import COpenSSL
 
-/// The bytes that a configuration's sources hold: what tells whether files have changed.
+/// The contents of a configuration's PEM sources. Comparing them detects changed files.
 struct TLSMaterial: Equatable, Sendable {
     let certificate: [UInt8]
     let key: [UInt8]
@@ -31,12 +31,13 @@ extension TLSContext {
                 configuration.role == .server ? TLS_server_method() : TLS_client_method()
             guard let made = SSL_CTX_new(method) else { throw .openSSL(OpenSSLErrors.take()) }
             context = made
-            // From here on `deinit` frees it, also when a line below throws.
+            // From here on, `deinit` frees the context, even if the code below throws.
             guard shim_SSL_CTX_tls13_only(context) == 1 else {
                 throw .openSSL(OpenSSLErrors.take())
             }
             shim_SSL_CTX_release_buffers(context)
-            // No resumption: connections are long, and a ticket would outlive a withdrawn trust.
+            // Disable session resumption. Connections are long-lived, and a ticket would remain
+            // valid after trust is revoked.
             SSL_CTX_set_num_tickets(context, 0)
             try loadIdentity(configuration)
             try loadRoots(configuration)
@@ -79,8 +80,9 @@ extension TLSContext {
             defer { for root in certificates { X509_free(root) } }
             let store = SSL_CTX_get_cert_store(context)
             if configuration.role == .client {
-                // A server's own certificate among the roots is trusted, whoever signed it and whatever the clock shows: a
-                // node whose clock is years ahead still reaches itself.
+                // Trust a server certificate that is pinned in the roots, regardless of its issuer
+                // and validity period. This lets a node connect to itself even if its clock is
+                // years ahead.
                 var flags = UInt(X509_V_FLAG_PARTIAL_CHAIN)
                 if certificates.allSatisfy({ X509_check_ca($0) == 0 }) {
                     flags |= UInt(X509_V_FLAG_NO_CHECK_TIME)
@@ -110,7 +112,7 @@ extension TLSContext {
                         let count = Int(offered[index])
                         guard index + 1 + count <= Int(offeredBytes) else { break }
                         if count == 2, offered[index + 1] == 0x68, offered[index + 2] == 0x32 {
-                            // Points into the peer's hello, as OpenSSL asks.
+                            // The result points into the peer's ClientHello, as OpenSSL expects.
                             chosen.pointee = offered + index + 1
                             chosenBytes.pointee = 2
                             return SSL_TLSEXT_ERR_OK

@@ -1,16 +1,17 @@
 import COpenSSL
 import Synchronization
 
-/// Keys, certificates and rules, loaded once and shared by all connections until `reload` finds others.
+/// Keys, certificates and settings that are loaded once and shared by all connections until
+/// `reload` replaces them.
 package final class TLSContext: Sendable {
-    /// Which end of the connection it is for.
+    /// Whether this context is for a client or a server.
     package let role: HTTP2Handler.Role
     private let configuration: TLSConfiguration
     private let current: Mutex<Loaded>
 
-    /// Loads the files; nothing is read later, but by `reload`.
+    /// Loads the files. Only `reload` reads them again.
     ///
-    /// - Throws: `.file`, `.badCertificate` (also when key and certificate don't belong together),
+    /// - Throws: `.file`, `.badCertificate` (also if the key does not match the certificate),
     ///   `.openSSL`.
     package init(_ configuration: TLSConfiguration) throws(TransportError) {
         self.configuration = configuration
@@ -18,11 +19,11 @@ package final class TLSContext: Sendable {
         current = Mutex(try Loaded(configuration, TLSMaterial(configuration)))
     }
 
-    /// Reads the files again, and takes what they hold for connections made from now on; those that are
-    /// there keep what they were made with. Blocks on the files.
+    /// Reads the files again and uses their contents for new connections. Existing connections are
+    /// unaffected. Blocks on file I/O.
     ///
-    /// - Returns: whether the files hold anything else than what was loaded.
-    /// - Throws: as `init`; what was loaded before stays in force.
+    /// - Returns: Whether the contents have changed.
+    /// - Throws: The same errors as `init`. The previous keys and certificates then stay in use.
     package func reload() throws(TransportError) -> Bool {
         let material = try TLSMaterial(configuration)
         guard current.withLock({ $0.material != material }) else { return false }
@@ -31,7 +32,8 @@ package final class TLSContext: Sendable {
         return true
     }
 
-    /// The certificates in use and how long they last: the own one with its chain, then the roots.
+    /// The validity periods of the certificates in use: this side's certificate and chain, then the
+    /// roots.
     package var validities: [CertificateValidity] {
         let material = current.withLock { $0.material }
         return material.validities(configuration)
@@ -43,10 +45,11 @@ package final class TLSContext: Sendable {
     /// The protocol list of ALPN: a length byte and "h2".
     static let protocols: [UInt8] = [2, 0x68, 0x32]
 
-    /// A new connection's state; `serverName` is what a client verifies: a DNS name or an address.
+    /// Creates the `SSL` object for a new connection. `serverName` is the DNS name or IP address
+    /// that a client verifies.
     func makeConnection(serverName: String?) throws(TransportError) -> OpaquePointer {
         OpenSSLErrors.clear()
-        // The connection holds a reference of its own to what it was made with.
+        // The connection retains its `SSL_CTX`, so a later reload does not free it.
         let loaded = current.withLock { $0 }
         guard let ssl = SSL_new(loaded.context) else { throw .openSSL(OpenSSLErrors.take()) }
         do {

@@ -1,20 +1,20 @@
-/// Where one TLS connection stands. A value; each input gives its own answer.
+/// The state of one TLS connection. Each event method returns whether the caller must act.
 ///
-/// Invariants: `active` is announced once; plain bytes flow in `ready` only; nothing leaves
-/// `closed`.
+/// Invariants: the channel is announced as active once, plaintext flows only in `ready`, and
+/// `closed` is final.
 struct TLSStateMachine: Sendable {
     private enum Phase: Equatable {
         case waiting
         case handshaking
         case ready
-        /// close_notify was sent; what still comes is dropped.
+        /// close_notify was sent. Further input is dropped.
         case closing
         case closed
     }
 
     private var phase = Phase.waiting
 
-    /// The socket is connected; true: shake hands now.
+    /// Records that the socket is connected. Returns true if the caller must start the handshake.
     mutating func connected() -> Bool {
         guard phase == .waiting else { return false }
         phase = .handshaking
@@ -24,17 +24,18 @@ struct TLSStateMachine: Sendable {
     var isHandshaking: Bool { phase == .handshaking }
     var isReady: Bool { phase == .ready }
 
-    /// Bytes from the socket still mean something.
+    /// Whether bytes from the socket should be processed.
     var wantsInput: Bool { phase == .handshaking || phase == .ready }
 
-    /// The handshake is done; true: announce the channel as active now.
+    /// Records that the handshake is complete. Returns true if the caller must announce the channel
+    /// as active.
     mutating func handshakeDone() -> Bool {
         guard phase == .handshaking else { return false }
         phase = .ready
         return true
     }
 
-    /// Somebody wants to close; true: send close_notify first.
+    /// Records a close request. Returns true if the caller must send close_notify first.
     mutating func close() -> Bool {
         switch phase {
         case .ready:
@@ -48,14 +49,14 @@ struct TLSStateMachine: Sendable {
         }
     }
 
-    /// A fault or a timeout; true: report it.
+    /// Records an error or timeout. Returns true if the caller must report it.
     mutating func failed() -> Bool {
         guard phase != .closed, phase != .closing else { return false }
         phase = .closed
         return true
     }
 
-    /// The socket is gone; true: it went away in the middle of the handshake.
+    /// Records that the socket has closed. Returns true if it closed during the handshake.
     mutating func disconnected() -> Bool {
         defer { phase = .closed }
         return phase == .handshaking

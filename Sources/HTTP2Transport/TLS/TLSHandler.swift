@@ -1,46 +1,48 @@
 import COpenSSL
 import NIOCore
 
-/// Sent up the pipeline right before `channelActive`: TLS stands.
+/// An event that signals a completed TLS handshake. It is fired right before `channelActive`.
 package struct TLSReady: Sendable {
-    /// Whom the peer's verified certificate names; nil if it showed none.
+    /// The identity in the peer's verified certificate, or nil if the peer presented no
+    /// certificate.
     package let peer: PeerIdentity?
 }
 
-/// TLS 1.3 with OpenSSL on memory BIOs: bytes of the socket below, plain bytes above.
+/// Implements TLS 1.3 with OpenSSL memory BIOs, between the socket and the plaintext handlers.
 ///
-/// `channelActive` is held back until the handshake is done, so handlers above never see a
-/// connection that is not secured. Confined to its channel's event loop.
+/// `channelActive` is delayed until the handshake completes, so later handlers never see an
+/// unsecured connection. Confined to its channel's event loop.
 package final class TLSHandler: ChannelDuplexHandler {
-    /// From the socket.
+    /// Ciphertext from the socket.
     package typealias InboundIn = ByteBuffer
-    /// Plain.
+    /// Decrypted plaintext.
     package typealias InboundOut = ByteBuffer
-    /// Plain.
+    /// Plaintext to encrypt.
     package typealias OutboundIn = ByteBuffer
-    /// To the socket.
+    /// Ciphertext for the socket.
     package typealias OutboundOut = ByteBuffer
 
-    /// Plain bytes read in one go: the longest TLS record.
+    /// The plaintext bytes per read, equal to the maximum size of a TLS record.
     private static let recordBytesMax = 16_384
 
     private let ssl: OpaquePointer
     private let handshakeTime: TimeAmount
     private let isClient: Bool
     private let speaksHTTP2: Bool
-    // Owned by `ssl`, and freed with it.
+    // `ssl` owns both BIOs and frees them.
     private let input: OpaquePointer?
     private let output: OpaquePointer?
     private var state = TLSStateMachine()
     private var timer: Scheduled<Void>?
 
-    /// Made for one channel.
+    /// Creates a handler for one channel.
     ///
     /// - Parameters:
-    ///   - context: keys, certificates and rules.
-    ///   - serverName: what a client's peer must be named: a DNS name or an IP address.
-    ///   - handshakeTime: time until the connection is given up.
-    /// - Throws: `.badRequest` for a name that is neither; `.openSSL`.
+    ///   - context: The keys, certificates and settings.
+    ///   - serverName: The DNS name or IP address that a client expects in the server's
+    ///     certificate.
+    ///   - handshakeTime: The handshake timeout.
+    /// - Throws: `.badRequest` if `serverName` is invalid, or `.openSSL`.
     package init(
         context: TLSContext,
         serverName: String? = nil,
@@ -58,15 +60,15 @@ package final class TLSHandler: ChannelDuplexHandler {
 
     // MARK: - Inbound
 
-    /// A channel that is connected already is shaken hands with at once.
+    /// Starts the handshake immediately if the channel is already connected.
     package func handlerAdded(context: ChannelHandlerContext) {
         if context.channel.isActive { begin(context) }
     }
 
-    /// Held back: the handshake comes first.
+    /// Starts the handshake. The event is forwarded only after the handshake completes.
     package func channelActive(context: ChannelHandlerContext) { begin(context) }
 
-    /// Decrypts.
+    /// Decrypts bytes from the socket.
     package func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         guard state.wantsInput else { return }
         var bytes = unwrapInboundIn(data)
@@ -79,7 +81,7 @@ package final class TLSHandler: ChannelDuplexHandler {
         if state.isReady { readPlain(context) }
     }
 
-    /// The socket is gone.
+    /// Reports an error if the socket closed during the handshake.
     package func channelInactive(context: ChannelHandlerContext) {
         timer?.cancel()
         if state.disconnected() {
@@ -90,7 +92,7 @@ package final class TLSHandler: ChannelDuplexHandler {
         context.fireChannelInactive()
     }
 
-    /// Nothing to be done later either.
+    /// Cancels the handshake timer.
     package func handlerRemoved(context: ChannelHandlerContext) { timer?.cancel() }
 
     private func begin(_ context: ChannelHandlerContext) {
@@ -112,7 +114,7 @@ package final class TLSHandler: ChannelDuplexHandler {
         if let verdict { fail(context, .handshakeFailed(verdict)) }
     }
 
-    /// Nil when OpenSSL only wants more bytes.
+    /// Returns the error message, or nil if OpenSSL only needs more bytes.
     private func failureText(_ error: Int32) -> String? {
         if error == SSL_ERROR_WANT_READ || error == SSL_ERROR_WANT_WRITE { return nil }
         let verified = SSL_get_verify_result(ssl)
@@ -150,7 +152,8 @@ package final class TLSHandler: ChannelDuplexHandler {
     }
 
     private func readPlain(_ context: ChannelHandlerContext) {
-        // Used again for each record, unless a handler above has kept the last one.
+        // The buffer is reused for each record, unless a later handler still holds the previous
+        // record.
         var plain = context.channel.allocator.buffer(capacity: Self.recordBytesMax)
         while state.isReady {
             plain.clear()
@@ -183,7 +186,7 @@ package final class TLSHandler: ChannelDuplexHandler {
 
     // MARK: - Outbound
 
-    /// Encrypts; the bytes leave with `flush`.
+    /// Encrypts the data. The bytes are sent on `flush`.
     package func write(
         context: ChannelHandlerContext,
         data: NIOAny,
@@ -222,14 +225,14 @@ package final class TLSHandler: ChannelDuplexHandler {
         return bytes
     }
 
-    /// What the handshake, an alert or a key update has left to send.
+    /// Sends pending output from the handshake, an alert or a key update.
     private func sendCipherText(_ context: ChannelHandlerContext) {
         let bytes = takeCipherText(context)
         guard bytes.readableBytes > 0 else { return }
         context.writeAndFlush(wrapOutboundOut(bytes), promise: nil)
     }
 
-    /// Says close_notify, then closes.
+    /// Sends close_notify, then closes the channel.
     package func close(
         context: ChannelHandlerContext,
         mode: CloseMode,

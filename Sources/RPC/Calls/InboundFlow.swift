@@ -1,16 +1,16 @@
 import HTTP2Transport
 
-/// Credit for one stream's incoming bytes: given back as messages are taken, or at once for a
-/// message that is not whole yet while none waits.
+/// Manages flow-control credit for one stream's incoming bytes. Credit is returned as the reader
+/// consumes messages, so unread messages stop the sender.
 ///
-/// Why the second: a message may be longer than the window. Why only then: bytes of whole messages
-/// that nobody takes must stop the sender. Invariant: what is held stays below one window and one
-/// message.
+/// If no complete message is waiting, credit for a partial message is returned immediately, because
+/// a message may be larger than the window. Invariant: the buffered bytes stay below one window
+/// plus one message.
 struct InboundFlow {
     private var waitingMessages = 0
     private var owedCredit = 0
 
-    /// Bytes came, which completed some messages.
+    /// Records received bytes and the number of messages that they completed.
     mutating func received(_ bytes: Int, completed: Int, on stream: HTTP2Stream) {
         owedCredit += bytes
         waitingMessages += completed
@@ -18,7 +18,7 @@ struct InboundFlow {
         if waitingMessages == 0 { grantAll(stream) }
     }
 
-    /// A message was taken by its reader.
+    /// Records that the reader consumed a message.
     mutating func taken(_ messageBytes: Int, on stream: HTTP2Stream) {
         precondition(waitingMessages > 0, "a message was taken twice")
         waitingMessages -= 1

@@ -1,9 +1,9 @@
 import NIOCore
 import Synchronization
 
-/// Jobs from any thread for one connection's loop, one hop for many of them, in order.
+/// Runs jobs from any thread in order on a connection's event loop, with one thread hop per batch.
 ///
-/// A job that is submitted on the loop while none waits runs at once.
+/// A job submitted on the event loop runs immediately if no other job is queued.
 final class LoopBatcher: Sendable {
     typealias Job = @Sendable () -> Void
 
@@ -17,7 +17,7 @@ final class LoopBatcher: Sendable {
     /// Runs a batch; it writes to the socket once, after the last job.
     private let runBatch: NIOLoopBound<(_ jobs: [Job]) -> Void>
 
-    /// Made on the loop.
+    /// Must be called on the event loop.
     init(eventLoop: any EventLoop, runBatch: @escaping (_ jobs: [Job]) -> Void) {
         self.eventLoop = eventLoop
         self.runBatch = NIOLoopBound(runBatch, eventLoop: eventLoop)
@@ -36,7 +36,7 @@ final class LoopBatcher: Sendable {
         if schedules { eventLoop.execute { self.drain() } }
     }
 
-    /// As `submit`, but never at once: for callers that hold a lock.
+    /// Like `submit`, but never runs the job inline. Use it while holding a lock.
     func enqueue(_ job: @escaping Job) {
         let schedules = state.withLock { state in
             state.jobs.append(job)

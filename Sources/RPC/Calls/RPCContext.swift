@@ -1,7 +1,7 @@
 import NIOCore
 import Synchronization
 
-/// What a handler knows about its call besides the messages.
+/// Gives a handler the metadata, peer, deadline and cancellation state of its call.
 package final class RPCContext: Sendable {
     private struct State {
         var isCancelled = false
@@ -9,11 +9,11 @@ package final class RPCContext: Sendable {
         var actions: [@Sendable () -> Void] = []
     }
 
-    /// `/package.Service/Method`.
+    /// The method path, in the form `/package.Service/Method`.
     package let path: String
-    /// What the caller sent along.
+    /// The metadata sent by the caller.
     package let metadata: RPCMetadata
-    /// Who calls.
+    /// The caller.
     package let peer: RPCPeer
     /// When the caller stops waiting.
     package let deadline: NIODeadline?
@@ -35,11 +35,12 @@ package final class RPCContext: Sendable {
         self.eventLoop = eventLoop
     }
 
-    /// Whether nobody waits for the result any more.
+    /// Whether the call was cancelled, so that its result is no longer needed.
     package var isCancelled: Bool { state.withLock { $0.isCancelled } }
 
-    /// Runs `action` when the call is cancelled: reset by the caller, its deadline, or a lost
-    /// connection. At once if that has happened; never once the call is over. On any thread.
+    /// Runs `action` on any thread when the call is cancelled by a stream reset, its deadline or a
+    /// lost connection. Runs it immediately if the call is already cancelled, and never if the call
+    /// has completed.
     package func onCancel(_ action: @escaping @Sendable () -> Void) {
         let runsNow = state.withLock { state in
             if state.isCancelled { return true }
@@ -59,7 +60,7 @@ package final class RPCContext: Sendable {
         for action in actions { action() }
     }
 
-    /// The call has its outcome: actions are dropped, with whatever they hold.
+    /// Marks the call as completed and releases the cancellation actions and their captured values.
     func end() {
         let dropped = state.withLock { state in
             state.isOver = true

@@ -18,7 +18,7 @@ final class RPCInbox: Sendable {
         var onTaken: OnTaken?
     }
 
-    /// Whom to wake, found under the lock and called outside of it.
+    /// The callbacks to run. They are collected under the lock and called after it is released.
     private struct Wake {
         var reader: Reader?
         var receiver: Receiver?
@@ -27,12 +27,13 @@ final class RPCInbox: Sendable {
 
     private let state = Mutex(State())
 
-    /// `onTaken` hears the length of each message that a reader takes, on any thread.
+    /// Registers `onTaken`, which is called on any thread with the length of each message that the
+    /// reader consumes.
     func attach(onTaken: @escaping OnTaken) {
         state.withLock { $0.onTaken = onTaken }
     }
 
-    /// From the connection's loop.
+    /// Delivers or queues a message. Called on the connection's event loop.
     func push(_ message: [UInt8]) {
         let wake = state.withLock { state -> Wake in
             if let receiver = state.receiver {
@@ -50,7 +51,7 @@ final class RPCInbox: Sendable {
         wake.onTaken?(message.count)
     }
 
-    /// No more messages, for the first reason that is given.
+    /// Ends the message sequence. Only the first call has an effect.
     func finish(_ end: RPCInbound) {
         let wake = state.withLock { state -> Wake in
             guard state.end == nil else { return Wake() }
@@ -109,8 +110,8 @@ final class RPCInbox: Sendable {
     }
 
     func receive(_ action: @escaping @Sendable (RPCInbound) -> Void) {
-        // What came before goes first. The loop may push meanwhile, so the receiver is set only
-        // when the queue is seen empty under the lock.
+        // Deliver queued messages first. The event loop may push more meanwhile, so set the
+        // receiver only when the queue is empty under the lock.
         while true {
             let (message, end, onTaken) = state.withLock {
                 state -> ([UInt8]?, RPCInbound?, OnTaken?) in

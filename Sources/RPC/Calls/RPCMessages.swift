@@ -1,30 +1,28 @@
 import NIOCore
 import Synchronization
 
-/// What a receiver of a stream hears, in order; the last is `end` or `failed`.
+/// An event on an incoming stream. Events arrive in order, and the last one is `end` or `failed`.
 package enum RPCInbound: Sendable {
     case message([UInt8])
-    /// The other side sends no more.
+    /// The peer has finished sending.
     case end
-    /// The call broke off, or the server answered with an error.
+    /// The call was aborted, or the server returned an error.
     case failed(RPCStatus)
 }
 
-/// The messages that come in on a streaming call, for one reader.
+/// The incoming messages of a streaming call. Only one reader is allowed.
 ///
-/// The other side gets credit for more as messages are taken, so a slow reader slows the sender
-/// and holds no more than a stream's window and one message.
+/// The peer gets flow-control credit as messages are consumed. A slow reader therefore slows the
+/// sender, and at most one stream window plus one message is buffered.
 package struct RPCMessages: AsyncSequence, Sendable {
     /// One message's bytes.
     package typealias Element = [UInt8]
-    /// A call's error.
     package typealias Failure = RPCStatus
 
     let inbox: RPCInbox
     /// Keeps the call alive while it is read.
     let owner: (any AnyObject & Sendable)?
 
-    /// Reads one message after the other.
     package struct AsyncIterator: AsyncIteratorProtocol {
         let inbox: RPCInbox
         let owner: (any AnyObject & Sendable)?
@@ -40,11 +38,12 @@ package struct RPCMessages: AsyncSequence, Sendable {
         package mutating func next() async throws(RPCStatus) -> [UInt8]? { try await inbox.next() }
     }
 
-    /// The reader; a second one fails.
+    /// Returns an iterator. A second concurrent reader fails.
     package func makeAsyncIterator() -> AsyncIterator { AsyncIterator(inbox: inbox, owner: owner) }
 
-    /// Instead of iterating: `action` runs on the connection's event loop for each message, and
-    /// credit is given back when it returns. For links where waking a Task a message is too much.
+    /// Runs `action` on the connection's event loop for each message, and returns flow-control
+    /// credit afterwards. Use this instead of iterating when waking a Task per message is too
+    /// expensive.
     package func receive(_ action: @escaping @Sendable (RPCInbound) -> Void) {
         inbox.receive { [owner] inbound in withExtendedLifetime(owner) { action(inbound) } }
     }

@@ -1,19 +1,19 @@
 import NIOCore
 import Synchronization
 
-/// What became of a message given to a writer.
+/// The result of writing a message to an `RPCWriter`.
 package enum RPCWriteResult: Sendable {
-    /// Queued; there is room for more.
+    /// The message was queued, and the queue has capacity for more.
     case queued
-    /// Queued, but the consumer is behind: wait for `onDrained`.
+    /// The message was queued, but the consumer is lagging. Wait for `onDrained`.
     case queuedPastHighWater
-    /// Not queued: the call is over, for this reason.
+    /// The message was not queued, because the call has ended with this status.
     case closed(RPCStatus)
 }
 
-/// Sends the messages of a streaming call, from any thread, in the order of the calls.
+/// Sends the messages of a streaming call in the order written. It can be used from any thread.
 ///
-/// A writer that is dropped without `finish` ends its call with INTERNAL.
+/// Releasing a writer without calling `finish` ends its call with INTERNAL.
 package final class RPCWriter: Sendable {
     let core: WriterCore
 
@@ -23,11 +23,11 @@ package final class RPCWriter: Sendable {
         core.finish(RPCStatus(.internalError, "the handler dropped its call"), [:])
     }
 
-    /// Whether the queue is below its high-water mark and the call goes on.
+    /// Whether the call is still open and the queue is below its high-water mark.
     package var isWritable: Bool { core.isWritable }
 
-    /// Queues a message, without waiting. Whoever goes on past `RPCLimits.writerQueueBytesMax` has
-    /// a consumer too slow to be served: the call ends with RESOURCE_EXHAUSTED.
+    /// Queues a message without waiting. If the queue would exceed `RPCLimits.writerQueueBytesMax`,
+    /// the consumer is too slow and the call ends with RESOURCE_EXHAUSTED.
     @discardableResult
     package func write(_ message: [UInt8]) -> RPCWriteResult { core.write(message) }
 
@@ -41,24 +41,24 @@ package final class RPCWriter: Sendable {
     /// Runs `action` once: when the queue is below its low-water mark, or the call is over.
     package func onDrained(_ action: @escaping @Sendable () -> Void) { core.onDrained(action) }
 
-    /// Server: ends the call with a status. Client: says that no more messages come; `status` must
-    /// be `.ok` then (to break off, cancel the call). Further calls do nothing.
+    /// On a server, ends the call with `status`. On a client, ends the request stream, and `status`
+    /// must be `.ok` (to abort, cancel the call). Calling it again has no effect.
     package func finish(_ status: RPCStatus = .ok, metadata: RPCMetadata = [:]) {
         core.finish(status, metadata)
     }
 }
 
-/// Where a writer's messages go; a stream's side of it, callable from any thread.
+/// The stream that receives a writer's messages. Its methods can be called from any thread.
 protocol WriterTarget: Sendable {
     func write(_ message: [UInt8])
     func finish(_ status: RPCStatus, _ metadata: RPCMetadata)
-    /// Drops what is queued.
+    /// Discards the queued messages after the writer exceeded its limit.
     func overflow(_ status: RPCStatus)
 }
 
-/// A writer's bookkeeping, shared by the handle and the stream.
+/// The state shared by an `RPCWriter` and its stream.
 ///
-/// Invariant: `queuedBytes` is what was written and has not left the stream's queue.
+/// Invariant: `queuedBytes` counts the written bytes that have not left the stream's queue.
 final class WriterCore: Sendable {
     private struct State {
         var queuedBytes = 0
@@ -66,7 +66,7 @@ final class WriterCore: Sendable {
         var isFinished = false
         var isBehind = false
         var target: (any WriterTarget)?
-        /// Written before the stream exists.
+        /// Messages written before the stream was opened.
         var early: [[UInt8]] = []
         var earlyFinish: (RPCStatus, RPCMetadata)?
         var actions: [@Sendable () -> Void] = []
@@ -84,7 +84,7 @@ final class WriterCore: Sendable {
         state.withLock { $0.closed == nil && !$0.isFinished && !$0.isBehind }
     }
 
-    /// The stream exists: what was written goes to it first.
+    /// Attaches the newly opened stream and forwards the messages written so far.
     func attach(_ target: any WriterTarget) {
         state.withLock { state in
             for message in state.early { target.write(message) }
@@ -96,8 +96,8 @@ final class WriterCore: Sendable {
     }
 
     func write(_ message: [UInt8]) -> RPCWriteResult {
-        // The target is called under the lock, so that two threads' messages keep their order; it
-        // only queues a job.
+        // Call the target under the lock, so that messages from different threads stay in order.
+        // The target only queues a job.
         state.withLock { state in
             if let closed = state.closed { return .closed(closed) }
             if state.isFinished {
@@ -136,7 +136,7 @@ final class WriterCore: Sendable {
         }
     }
 
-    /// Bytes have left the stream's queue.
+    /// Records that bytes have left the stream's queue.
     func sent(_ bytes: Int) {
         let actions = state.withLock { state -> [@Sendable () -> Void] in
             state.queuedBytes -= bytes
@@ -149,7 +149,7 @@ final class WriterCore: Sendable {
         for action in actions { action() }
     }
 
-    /// The stream is gone.
+    /// Records that the stream has closed and wakes waiting senders.
     func close(_ status: RPCStatus) {
         let actions = state.withLock { state in
             state.closed = state.closed ?? status
@@ -160,7 +160,8 @@ final class WriterCore: Sendable {
         for action in actions { action() }
     }
 
-    /// The stream hears of no end any more: its event loop may be gone before the last handle is dropped.
+    /// Detaches the stream, so that a later `finish` does not reach it. Its event loop may shut
+    /// down before the last writer is released.
     func detach() { state.withLock { $0.target = nil } }
 
     func onDrained(_ action: @escaping @Sendable () -> Void) {
@@ -172,7 +173,7 @@ final class WriterCore: Sendable {
         if runsNow { action() }
     }
 
-    /// Returns when the queue is short, the call is over, or the Task is cancelled.
+    /// Waits until the queue has drained, the call has ended, or the Task is cancelled.
     func drained() async {
         let gate = OneShot()
         await withTaskCancellationHandler {
@@ -186,7 +187,8 @@ final class WriterCore: Sendable {
     }
 }
 
-/// A continuation that several may resume: the first wins, also before it is armed.
+/// Resumes a continuation exactly once, on the first call to `fire`. That call may happen before
+/// `arm`.
 final class OneShot: Sendable {
     private struct State {
         var isFired = false

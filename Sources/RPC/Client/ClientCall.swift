@@ -2,29 +2,29 @@ import HTTP2Transport
 import NIOCore
 import Synchronization
 
-/// The answer of a call with one response.
+/// The response to a unary call.
 package struct RPCReply: Sendable {
     /// The response's bytes.
     package let message: [UInt8]
-    /// What the server sent before it.
+    /// The metadata in the response headers.
     package let metadata: RPCMetadata
-    /// What the server sent after it.
+    /// The metadata in the response trailers.
     package let trailers: RPCMetadata
 }
 
-/// Breaks a call off.
+/// A handle for cancelling a call.
 package struct RPCCancel: Sendable {
     let call: ClientCall
 
-    /// Ends the call with CANCELLED, if it goes on still, and tells the server.
+    /// Ends the call with CANCELLED if it is still running, and notifies the server.
     package func cancel() { call.cancel() }
 }
 
-/// One call of a client, from its making to its outcome; it may pass through several connections.
+/// One client call, from creation to completion. It may be attempted on several connections.
 ///
-/// Invariant: its sink hears of exactly one outcome.
+/// Invariant: its sink receives exactly one result.
 final class ClientCall: Sendable, PoolCall {
-    /// Where the outcome goes.
+    /// The receiver of the call's result.
     enum Sink: Sendable {
         case unary(@Sendable (Result<RPCReply, RPCStatus>) -> Void)
         case stream(RPCInbox, WriterCore)
@@ -42,7 +42,7 @@ final class ClientCall: Sendable, PoolCall {
     }
 
     let path: String
-    /// The single request; nil for a method with many.
+    /// The request message, or nil if the client streams its requests.
     let message: [UInt8]?
     let metadata: RPCMetadata
     let deadline: NIODeadline?
@@ -70,7 +70,7 @@ final class ClientCall: Sendable, PoolCall {
         }
     }
 
-    /// A connection takes the call; false if it is over already.
+    /// Assigns the call to a connection. Returns false if the call has already ended.
     func attach(_ batcher: LoopBatcher, _ stream: NIOLoopBound<ClientStream>) -> Bool {
         state.withLock { state in
             guard case .queued = state.phase else { return false }
@@ -80,7 +80,8 @@ final class ClientCall: Sendable, PoolCall {
         }
     }
 
-    /// The connection gives the call back, certainly unprocessed; false: it must fail instead.
+    /// Detaches a call that the server definitely did not process, so that it can be retried.
+    /// Returns false if the call must fail instead.
     func detach(attemptsMax: Int) -> Bool {
         state.withLock { state in
             guard case .attached = state.phase, state.attempts < attemptsMax else { return false }
@@ -91,12 +92,12 @@ final class ClientCall: Sendable, PoolCall {
 
     func cancel() { end(.failure(RPCStatus(.cancelled, "cancelled by the caller"))) }
 
-    /// The deadline passed while the call waited for a connection.
+    /// Fails the call because its deadline passed while it waited for a connection.
     func expire() { end(.failure(RPCStatus(.deadlineExceeded, "no connection in time"))) }
 
     func fail(_ status: RPCStatus) { end(.failure(status)) }
 
-    /// The outcome, whoever brings it; the first one counts.
+    /// Completes the call. Only the first result takes effect.
     func end(_ result: Result<RPCReply, RPCStatus>) {
         let before = state.withLock { state in
             defer { state.phase = .over }

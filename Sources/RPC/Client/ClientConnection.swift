@@ -1,7 +1,7 @@
 import HTTP2Transport
 import NIOCore
 
-/// One connection on the client's side. Confined to its loop; the pool decides what goes onto it.
+/// One client connection. The pool assigns calls to it. Confined to its event loop.
 final class ClientConnection: HTTP2ConnectionDelegate {
     let limits: RPCLimits
     let eventLoop: any EventLoop
@@ -70,7 +70,8 @@ final class ClientConnection: HTTP2ConnectionDelegate {
     func connectionClosed(_ connection: HTTP2Handler, error: TransportError?) {
         handle.handler = nil
         guard isReady else {
-            // Without an error TCP itself did not come about, which the attempt reports.
+            // A nil error means that TCP failed to connect. The connection attempt reports that
+            // failure itself.
             if let error { pool.failed(slot, error: error) }
             return
         }
@@ -81,7 +82,7 @@ final class ClientConnection: HTTP2ConnectionDelegate {
 
     // MARK: - From the pool
 
-    /// Opens a stream for a call that the pool has reserved one for.
+    /// Opens the stream that the pool has reserved for `call`.
     func start(_ call: ClientCall) {
         let stream = ClientStream(call: call, connection: self)
         guard call.attach(batcher, NIOLoopBound(stream, eventLoop: eventLoop)) else {
@@ -95,7 +96,7 @@ final class ClientConnection: HTTP2ConnectionDelegate {
         }
         WireHeaders.append(call.metadata, to: &headers)
         guard let handler = handle.handler else { return giveBackUnsent(call) }
-        if !handler.canOpenStreams { capacityChanged(handler) }  // Its stream ids are used up.
+        if !handler.canOpenStreams { capacityChanged(handler) }  // Stream IDs are exhausted.
         do {
             let wire = try handler.openStream(fixed, headers, endStream: false, delegate: stream)
             stream.start(wire)
@@ -110,25 +111,25 @@ final class ClientConnection: HTTP2ConnectionDelegate {
         call.fail(RPCStatus(.unavailable, "no connection took the call", isNeverSent: true))
     }
 
-    /// A reserved stream is free again.
+    /// Releases a stream reservation in the pool.
     func streamEnded() { pool.streamEnded(slot, id) }
 
-    /// A call that was certainly not processed tries again.
+    /// Retries a call that the server definitely did not process.
     func giveBack(_ call: ClientCall) { pool.submit(call) }
 
-    /// Closes when the open calls have ended.
+    /// Closes the connection after its open calls have ended.
     func drain() { handle.handler?.drain() }
 
-    /// Closes now.
+    /// Closes the connection immediately.
     func abort() { handle.handler?.abort() }
 }
 
-/// A connection as the pool sees it.
+/// The pool's handle to a connection.
 struct ClientLink: Sendable, PoolLink {
     let batcher: LoopBatcher
     let connection: NIOLoopBound<ClientConnection>
 
-    /// The link keeps its batcher, so the identity is not given to another one meanwhile.
+    /// The link retains its batcher, so this identifier cannot be reused while the link exists.
     var id: ObjectIdentifier { ObjectIdentifier(batcher) }
 
     func start(_ call: ClientCall) {

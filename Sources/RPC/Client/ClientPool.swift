@@ -2,9 +2,10 @@ import HTTP2Transport
 import NIOCore
 import Synchronization
 
-/// Performs what `PoolState` decides. Called from any thread.
+/// A connection pool that performs the effects returned by `PoolState`. It can be called from any
+/// thread.
 final class ClientPool: Sendable {
-    /// How often calls that wait for a connection are looked at; their deadlines are kept to this.
+    /// How often the pool checks the deadlines of calls that wait for a connection.
     private static let sweepInterval = TimeAmount.milliseconds(20)
 
     private typealias State = PoolState<ClientCall, ClientLink>
@@ -17,7 +18,7 @@ final class ClientPool: Sendable {
     private let configuration: RPCClient.Configuration
     private let places: [Place]
     private let state: Mutex<State>
-    /// Connections that exist, also those that take no more calls.
+    /// All open connections, including those that no longer accept calls.
     private let open = Mutex(OpenConnections())
 
     private struct OpenConnections {
@@ -115,7 +116,7 @@ final class ClientPool: Sendable {
             switch result {
             case .success(let channel): self.keep(channel)
             case .failure(let error):
-                // The pool counts one failure, however many parties report it.
+                // The pool counts this failure only once, even if the connection also reports it.
                 self.failed(slot, error: TransportError(connecting: error))
             }
         }
@@ -133,7 +134,7 @@ final class ClientPool: Sendable {
         }
     }
 
-    /// Lets open calls end for a time, then cuts them.
+    /// Waits up to `time` for open calls to finish, then closes their connections.
     func shutDown(within time: TimeAmount) async {
         let (links, calls) = state.withLock { $0.shutDown() }
         for call in calls {

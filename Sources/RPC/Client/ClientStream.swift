@@ -18,7 +18,7 @@ final class ClientStream: HTTP2StreamDelegate {
         deframer = MessageDeframer(messageBytesMax: connection.limits.messageBytesMax)
     }
 
-    /// Sends what is known of the request.
+    /// Sends the request messages that are already available.
     func start(_ stream: HTTP2Stream) {
         self.stream = stream
         stream.setDeadline(call.deadline)
@@ -44,7 +44,7 @@ final class ClientStream: HTTP2StreamDelegate {
 
     func received(_ headers: HTTP2Headers, on stream: HTTP2Stream) {
         guard !isOver else { return }
-        if metadata == nil, headers[":status"]?.first == "1" { return }  // 1xx: not the head yet.
+        if metadata == nil, headers[":status"]?.first == "1" { return }  // Skip 1xx responses.
         if metadata != nil || headers.endsStream { return receivedTrailers(headers) }
         guard headers[":status"] == "200", WireHeaders.isGRPC(contentType: headers["content-type"])
         else {
@@ -159,7 +159,7 @@ final class ClientStream: HTTP2StreamDelegate {
 
     // MARK: - From the caller
 
-    /// The outcome from this side of the wire.
+    /// Ends the stream and completes the call with `status`.
     private func finish(_ status: RPCStatus, isPeerDone: Bool = false) {
         guard !isOver else { return }
         isOver = true
@@ -180,7 +180,7 @@ final class ClientStream: HTTP2StreamDelegate {
         )
     }
 
-    /// The call has its outcome, from here or from elsewhere.
+    /// Resets the stream if it is still open, because the call has completed.
     func callEnded() {
         guard !isOver else { return }
         isOver = true
@@ -198,7 +198,7 @@ final class ClientStream: HTTP2StreamDelegate {
 
     func halfClose(_ status: RPCStatus) {
         guard !isOver, let stream else { return }
-        // A client has no status to send; one that is not OK can only break the call off.
+        // A client cannot send a status, so any status other than OK aborts the call.
         if status.code == .ok { stream.end() } else { finish(status) }
     }
 
@@ -209,7 +209,7 @@ final class ClientStream: HTTP2StreamDelegate {
     }
 }
 
-/// A client's stream as other threads see it.
+/// A thread-safe handle to a `ClientStream`.
 struct ClientStreamTarget: WriterTarget {
     let batcher: LoopBatcher
     let call: NIOLoopBound<ClientStream>

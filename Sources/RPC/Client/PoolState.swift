@@ -1,31 +1,32 @@
 import HTTP2Transport
 import NIOCore
 
-/// A call as the pool sees it.
+/// The properties of a call that the pool needs.
 protocol PoolCall {
-    /// It has its outcome already; whoever holds it may drop it.
+    /// Whether the call has already completed, so that the pool may drop it.
     var isOver: Bool { get }
-    /// When its caller stops waiting.
+    /// The time at which the caller stops waiting.
     var deadline: NIODeadline? { get }
 }
 
-/// A connection as the pool sees it.
+/// The properties of a connection that the pool needs.
 protocol PoolLink {
-    /// Tells it from those that came before it in the same slot.
+    /// Distinguishes this connection from earlier connections in the same slot.
     var id: ObjectIdentifier { get }
 }
 
-/// Which call goes to which connection: a value that is told events and the time.
+/// The state machine that assigns calls to connections. The caller supplies events and the current
+/// time.
 ///
-/// Invariants: a slot has at most as many calls as its capacity when they are given out; a call is
-/// in `pending` or given out, never both; calls leave `pending` in the order they came.
+/// Invariants: a call is assigned only to a slot with free capacity. A call is either in `pending`
+/// or assigned, never both. Calls leave `pending` in arrival order.
 struct PoolState<Call: PoolCall, Link: PoolLink> {
     enum Phase: Equatable {
-        /// Not connected; the next call connects.
+        /// Not connected. The next call starts a connection attempt.
         case idle
         case connecting
         case ready
-        /// The last attempt failed; not before this time again.
+        /// The last attempt failed. The slot backs off until the given time.
         case waiting(until: NIODeadline)
     }
 
@@ -34,14 +35,15 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
         var link: Link?
         var inFlight = 0
         var capacity = 0
-        /// The peer has sent its SETTINGS: it speaks, and trusts this side.
+        /// True once the peer has sent its SETTINGS, which proves that it speaks HTTP/2 and trusts
+        /// this client.
         var isProved = false
-        /// Attempts that failed since the last connection that was proved.
+        /// The number of failed attempts since a connection last received the peer's SETTINGS.
         var failures = 0
         var lastError: TransportError?
     }
 
-    /// What is to be done with calls and connections; performed outside the lock.
+    /// The actions for the pool to perform after it releases the lock.
     struct Effects {
         var starts: [(call: Call, link: Link)] = []
         var connects: [Int] = []
@@ -70,7 +72,7 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
 
     var pendingCount: Int { pending.count }
 
-    /// Takes a call.
+    /// Starts a call on a free connection, queues it, or fails it.
     mutating func submit(_ call: Call, now: NIODeadline) -> Effects {
         var effects = Effects()
         guard !isShutDown else {
@@ -101,7 +103,7 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
         return effects
     }
 
-    /// Connects what is not connected and may be.
+    /// Starts connecting each slot that is idle or whose backoff has expired.
     private mutating func wake(now: NIODeadline, _ effects: inout Effects) {
         for index in slots.indices {
             switch slots[index].phase {
@@ -114,7 +116,7 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
         }
     }
 
-    /// The next ready slot with room, taken for one call.
+    /// Reserves a stream on the next ready slot with free capacity, and returns the slot's index.
     private mutating func reserve() -> Int? {
         for step in 0..<slots.count {
             let index = (next + step) % slots.count
@@ -141,7 +143,7 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
         }
     }
 
-    /// A slot's connection stands.
+    /// Records that a slot has connected, and starts pending calls.
     mutating func connected(_ index: Int, _ link: Link, capacity: Int) -> Effects {
         var effects = Effects()
         guard !isShutDown else { return effects }
@@ -154,7 +156,7 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
         return effects
     }
 
-    /// A slot's connection did not come about.
+    /// Records that a slot's connection attempt failed.
     mutating func failed(
         _ index: Int,
         error: TransportError,
@@ -176,12 +178,13 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
     ) {
         precondition((0.0...1.0).contains(jitter))
         let failures = slots[index].failures + 1
-        // 20 doublings of a millisecond are minutes: more would only overflow.
+        // Cap the exponent to avoid overflow. Even 1 ms doubled 20 times is many minutes.
         let full = min(
             backoffMax.nanoseconds,
             backoffMin.nanoseconds << Int64(min(failures - 1, 20))
         )
-        // Half of it fixed, half random, so that clients of a restarted server come apart.
+        // Randomize half of the delay, so that the clients of a restarted server do not all
+        // reconnect together.
         let wait = full / 2 + Int64(Double(full / 2) * jitter)
         slots[index] = Slot(
             phase: .waiting(until: now + .nanoseconds(wait)),
@@ -215,10 +218,10 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
         )
     }
 
-    /// The connection takes no more calls, or is gone, with an error or without.
+    /// Records that a connection has closed or no longer accepts calls.
     ///
-    /// One that goes before the peer has said anything counts as an attempt that failed: so a
-    /// server that does not trust this client is not asked again at once.
+    /// If the peer has not sent its SETTINGS yet, this counts as a failed attempt. The client thus
+    /// backs off from a server that does not trust it.
     mutating func retired(
         _ index: Int,
         _ id: ObjectIdentifier,
@@ -237,7 +240,7 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
         return effects
     }
 
-    /// The peer has said how many streams it allows.
+    /// Records the peer's limit on concurrent streams.
     mutating func capacityChanged(_ index: Int, _ id: ObjectIdentifier, limit: Int) -> Effects {
         var effects = Effects()
         guard slots[index].link?.id == id else { return effects }
@@ -249,7 +252,7 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
         return effects
     }
 
-    /// A stream that was taken for a call is free again.
+    /// Releases a stream reservation and starts pending calls.
     mutating func streamEnded(_ index: Int, _ id: ObjectIdentifier) -> Effects {
         var effects = Effects()
         guard slots[index].link?.id == id else { return effects }
@@ -265,7 +268,7 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
         effects.armsTimer = true
     }
 
-    /// Takes out the waiting calls whose deadline has passed, and those that are over.
+    /// Removes pending calls that have passed their deadline or have already completed.
     mutating func expire(now: NIODeadline) -> Effects {
         var effects = Effects()
         isTimerArmed = false
@@ -282,7 +285,8 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
         return effects
     }
 
-    /// Nothing goes out any more.
+    /// Refuses all further calls, and returns the connections to close and the pending calls to
+    /// fail.
     mutating func shutDown() -> (links: [Link], calls: [Call]) {
         isShutDown = true
         defer {

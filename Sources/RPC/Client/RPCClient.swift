@@ -1,29 +1,28 @@
 import HTTP2Transport
 import NIOCore
 
-/// Calls servers: connects when there is something to call, spreads calls over its targets in turn.
+/// A gRPC client that connects on demand and distributes calls over its targets round-robin.
 ///
-/// A call is sent again by itself only if it was certainly not processed: the server refused its
-/// stream, went away before taking it (GOAWAY), or it was never sent. Everything else is for the
-/// caller to decide, who knows whether the call may be repeated.
+/// The client retries a call only if it was definitely not processed: the server refused its
+/// stream, sent GOAWAY before accepting it, or the call was never sent. Other retries are left to
+/// the caller, which knows whether the call is safe to repeat.
 package final class RPCClient: Sendable {
-    /// What a client needs to know.
     package struct Configuration: Sendable {
-        /// Where to; at least one.
+        /// The servers to call. Must not be empty.
         package var targets: [RPCTarget]
-        /// Nil for plain text.
+        /// The TLS context, or nil for unencrypted connections.
         package var tls: TLSContext?
-        /// Bounds of connections.
+        /// The limits for each connection.
         package var http2 = HTTP2Limits()
-        /// Bounds of calls.
+        /// The limits for calls.
         package var rpc = RPCLimits()
-        /// Connections to each target.
         package var connectionsPerTarget = 1
-        /// Time for TCP to connect.
+        /// The TCP connect timeout.
         package var connectTime: TimeAmount = .seconds(5)
-        /// The first pause after a failed attempt; it doubles.
+        /// The delay after the first failed connection attempt. It doubles with each further
+        /// failure.
         package var backoffMin: TimeAmount = .milliseconds(50)
-        /// The longest pause between attempts.
+        /// The maximum delay between connection attempts.
         package var backoffMax: TimeAmount = .seconds(2)
 
         package init(targets: [RPCTarget], tls: TLSContext? = nil) {
@@ -35,14 +34,14 @@ package final class RPCClient: Sendable {
     private let pool: ClientPool
     private let limits: RPCLimits
 
-    /// Connects to nothing yet.
+    /// Creates a client. It does not connect until the first call.
     package init(_ configuration: Configuration, group: any EventLoopGroup) {
         pool = ClientPool(configuration: configuration, group: group)
         limits = configuration.rpc
     }
 
-    /// Calls a method with one request and one response; `onReply` runs once, on an event loop that
-    /// it must not block, or on the caller's thread when the call can't even begin.
+    /// Calls a unary method. `onReply` runs once and must not block. It runs on an event loop, or
+    /// on the caller's thread if the call fails immediately.
     @discardableResult
     package func unary(
         _ path: String,
@@ -94,7 +93,7 @@ package final class RPCClient: Sendable {
         open(path, message, metadata, deadline)
     }
 
-    /// Calls a method with many requests: client streaming, or both ways.
+    /// Calls a client-streaming or bidirectional method.
     package func stream(
         _ path: String,
         metadata: RPCMetadata = [:],
@@ -123,17 +122,19 @@ package final class RPCClient: Sendable {
         return RPCClientStream(call: call, inbox: inbox, writer: RPCWriter(core: core))
     }
 
-    /// Takes no more calls, lets the open ones end, and cuts what is left after `time`.
+    /// Refuses new calls, waits up to `time` for open calls to finish, and aborts the rest.
     package func shutdown(within time: TimeAmount = .seconds(5)) async {
         await pool.shutDown(within: time)
     }
 }
 
-/// A streaming call of a client. Dropping it, and what reads its messages, cancels the call.
+/// A client's streaming call. The call is cancelled once this object and all readers of `messages`
+/// are released.
 package final class RPCClientStream: Sendable {
-    /// The responses as they come; the server's error is thrown after the last.
+    /// The responses in arrival order. If the server returns an error, it is thrown after the last
+    /// response.
     package let messages: RPCMessages
-    /// Where the requests go; closed from the start for a method with one request.
+    /// Sends the requests. For a server-streaming method, the writer is already finished.
     package let writer: RPCWriter
     private let owner: CallOwner
 
@@ -143,11 +144,11 @@ package final class RPCClientStream: Sendable {
         messages = RPCMessages(inbox: inbox, owner: owner)
     }
 
-    /// Ends the call with CANCELLED, if it goes on still, and tells the server.
+    /// Ends the call with CANCELLED if it is still running, and notifies the server.
     package func cancel() { owner.call.cancel() }
 }
 
-/// Cancels its call when nobody can hear of it any more.
+/// Cancels its call when the last reference to this object is released.
 private final class CallOwner: Sendable {
     let call: ClientCall
 

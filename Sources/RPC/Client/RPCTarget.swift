@@ -1,10 +1,10 @@
-/// Where a server is.
+/// The network address of a server.
 package struct RPCTarget: Sendable, Hashable, CustomStringConvertible {
-    /// A name or an address.
+    /// A host name or an IP address.
     package let host: String
     /// A TCP port.
     package let port: Int
-    /// What its certificate must name; nil for `host`.
+    /// The name that the server's certificate must contain. Nil means `host`.
     package let serverName: String?
 
     package init(host: String, port: Int, serverName: String? = nil) {
@@ -13,23 +13,24 @@ package struct RPCTarget: Sendable, Hashable, CustomStringConvertible {
         self.serverName = serverName
     }
 
-    /// On this machine alone, by its address; no name is looked up.
+    /// Whether the host is `localhost` or a loopback address. No DNS lookup is made.
     package var isLoopback: Bool {
         if host == "localhost" || host == "::1" { return true }
         let parts = host.split(separator: ".", omittingEmptySubsequences: false)
         return parts.count == 4 && parts[0] == "127" && parts.allSatisfy { UInt8($0) != nil }
     }
 
-    /// Every address of a machine, to listen on; none to reach it at.
+    /// Whether the host is a wildcard address, which is valid for listening but not for connecting.
     package var isEverywhere: Bool { ["0.0.0.0", "::", "0", "*"].contains(host) }
 
-    /// Another machine for whoever reads it, by its address or by the names that systems give to loopback.
+    /// Whether the host is a loopback address or a common name for one. On each machine, such a
+    /// host refers to that machine itself.
     package var isEachMachinesOwn: Bool {
         isLoopback || host.hasPrefix("localhost") || host.hasSuffix(".localhost")
             || host.hasPrefix("ip6-lo")
     }
 
-    /// Reads `host:port` or `[address]:port`; nil for anything else.
+    /// Parses `host:port` or `[address]:port`. Returns nil for anything else.
     package init?(_ text: String) {
         guard let colon = text.lastIndex(of: ":"),
             let port = UInt16(text[text.index(after: colon)...]), port > 0
@@ -44,7 +45,7 @@ package struct RPCTarget: Sendable, Hashable, CustomStringConvertible {
         self.init(host: String(host), port: Int(port))
     }
 
-    /// As it is read.
+    /// The target in the format that `init(_:)` parses.
     package var description: String {
         host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)"
     }

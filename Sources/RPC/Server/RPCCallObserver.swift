@@ -1,18 +1,19 @@
-/// Hears of a server's calls, for metrics. Called on event loops; must be quick and must not block.
+/// Observes a server's calls to collect metrics. Its methods run on event loops, so they must be
+/// fast and must not block.
 package protocol RPCCallObserver: Sendable {
-    /// A call of a known method has begun.
+    /// Called when a call to a registered method begins.
     func callBegan(_ path: String)
 
-    /// That call has ended, with an answer or without one; once for each that began.
+    /// Called once for each `callBegan` when the call ends, with or without a response.
     /// - Parameters:
-    ///   - path: of the method, one that the router knows.
-    ///   - code: what the caller was told, or would have been.
-    ///   - nanoseconds: since its head came.
+    ///   - path: The path of a registered method.
+    ///   - code: The status that was sent, or would have been sent, to the caller.
+    ///   - nanoseconds: The time since the request headers arrived.
     func callEnded(_ path: String, _ code: RPCStatusCode, nanoseconds: UInt64)
 
-    /// A connection was closed because of what its peer did, or because others needed its place.
+    /// Called when a connection is closed for peer misbehaviour, or is evicted to free its slot.
     /// - Parameters:
-    ///   - reason: in a few words, the same for all of a kind.
-    ///   - address: the peer's; empty where it is not known.
+    ///   - reason: A short, fixed label for the cause.
+    ///   - address: The peer's address, or an empty string if it is unknown.
     func connectionCut(_ reason: String, address: String)
 }

@@ -44,9 +44,9 @@ extension MessageReply {
     init(call: UnaryCall) { self.init(call: call, receiver: .client) }
 }
 
-/// Protobuf to bytes and back, with this module's error.
+/// Encodes and decodes protobuf messages, and reports failures as `RPCStatus`.
 package enum MessageCoding {
-    /// - Throws: INTERNAL: this program made a message that can't be encoded.
+    /// - Throws: INTERNAL if the message cannot be encoded, which indicates a bug.
     package static func encode(_ message: some Message) throws(RPCStatus) -> [UInt8] {
         do {
             return try message.serializedBytes()
@@ -55,7 +55,7 @@ package enum MessageCoding {
         }
     }
 
-    /// - Throws: INVALID_ARGUMENT: the bytes are no such message.
+    /// - Throws: INVALID_ARGUMENT if the bytes are not a valid message of this type.
     package static func decode<Decoded: Message>(
         _ type: Decoded.Type,
         _ bytes: [UInt8]
@@ -69,11 +69,11 @@ package enum MessageCoding {
 }
 
 extension RPCRouter {
-    /// Bytes of a request that its event loop decodes at most: four milliseconds of work in the worst case. Larger
-    /// ones are decoded elsewhere, so that the loop's other calls don't wait.
+    /// The largest request that is decoded on the event loop, which takes up to 4 ms. Larger
+    /// requests are decoded on a thread pool, so that they do not delay the loop's other calls.
     private static let loopDecodingBytesMax = 16_384
 
-    /// `unary` for a method of the protocol.
+    /// Registers a callback handler for a unary `ProtocolMethod`.
     package mutating func unary<Request: Message, Response: Message>(
         _ method: ProtocolMethod<Request, Response>,
         calling handler: @escaping @Sendable (Request, MessageReply<Response>) -> Void
@@ -81,7 +81,7 @@ extension RPCRouter {
         unary(method.path, Request.self, Response.self, calling: handler)
     }
 
-    /// The same with a handler that waits.
+    /// Registers an async handler for a unary `ProtocolMethod`.
     package mutating func unary<Request: Message, Response: Message>(
         _ method: ProtocolMethod<Request, Response>,
         waiting handler: @escaping @Sendable (Request, RPCContext) async throws -> Response
@@ -89,8 +89,8 @@ extension RPCRouter {
         unary(method.path, Request.self, Response.self, handler)
     }
 
-    /// A unary method of protobuf messages without a Task. `handler` runs on the event loop, for a larger message on
-    /// another thread; it must not block either.
+    /// Registers a unary protobuf method that runs without a Task. `handler` runs on the event
+    /// loop, or on a pool thread for a large request. It must never block.
     package mutating func unary<Request: Message, Response: Message>(
         _ path: String,
         _ request: Request.Type,
@@ -111,7 +111,8 @@ extension RPCRouter {
         }
     }
 
-    /// A unary method of protobuf messages, with one Task a call; it is cancelled with the call.
+    /// Registers a unary protobuf method that runs in one Task per call. Cancelling the call
+    /// cancels the Task.
     package mutating func unary<Request: Message, Response: Message>(
         _ path: String,
         _ request: Request.Type,
@@ -132,8 +133,8 @@ extension RPCRouter {
 }
 
 extension RPCStatus {
-    /// What a handler's error tells the caller: its status, or INTERNAL without detail, for other
-    /// errors may hold what is not the caller's to see.
+    /// Converts a handler's error to the status for the caller. Unexpected errors become INTERNAL
+    /// without details, because they may contain data that the caller must not see.
     package init(outcomeOf error: any Error) {
         if let status = error as? RPCStatus {
             self = status
@@ -146,7 +147,7 @@ extension RPCStatus {
 }
 
 extension RPCClient {
-    /// Calls a unary method of protobuf messages. Cancelling the Task cancels the call.
+    /// Calls a unary method with protobuf messages. Cancelling the Task cancels the call.
     package func unary<Request: Message, Response: Message>(
         _ path: String,
         _ request: Request,

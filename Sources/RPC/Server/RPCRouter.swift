@@ -1,18 +1,22 @@
 import HTTP2Transport
 
-/// Which handler answers which path, and who may call it. Filled before the server starts.
+/// Maps method paths to their handlers and access checks. Register all methods before the server
+/// starts.
 package struct RPCRouter: Sendable {
-    /// Whether a call's request is worth reading.
+    /// The result of the access check that runs before a request body is read.
     package enum Admission: Sendable {
-        /// It is read, and the handler gets the call. The connection has a place among those of such callers.
+        /// The request is read and passed to the handler. The connection counts towards the given
+        /// caller class.
         case granted(ConnectionTable.Caller)
-        /// The caller gets this status; nothing of the request is read.
+        /// The call fails with this status, and the request body is not read.
         case refused(RPCStatus)
-        /// Somebody else has to be asked. The closure asks, and calls back once, from any thread: nil grants.
+        /// The check is asynchronous. The closure performs it and calls `decide` once, from any
+        /// thread. Passing nil admits the call.
         case asked(@Sendable (_ decide: @escaping @Sendable (RPCStatus?) -> Void) -> Void)
     }
 
-    /// Decides about a call by its head, on the connection's event loop.
+    /// An access check that admits or refuses a call based on its headers. It runs on the
+    /// connection's event loop.
     package typealias Gate = @Sendable (RPCContext) -> Admission
 
     struct Method: Sendable {
@@ -29,19 +33,19 @@ package struct RPCRouter: Sendable {
 
     private var methods: [String: Method] = [:]
 
-    /// Asked about each call of the methods that are added from now on; nil lets everybody call them.
+    /// The access check for methods registered after it is set. Nil allows all callers.
     package var gate: Gate?
-    /// Bytes of one request message of the methods that are added from now on; nil:
+    /// The request size limit for methods registered after it is set. Nil means
     /// `RPCLimits.messageBytesMax`.
     package var messageBytesMax: Int?
 
-    /// Answers every path with UNIMPLEMENTED.
+    /// Creates an empty router, which returns UNIMPLEMENTED for every path.
     package init() {}
 
     package var paths: [String] { methods.keys.sorted() }
 
-    /// A method with one request and one response. `handler` runs on the connection's event loop
-    /// and must not block it; the call may be completed later, from any thread.
+    /// Registers a unary method. `handler` runs on the connection's event loop and must not block.
+    /// It may complete the call later, from any thread.
     package mutating func unary(
         _ path: String,
         _ handler: @escaping @Sendable (UnaryCall) -> Void
@@ -49,7 +53,7 @@ package struct RPCRouter: Sendable {
         add(path, .unary(handler))
     }
 
-    /// A method with one request and many responses. `handler` runs on the event loop.
+    /// Registers a server-streaming method. `handler` runs on the event loop.
     package mutating func serverStream(
         _ path: String,
         _ handler: @escaping @Sendable (ServerStreamCall) -> Void
@@ -57,7 +61,8 @@ package struct RPCRouter: Sendable {
         add(path, .serverStream(handler))
     }
 
-    /// A method with many requests. `handler` runs on the event loop when the head has come.
+    /// Registers a client-streaming or bidirectional method. `handler` runs on the event loop when
+    /// the request headers arrive.
     package mutating func stream(
         _ path: String,
         _ handler: @escaping @Sendable (StreamCall) -> Void
@@ -73,6 +78,6 @@ package struct RPCRouter: Sendable {
 
     func method(_ path: String) -> Method? { methods[path] }
 
-    /// Some callers have to be known.
+    /// Whether any method has an access check.
     var hasGate: Bool { methods.values.contains { $0.gate != nil } }
 }

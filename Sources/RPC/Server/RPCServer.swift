@@ -2,23 +2,22 @@ import HTTP2Transport
 import NIOCore
 import Synchronization
 
-/// A server of gRPC calls on one address.
+/// A gRPC server that listens on one address.
 package final class RPCServer: Sendable {
-    /// What a server needs to know.
     package struct Configuration: Sendable {
-        /// A name or an address of this machine.
+        /// The local host name or IP address to listen on.
         package var host: String
-        /// 0 for any free one.
+        /// The port to listen on, or 0 for any free port.
         package var port: Int
-        /// Nil for plain text.
+        /// The TLS context, or nil for unencrypted connections.
         package var tls: TLSContext?
-        /// Bounds of connections.
+        /// The limits for each connection.
         package var http2 = HTTP2Limits()
-        /// Bounds of calls.
+        /// The limits for calls.
         package var rpc = RPCLimits()
-        /// The places for connections.
+        /// The table that tracks and limits open connections.
         package var connections = ConnectionTable(descriptorsMax: 4_096)
-        /// Hears of every call of a method that the router knows; nil for nobody.
+        /// An optional observer that is notified of every call to a registered method.
         package var observer: (any RPCCallObserver)?
 
         package init(host: String, port: Int, tls: TLSContext? = nil) {
@@ -31,7 +30,7 @@ package final class RPCServer: Sendable {
     private let channel: any Channel
     private let registry: ConnectionRegistry
 
-    /// The port it listens on.
+    /// The port that the server listens on.
     package let port: Int
 
     private init(channel: any Channel, registry: ConnectionRegistry) {
@@ -40,9 +39,9 @@ package final class RPCServer: Sendable {
         port = channel.localAddress?.port ?? 0
     }
 
-    /// Listens; calls are answered from here on.
+    /// Starts listening and serving calls.
     ///
-    /// - Throws: UNAVAILABLE when the address can't be had.
+    /// - Throws: UNAVAILABLE if the address cannot be bound.
     package static func start(
         _ configuration: Configuration,
         router: RPCRouter,
@@ -82,13 +81,13 @@ package final class RPCServer: Sendable {
         }
     }
 
-    /// Connections that are open now.
+    /// The number of open connections.
     package var connections: Int { registry.count }
 
-    /// Takes no new connections, tells the open ones (GOAWAY twice), waits for their calls, and
-    /// cuts what is still open after `time`.
+    /// Shuts down gracefully. Stops accepting connections, sends GOAWAY twice on each open
+    /// connection and waits for its calls. Aborts the connections that are still open after `time`.
     package func drain(within time: TimeAmount) async {
-        // Closing a listener that is closed already is no fault.
+        // It is harmless if the listener is already closed.
         channel.close(promise: nil)
         registry.drain()
         let timer = channel.eventLoop.scheduleTask(in: time) { [registry] in registry.abort() }
@@ -97,7 +96,7 @@ package final class RPCServer: Sendable {
     }
 }
 
-/// The connections of a server, for counting, draining and cutting them.
+/// Tracks a server's connections, so that it can count, drain and abort them.
 final class ConnectionRegistry: Sendable {
     private struct Entry {
         let batcher: LoopBatcher

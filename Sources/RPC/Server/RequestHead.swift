@@ -1,19 +1,19 @@
 import HTTP2Transport
 import NIOCore
 
-/// The head of a request, checked.
+/// The validated headers of a request.
 struct RequestHead {
     let path: String
     let metadata: RPCMetadata
     let deadline: NIODeadline?
 
-    /// A head, or the whole response that refuses it.
+    /// The validated headers, or the complete error response to send.
     enum Parsed {
         case accepted(RequestHead)
         case refused(StaticHeaders, HTTP2Headers)
     }
 
-    /// Checks what the protocol asks of a request.
+    /// Validates request headers against the gRPC protocol.
     static func parse(_ headers: HTTP2Headers, now: NIODeadline) -> Parsed {
         var path: String?
         var method: String?
@@ -38,7 +38,7 @@ struct RequestHead {
         guard method == "POST" else { return refuse(http: "405", ("allow", "POST")) }
         guard WireHeaders.isGRPC(contentType: contentType) else { return refuse(http: "415") }
         guard te == "trailers" else {
-            // Whoever does not ask for trailers would never learn the outcome.
+            // A client that does not accept trailers would never receive the call's status.
             return refuse(.invalidArgument, "te: trailers is missing")
         }
         guard let path, path.hasPrefix("/") else { return refuse(.unimplemented, "no path") }
@@ -74,7 +74,7 @@ struct RequestHead {
         return .refused(WireHeaders.responseHead, trailers)
     }
 
-    /// For peers that don't speak gRPC at all.
+    /// Builds a plain HTTP error response for a peer that does not speak gRPC.
     private static func refuse(http status: String, _ field: (String, String)? = nil) -> Parsed {
         var headers = HTTP2Headers()
         headers.append(":status", status)

@@ -1,10 +1,9 @@
 import Synchronization
 
-/// One call of a method with one request and one response. Complete it once, from any thread.
+/// A unary call on the server. Complete it once, from any thread.
 ///
-/// A call that is dropped without an outcome ends with INTERNAL.
+/// A call that is released without being completed ends with INTERNAL.
 package final class UnaryCall: Sendable {
-    /// Metadata, peer, deadline, cancellation.
     package let context: RPCContext
     /// The request's bytes.
     package let message: [UInt8]
@@ -27,13 +26,14 @@ package final class UnaryCall: Sendable {
         }
     }
 
-    /// Answers. `metadata` travels in the trailers. Only the first outcome counts.
+    /// Sends the response, with `metadata` in the trailers. Does nothing if the call is already
+    /// completed.
     package func complete(_ message: [UInt8], metadata: RPCMetadata = [:]) {
         guard !isCompleted.exchange(true, ordering: .relaxed) else { return }
         target.complete(.success(message), metadata)
     }
 
-    /// Answers with an error. Only the first outcome counts.
+    /// Ends the call with an error. Does nothing if the call is already completed.
     package func fail(_ status: RPCStatus) {
         guard !isCompleted.exchange(true, ordering: .relaxed) else { return }
         assert(status.code != .ok, "a unary call that works has a message")
@@ -43,11 +43,10 @@ package final class UnaryCall: Sendable {
 
 /// One call of a method with one request and many responses.
 package final class ServerStreamCall: Sendable {
-    /// Metadata, peer, deadline, cancellation.
     package let context: RPCContext
     /// The request's bytes.
     package let message: [UInt8]
-    /// Where the responses go; `finish` ends the call.
+    /// Sends the responses. Call its `finish` method to end the call.
     package let writer: RPCWriter
 
     init(context: RPCContext, message: [UInt8], writer: RPCWriter) {
@@ -57,13 +56,12 @@ package final class ServerStreamCall: Sendable {
     }
 }
 
-/// One call of a method with many requests, and one response or many.
+/// One call of a client-streaming or bidirectional method.
 package final class StreamCall: Sendable {
-    /// Metadata, peer, deadline, cancellation.
     package let context: RPCContext
-    /// The requests as they come.
+    /// The requests in arrival order.
     package let messages: RPCMessages
-    /// Where the responses go; `finish` ends the call.
+    /// Sends the responses. Call its `finish` method to end the call.
     package let writer: RPCWriter
 
     init(context: RPCContext, messages: RPCMessages, writer: RPCWriter) {

@@ -41,7 +41,8 @@ final class ServerConnection: HTTP2ConnectionDelegate {
         id = registry.add(batcher, handle: NIOLoopBound(handle, eventLoop: eventLoop))
     }
 
-    /// The gate has let a call in. Others may call on the same connection later.
+    /// Records the caller class of an admitted call. Several callers may share a connection, so the
+    /// highest class is kept.
     func callerIsKnown(as known: ConnectionTable.Caller) {
         guard known.rawValue > caller.rawValue, let channel = handle.handler?.channel else {
             return
@@ -52,7 +53,7 @@ final class ServerConnection: HTTP2ConnectionDelegate {
     }
 
     deinit {
-        // A connection that failed before it stood in its pipeline has no other end.
+        // If pipeline setup failed, no close event follows, so the registry entry is removed here.
         if let id { registry.remove(id) }
     }
 
@@ -75,7 +76,8 @@ final class ServerConnection: HTTP2ConnectionDelegate {
         _ stream: HTTP2Stream,
         on connection: HTTP2Handler
     ) -> any HTTP2StreamDelegate {
-        // To the second is enough to know which connection is the most silent one.
+        // Report activity at most once per second. That is precise enough to find the longest-idle
+        // connection.
         if let channel = connection.channel, eventLoop.now - lastHeard > .seconds(1) {
             lastHeard = eventLoop.now
             connections.heard(channel)
@@ -93,16 +95,17 @@ final class ServerConnection: HTTP2ConnectionDelegate {
     }
 }
 
-/// The handler of a connection, for jobs that come from other threads. Confined to the loop.
+/// Holds a connection's handler for jobs submitted from other threads. Confined to the event loop.
 final class HandlerBox {
-    /// From `connectionMade` to `connectionClosed`; not weak, see `ConnectionLink`.
+    /// Set in `connectionMade` and cleared in `connectionClosed`. See `ConnectionLink` for why it
+    /// is not weak.
     var handler: HTTP2Handler?
     var isDraining = false
 
-    /// Runs jobs and writes once.
+    /// Runs the jobs, then writes their output to the socket in one batch.
     func run(_ jobs: [LoopBatcher.Job]) {
         guard let handler else {
-            // The streams are gone; the jobs still have their bookkeeping to do.
+            // The streams are closed, but the jobs must still run to do their bookkeeping.
             for job in jobs { job() }
             return
         }

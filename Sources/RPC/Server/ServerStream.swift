@@ -5,11 +5,11 @@ import NIOCore
 final class ServerStream: HTTP2StreamDelegate {
     private enum Phase {
         case waitingForHead
-        /// The gate has asked somebody whether the caller may call. What comes meanwhile waits in `early`.
+        /// An asynchronous access check is in progress. Incoming data is buffered in `early`.
         case atGate(RPCRouter.Route, RPCContext)
-        /// Of a method with one request: its message is coming.
+        /// The server is receiving the call's single request message.
         case receiving(RPCRouter.Route, RPCContext)
-        /// The handler has the call.
+        /// The call has been passed to the handler.
         case running(RPCContext)
         case over
     }
@@ -18,13 +18,15 @@ final class ServerStream: HTTP2StreamDelegate {
     private var phase = Phase.waitingForHead
     private var deframer: MessageDeframer
     private var request: [UInt8]?
-    /// What came before the gate had decided: at most a stream's window, since it gets no credit.
+    /// Data received before the access check finished. It gets no flow-control credit, so it cannot
+    /// exceed one stream window.
     private var early: (bytes: [UInt8], hasEnded: Bool) = ([], false)
     private var inbox: RPCInbox?
     private var flow = InboundFlow()
     private var writer: WriterCore?
     private var hasHead = false
-    /// While the observer has not heard of the call's end.
+    /// The call's path and start time. Cleared once the observer has been notified of the call's
+    /// end.
     private var observed: (path: String, began: NIODeadline)?
 
     init(server: ServerConnection) {
@@ -32,7 +34,7 @@ final class ServerStream: HTTP2StreamDelegate {
         deframer = MessageDeframer(messageBytesMax: server.limits.messageBytesMax)
     }
 
-    /// Tells the observer once how the call ended.
+    /// Reports the call's final status to the observer, at most once.
     private func observeEnd(_ code: RPCStatusCode) {
         guard let (path, began) = observed, let observer = server.observer else { return }
         observed = nil
@@ -43,7 +45,7 @@ final class ServerStream: HTTP2StreamDelegate {
     // MARK: - From the wire
 
     func received(_ headers: HTTP2Headers, on stream: HTTP2Stream) {
-        guard case .waitingForHead = phase else { return }  // Trailers of a request say nothing.
+        guard case .waitingForHead = phase else { return }  // Ignore request trailers.
         switch RequestHead.parse(headers, now: server.eventLoop.now) {
         case .refused(let head, let trailers):
             phase = .over
@@ -91,11 +93,11 @@ final class ServerStream: HTTP2StreamDelegate {
         stream.setDeadline(min(context.deadline ?? latest, latest))
     }
 
-    /// The gate's late answer; nil lets the call in.
+    /// Handles the result of an asynchronous access check. Nil admits the call.
     func decided(_ refusal: RPCStatus?, _ stream: HTTP2Stream) {
         guard case .atGate(let route, let context) = phase else { return }
         if let refusal { return refuse(refusal, stream) }
-        // Their next call says as what.
+        // Treat the caller as a customer for now. Its next call determines the real class.
         server.callerIsKnown(as: .customer)
         open(route, context, stream)
         let early = early
@@ -163,7 +165,7 @@ final class ServerStream: HTTP2StreamDelegate {
         }
     }
 
-    /// Nobody reads them.
+    /// Discards bytes that will not be read, and returns their flow-control credit.
     private func letGo(_ bytes: Int, _ stream: HTTP2Stream) {
         stream.grantCredit(bytes)
         stream.releaseHeld(bytes)
@@ -178,7 +180,7 @@ final class ServerStream: HTTP2StreamDelegate {
             }
             self.request = nil
             stream.releaseHeld(stream.heldBytes)
-            // Nobody waits for it any more: its work is not begun.
+            // Do not start the handler if the caller's deadline has already passed.
             if let deadline = context.deadline, deadline <= server.eventLoop.now {
                 return deadlineReached(on: stream)
             }
@@ -237,7 +239,8 @@ final class ServerStream: HTTP2StreamDelegate {
         }
         observeEnd(.cancelled)
         phase = .over
-        // Otherwise it is still to be heard that the handler has ended.
+        // Detach only if the connection is lost. Otherwise the stream still needs the writer to
+        // report that the handler has finished.
         if end.isConnectionLost { writer?.detach() }
         writer = nil
         inbox = nil
@@ -266,7 +269,7 @@ final class ServerStream: HTTP2StreamDelegate {
         stream.respond(WireHeaders.responseHead, HTTP2Headers(), endStream: false)
     }
 
-    /// The outcome of a unary call.
+    /// Sends the response or error of a unary call.
     func complete(
         _ result: Result<[UInt8], RPCStatus>,
         _ metadata: RPCMetadata,
@@ -299,7 +302,7 @@ final class ServerStream: HTTP2StreamDelegate {
         }
     }
 
-    /// One message of a writer.
+    /// Sends one message of a streaming response.
     func write(_ message: [UInt8], _ stream: HTTP2Stream) {
         guard case .running = phase else { return }
         sendHead(stream)
@@ -313,7 +316,7 @@ final class ServerStream: HTTP2StreamDelegate {
         }
     }
 
-    /// The end of a writer's call.
+    /// Ends a streaming response with `status`.
     func finish(_ status: RPCStatus, _ metadata: RPCMetadata, _ stream: HTTP2Stream) {
         defer { stream.workFinished() }
         guard case .running(let context) = phase else { return }
@@ -329,18 +332,18 @@ final class ServerStream: HTTP2StreamDelegate {
         }
     }
 
-    /// The consumer is too slow.
+    /// Ends the call because the client reads too slowly.
     func overflow(_ status: RPCStatus, _ stream: HTTP2Stream) {
         guard case .running = phase else { return }
         end(status, stream)
     }
 
-    /// A reader took a message.
+    /// Returns flow-control credit after the handler has consumed a message.
     func taken(_ messageBytes: Int, _ stream: HTTP2Stream) {
         flow.taken(messageBytes, on: stream)
     }
 
-    /// Ends the call from this side although its handler may still run.
+    /// Ends the call from the server's side, even if its handler is still running.
     private func end(_ status: RPCStatus, _ stream: HTTP2Stream) {
         switch phase {
         case .over: return
@@ -351,7 +354,8 @@ final class ServerStream: HTTP2StreamDelegate {
         refuse(status, stream)
     }
 
-    /// Tells a handler that still runs; it stays counted until it says that it has ended.
+    /// Cancels a running handler. The handler counts against the connection's limits until it
+    /// reports that it has finished.
     private func abandon(_ context: RPCContext, _ status: RPCStatus) {
         context.cancel()
         inbox?.finish(.failed(status))
@@ -368,7 +372,7 @@ final class ServerStream: HTTP2StreamDelegate {
         }
         let trailers = WireHeaders.trailers(status)
         if hasHead {
-            // The two resets that a client reads as a gRPC status of its own.
+            // Clients map these two reset codes to RESOURCE_EXHAUSTED and CANCELLED.
             let code: HTTP2ErrorCode =
                 status.code == .resourceExhausted ? .enhanceYourCalm : .cancel
             stream.cutShort(.none, trailers: trailers, orReset: code)
@@ -380,10 +384,10 @@ final class ServerStream: HTTP2StreamDelegate {
 }
 
 extension RPCStatus {
-    /// gRPC's own word for when to come again, in milliseconds.
+    /// The standard gRPC metadata key for the retry delay, in milliseconds.
     package static let pushback = "grpc-retry-pushback-ms"
 
-    /// What is large finds no room.
+    /// The status for a large message that exceeds the server's free buffer capacity.
     static let overloaded = RPCStatus(
         .resourceExhausted,
         "the server holds too many large messages: try again in a while",
@@ -391,14 +395,14 @@ extension RPCStatus {
     )
 }
 
-/// A server's stream as other threads see it.
+/// A thread-safe handle to a `ServerStream`.
 struct ServerStreamTarget: WriterTarget {
     let batcher: LoopBatcher
     let call: NIOLoopBound<ServerStream>
     let wire: NIOLoopBound<HTTP2Stream>
 
     func decided(_ refusal: RPCStatus?) {
-        // Never at once: the stream has just begun to wait for it.
+        // Never run inline: the stream may still be inside the call that started the access check.
         batcher.enqueue { [call, wire] in call.value.decided(refusal, wire.value) }
     }
 

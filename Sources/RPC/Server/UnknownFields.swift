@@ -2,9 +2,9 @@ import Foundation
 import SwiftProtobuf
 
 extension MessageCoding {
-    /// Decodes a request, and refuses one with a field that this program does not know: a newer client must not believe that all
-    /// of it was carried out.
-    /// - Throws: INVALID_ARGUMENT, naming the message and the field's number.
+    /// Decodes a request, and rejects it if it has an unknown field. Otherwise a newer client would
+    /// assume that the field had taken effect.
+    /// - Throws: INVALID_ARGUMENT, with the message name and the field number.
     package static func request<Request: Message>(
         _ type: Request.Type,
         _ bytes: [UInt8]
@@ -20,7 +20,7 @@ extension MessageCoding {
     }
 }
 
-/// Walks a message and those within it, and throws at the first unknown field.
+/// Traverses a message and its nested messages, and throws at the first unknown field.
 private struct UnknownFieldFinder: Visitor {
     mutating func visitSingularMessageField<M: Message>(value: M, fieldNumber: Int) throws {
         let unknown = value.unknownFields.data

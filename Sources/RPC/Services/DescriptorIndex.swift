@@ -1,6 +1,7 @@
 import SwiftProtobuf
 
-/// Which file declares what, read from a serialised `FileDescriptorSet`.
+/// Maps protobuf symbols to the files that declare them. It is built from a serialised
+/// `FileDescriptorSet`.
 struct DescriptorIndex: Sendable {
     private struct File {
         let bytes: [UInt8]
@@ -13,7 +14,7 @@ struct DescriptorIndex: Sendable {
     /// The full names of all services, sorted.
     private(set) var services: [String] = []
 
-    /// - Throws: INVALID_ARGUMENT for bytes that are no such set.
+    /// - Throws: INVALID_ARGUMENT if the bytes are not a valid `FileDescriptorSet`.
     init(fileDescriptorSet: [UInt8]) throws(RPCStatus) {
         let set = try MessageCoding.decode(
             Google_Protobuf_FileDescriptorSet.self,
@@ -58,7 +59,7 @@ struct DescriptorIndex: Sendable {
         _ file: String
     ) {
         fileOfSymbol[scope + type.name] = file
-        // A value's full name stands beside its enum, not inside it.
+        // In protobuf, an enum value is scoped as a sibling of its enum, not as a child.
         for value in type.value { fileOfSymbol[scope + value.name] = file }
     }
 
@@ -85,7 +86,8 @@ struct DescriptorIndex: Sendable {
         return fileOfSymbol[type] == nil ? nil : []
     }
 
-    /// A file and everything it imports, each once, itself first; nil if it is not known.
+    /// Returns the named file followed by its transitive imports, without duplicates. Returns nil
+    /// if the file is unknown.
     func withImports(_ name: String) -> [[UInt8]]? {
         guard files[name] != nil else { return nil }
         var names = [name]

@@ -1,12 +1,13 @@
 import CaseProtocol
 import Synchronization
 
-/// `grpc.health.v1`: whether the server, or one of its services, takes calls.
+/// Implements `grpc.health.v1`, which reports whether the server or one of its services accepts
+/// calls.
 ///
-/// The empty name stands for the server as a whole. Watchers hear of each change; one that does
-/// not read hears of the last one only.
+/// The empty name means the whole server. Watchers receive each change, but a slow watcher receives
+/// only the latest status.
 package final class HealthService: Sendable {
-    /// Watchers at once; each holds a stream for as long as it likes.
+    /// The maximum number of concurrent watchers. Each can hold a stream open indefinitely.
     package static let watchersMax = 1_000
 
     private typealias Status = Grpc_Health_V1_HealthCheckResponse.ServingStatus
@@ -27,17 +28,16 @@ package final class HealthService: Sendable {
 
     private let state = Mutex(State())
 
-    /// Knows no service yet.
     package init() {}
 
-    /// Says whether a service takes calls; the empty name is the server.
+    /// Sets whether a service accepts calls. The empty name means the whole server.
     package func set(_ service: String, serving: Bool) {
         state.withLock { $0.statuses[service] = serving }
         tellWatchers()
     }
 
-    /// Says that nothing takes calls any more, and ends the watches: the first step of a drain,
-    /// which would wait for them otherwise.
+    /// Marks all services as not serving and ends all watches. Call this before draining the
+    /// server, or the drain would wait for the watches.
     package func shutDown() {
         let watchers = state.withLock { state in
             state.isShutDown = true
@@ -51,14 +51,14 @@ package final class HealthService: Sendable {
         }
     }
 
-    /// Adds `Check` and `Watch`.
+    /// Registers the `Check` and `Watch` methods.
     package func register(in router: inout RPCRouter) {
         router.unary("/grpc.health.v1.Health/Check") { call in self.check(call) }
         router.serverStream("/grpc.health.v1.Health/Watch") { call in self.watch(call) }
     }
 
     private static func encode(_ status: Status) -> [UInt8] {
-        // One enum field: varint of tag 1, and none for zero.
+        // The message has one enum field, encoded as a varint with field number 1. Zero is omitted.
         status.rawValue == 0 ? [] : [0x08, UInt8(truncatingIfNeeded: status.rawValue)]
     }
 
@@ -103,7 +103,8 @@ package final class HealthService: Sendable {
         watcher?.call.writer.finish(RPCStatus(.cancelled))
     }
 
-    /// Writes what each watcher has not heard yet; those behind hear it when they catch up.
+    /// Sends status changes to the watchers. A lagging watcher gets the current status when it
+    /// catches up.
     private func tellWatchers() {
         let due = state.withLock { state -> [(id: Int, call: ServerStreamCall, status: Status)] in
             var due: [(id: Int, call: ServerStreamCall, status: Status)] = []

@@ -1,7 +1,7 @@
 import CaseProtocol
 
-/// `grpc.reflection.v1` (and `v1alpha`, the same messages under an older name): which services the
-/// server has, so that generic tools can call them.
+/// Implements `grpc.reflection.v1` and its older alias `v1alpha`. It describes the server's
+/// services, so that generic tools can call them.
 package struct ReflectionService: Sendable {
     private typealias Request = Grpc_Reflection_V1_ServerReflectionRequest
     private typealias Response = Grpc_Reflection_V1_ServerReflectionResponse
@@ -10,9 +10,9 @@ package struct ReflectionService: Sendable {
     private let services: [String]
 
     /// - Parameters:
-    ///   - fileDescriptorSet: what `protoc --include_imports --descriptor_set_out` writes.
-    ///   - services: the full names to list; nil for all that the set declares.
-    /// - Throws: INVALID_ARGUMENT for bytes that are no such set.
+    ///   - fileDescriptorSet: The output of `protoc --include_imports --descriptor_set_out`.
+    ///   - services: The full names of the services to list, or nil for all services in the set.
+    /// - Throws: INVALID_ARGUMENT if the bytes are not a valid `FileDescriptorSet`.
     package init(fileDescriptorSet: [UInt8], services: [String]? = nil) throws(RPCStatus) {
         index = try DescriptorIndex(fileDescriptorSet: fileDescriptorSet)
         self.services = services?.sorted() ?? index.services

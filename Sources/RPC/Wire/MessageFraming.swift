@@ -1,12 +1,13 @@
 import HTTP2Transport
 
-/// The frame of one message: a flag, its length in four bytes, its bytes.
+/// gRPC message framing: a compression flag, a four-byte length, then the message.
 enum MessageFrame {
     static let prefixBytes = 5
-    /// Up to here a copy is cheaper than a second piece in the queue.
+    /// Messages up to this size are copied into the prefix's buffer, which is cheaper than queueing
+    /// a second chunk.
     private static let joinedBytesMax = 16_384
 
-    /// The pieces to queue for one message.
+    /// Frames a message and returns the one or two chunks to queue.
     static func pieces(_ message: [UInt8]) -> (first: [UInt8], second: [UInt8]?) {
         precondition(message.count <= Int(UInt32.max), "a length has four bytes")
         let joins = message.count <= joinedBytesMax
@@ -40,9 +41,9 @@ enum MessageFrame {
     }
 }
 
-/// Cuts a body into messages. A value; it keeps at most one message that is not whole.
+/// Splits a body into gRPC messages. It buffers at most one partial message.
 ///
-/// Invariant: memory follows the bytes that came, not the length that was promised.
+/// Invariant: memory use grows with the bytes received, not with the declared length.
 struct MessageDeframer: Sendable {
     private let messageBytesMax: Int
     private var prefix: [UInt8] = []
@@ -51,13 +52,13 @@ struct MessageDeframer: Sendable {
 
     init(messageBytesMax: Int) { self.messageBytesMax = messageBytesMax }
 
-    /// Whether the body may end here.
+    /// True if no partial message is buffered, so that the body may end here.
     var isAtBoundary: Bool { expected == nil && prefix.isEmpty }
 
-    /// Takes bytes and gives each message that they complete.
+    /// Appends bytes and calls `deliver` for each completed message.
     ///
-    /// - Throws: RESOURCE_EXHAUSTED for a message that is too long, INTERNAL for a flag that is not
-    ///   known or a compressed message, for no compression was agreed on.
+    /// - Throws: RESOURCE_EXHAUSTED if a message is too long. INTERNAL if a flag is unknown or a
+    ///   message is compressed, because compression is never negotiated.
     mutating func append(
         _ bytes: UnsafeRawBufferPointer,
         _ deliver: ([UInt8]) -> Void

@@ -1,13 +1,13 @@
 import HTTP2Transport
 import NIOCore
 
-/// Between metadata and header lists.
+/// Converts between gRPC metadata and HTTP/2 header lists.
 enum WireHeaders {
-    /// Head of every response with HTTP status 200.
+    /// The headers of every response with HTTP status 200.
     static let responseHead = StaticHeaders([
         (":status", "200"), ("content-type", "application/grpc"),
     ])
-    /// Trailers of a call that worked.
+    /// The trailers of a successful call.
     static let okTrailers = StaticHeaders([("grpc-status", "0")])
     static let requestPlain = StaticHeaders([
         (":method", "POST"), (":scheme", "http"), ("content-type", "application/grpc"),
@@ -18,7 +18,8 @@ enum WireHeaders {
         ("te", "trailers"),
     ])
 
-    /// Names of the protocol itself, which are not metadata. By length first: every field of every call is asked for.
+    /// Whether a header belongs to the protocol rather than to the metadata. Checks the length
+    /// first for speed, because this runs for every field of every call.
     private static func isProtocol(_ name: String) -> Bool {
         switch name.utf8.count {
         case 2: if name == "te" { return true }
@@ -35,7 +36,8 @@ enum WireHeaders {
         return name.utf8.first == UInt8(ascii: ":")
     }
 
-    /// Whether the name begins like one of the protocol's: most fields need not be compared with all of them.
+    /// Whether the name could be a protocol header, judging by its first byte. This avoids full
+    /// comparisons for most fields.
     static func mayBeProtocol(_ name: String) -> Bool {
         switch name.utf8.first {
         case UInt8(ascii: ":"), UInt8(ascii: "c"), UInt8(ascii: "t"), UInt8(ascii: "g"): true
@@ -43,9 +45,9 @@ enum WireHeaders {
         }
     }
 
-    /// The metadata in a header list.
+    /// Extracts the metadata from a header list.
     ///
-    /// - Throws: the name of a `-bin` field that is not base64.
+    /// - Throws: `BadHeader` if a `-bin` field is not valid base64.
     static func metadata(_ headers: HTTP2Headers) throws(BadHeader) -> RPCMetadata {
         var metadata = RPCMetadata()
         metadata.reserveCapacity(headers.fields.count)
@@ -77,8 +79,8 @@ enum WireHeaders {
         let name: String
     }
 
-    /// Appends metadata; fields that HTTP would refuse are dropped with an assertion, for they
-    /// come from this program.
+    /// Appends metadata to a header list. A value that HTTP does not allow is dropped and triggers
+    /// an assertion, because it indicates a bug in this program.
     static func append(_ metadata: RPCMetadata, to headers: inout HTTP2Headers) {
         for entry in metadata.entries where !isProtocol(entry.name) {
             switch entry.value {
@@ -93,13 +95,14 @@ enum WireHeaders {
         }
     }
 
-    /// Bytes of a status's text: clients take header lists of 8 KiB mostly, and each byte may become three.
+    /// The maximum size of a status message. Most clients limit header lists to 8 KiB, and
+    /// percent-encoding can triple the size.
     static let messageBytesMax = 1_024
 
     private static func shortened(_ text: String) -> String {
         guard text.utf8.count > messageBytesMax else { return text }
         var bytes = Array(text.utf8.prefix(messageBytesMax))
-        // Not within a character.
+        // Do not truncate in the middle of a UTF-8 character.
         while let last = bytes.last, last & 0xC0 == 0x80 { bytes.removeLast() }
         if let last = bytes.last, last >= 0xC0 { bytes.removeLast() }
         return String(decoding: bytes, as: UTF8.self) + "…"
@@ -128,7 +131,7 @@ enum WireHeaders {
         }
     }
 
-    /// What an HTTP status means where gRPC's own is missing.
+    /// Derives a gRPC status from the HTTP status, for a response without `grpc-status`.
     static func status(http: String?) -> RPCStatus {
         let code: RPCStatusCode =
             switch http {
@@ -142,10 +145,11 @@ enum WireHeaders {
         return RPCStatus(code, "HTTP status \(http ?? "missing")")
     }
 
-    /// `application/grpc`, alone or for protobuf, with parameters or not.
+    /// Whether the content type is `application/grpc` or `application/grpc+proto`. Parameters are
+    /// ignored.
     static func isGRPC(contentType: String?) -> Bool {
         guard let contentType else { return false }
-        // What nearly everybody sends; a byte comparison.
+        // Fast path for the value that nearly all peers send.
         if contentType == "application/grpc" { return true }
         let kind = contentType.prefix { $0 != ";" && $0 != " " }.lowercased()
         return kind == "application/grpc" || kind == "application/grpc+proto"

@@ -1,6 +1,7 @@
 import NIOCore
 
-/// `grpc-message`: bytes outside printable ASCII, and `%`, are written as `%` and two digits.
+/// Percent-encoding for `grpc-message`. `%` and all bytes outside printable ASCII are written as
+/// `%XX`.
 enum PercentText {
     static func encode(_ text: String) -> String {
         if text.utf8.allSatisfy({ isPlain($0) }) { return text }
@@ -16,7 +17,7 @@ enum PercentText {
         return String(decoding: encoded, as: UTF8.self)
     }
 
-    /// Never fails: what is no escape stays as it is, as the protocol asks.
+    /// Decodes the text. Invalid escapes are left unchanged, as gRPC requires.
     static func decode(_ text: String) -> String {
         guard text.utf8.contains(0x25) else { return text }
         let raw = Array(text.utf8)
@@ -50,23 +51,26 @@ enum PercentText {
     }
 }
 
-/// `grpc-timeout`: one to eight digits and a unit. By bytes: it comes with every call.
+/// Encodes and decodes `grpc-timeout`: one to eight digits and a unit. It works on bytes for speed,
+/// because every call has this header.
 enum TimeoutText {
     private static let units: [(letter: UInt8, nanoseconds: Int64)] = [
         (UInt8(ascii: "n"), 1), (UInt8(ascii: "u"), 1_000), (UInt8(ascii: "m"), 1_000_000),
         (UInt8(ascii: "S"), 1_000_000_000), (UInt8(ascii: "M"), 60_000_000_000),
         (UInt8(ascii: "H"), 3_600_000_000_000),
     ]
-    /// The protocol's limit.
+    /// The maximum number of digits that gRPC allows.
     private static let digitsMax = 8
     private static let countMax: Int64 = 99_999_999
-    /// Digits that `encode` writes before it goes on with zeros: the peer may be a thousandth late, and calls with one
-    /// time allowed mostly have one text, of which header compression leaves a byte.
+    /// Limits `encode` to four significant digits, which extends the timeout by at most 0.1%. Calls
+    /// with the same timeout then usually send the same text, which header compression reduces to
+    /// one byte.
     private static let significantMax: Int64 = 9_999
-    /// Longer times are cut to this, sent and received: ten years fit into nanoseconds with room to add.
+    /// Sent and received timeouts are capped at ten years, so that deadline arithmetic in
+    /// nanoseconds cannot overflow.
     private static let nanosecondsMax: Int64 = 315_360_000 * 1_000_000_000
 
-    /// Nil for anything that is not a timeout.
+    /// Parses a timeout. Returns nil if the text is invalid.
     static func decode(_ text: String) -> TimeAmount? {
         var text = text
         return text.withUTF8 { bytes in
@@ -83,7 +87,8 @@ enum TimeoutText {
         }
     }
 
-    /// In the finest unit that fits, rounded up to four digits that say something, so that the peer is never earlier.
+    /// Formats a timeout in the finest unit that fits. Rounds up to four significant digits, so
+    /// that the peer never times out first.
     static func encode(_ amount: TimeAmount) -> String {
         let nanoseconds = min(max(0, amount.nanoseconds), nanosecondsMax)
         for unit in units {
@@ -97,7 +102,7 @@ enum TimeoutText {
     }
 }
 
-/// Base64 as metadata use it: written without padding, read with or without.
+/// Base64 for gRPC metadata. Encoding omits padding, and decoding accepts text with or without it.
 enum Base64 {
     private static let alphabet = Array(
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8
@@ -125,7 +130,7 @@ enum Base64 {
         return String(decoding: text, as: UTF8.self)
     }
 
-    /// Nil for a character or a length that base64 does not have.
+    /// Returns nil if the text has an invalid character or length.
     static func decode(_ text: Substring) -> [UInt8]? {
         var body = Array(text.utf8)
         var padding = 0

@@ -5,43 +5,46 @@ import NIOCore
 import ReplicaDriver
 import Synchronization
 
-/// Looks at the other nodes, at their clocks most of all: time is their median. Before it has seen most of them this
-/// node does not stand for election, and while its own is off it hands over what it leads. From what the others say of
-/// themselves it finds to whom leadership may be given (`TransferTargets`).
+/// Polls the other nodes' clocks and uses the median as the cluster time. This node does not
+/// campaign until it has sampled a majority, and it transfers leadership away while its own clock
+/// is off. The responses also determine which nodes may receive leadership (`TransferTargets`).
 ///
-/// Rejected: that a node whose clock is off does not stand either. What it stamps is the median all the same, and
-/// where another node is away it may be the only one whose log is complete.
+/// A node whose clock is off may still campaign. Its timestamps use the median anyway, and it may
+/// have the only complete log while another node is down.
 package final class ClockExchange: Sendable {
-    /// Between two looks at each node, in milliseconds: a clock that was set wrong leads for a second or two.
+    /// The polling interval. A node whose clock is set wrongly keeps leading for only a second or
+    /// two.
     package static let milliseconds: Int64 = 1_000
-    /// Between two looks until the first verdict, in milliseconds: the node can't lead before.
+    /// The polling interval until the first clock comparison succeeds. It is short, because the
+    /// node cannot lead until then.
     static let firstMilliseconds: Int64 = 100
 
     private struct State {
         var task: RepeatedTask?
         var lookedAt: Int64?
-        /// A majority of the clocks has been seen once.
+        /// True once a majority of the clocks has been sampled.
         var hasCompared = false
         var isOff = false
         var offset = TimeSpan(milliseconds: 0)
-        /// What the others said of themselves in the last round.
+        /// The status that each peer reported in the last poll.
         var standings: [NodeID: Standing] = [:]
     }
 
-    /// The part of a node's answer that says whom it hears, and whether it may lead.
+    /// A peer's report of whether it accepts leadership and which nodes it can reach.
     private struct Standing {
         var takesLeadership: Bool
         var hears: Set<NodeID>
     }
 
-    /// One look at every node. The last answer judges: while one node's clock is read anew and another's was
-    /// read before, a step of all clocks together would look like one of this node's alone.
+    /// One poll of all peers. The clocks are compared only after the last response. With a mix of
+    /// old and new readings, a simultaneous jump of all clocks would look like a jump of the local
+    /// clock alone.
     private final class Round: Sendable {
         private let waiting: Atomic<Int>
 
         init(of count: Int) { waiting = Atomic(count) }
 
-        /// - Returns: whether this was the last one.
+        /// - Returns: Whether this was the round's last outstanding response.
         func isOver() -> Bool { waiting.subtract(1, ordering: .relaxed).newValue == 0 }
     }
 
@@ -55,7 +58,8 @@ package final class ClockExchange: Sendable {
     private let logger: Logger
     private let state = Mutex(State())
 
-    /// `system` has the members, and `handOver` gives away whatever this node leads.
+    /// `system` provides the cluster members. `handOver` transfers leadership of all groups that
+    /// this node leads.
     package init(
         node: NodeID,
         peers: any PeerClient,
@@ -91,10 +95,10 @@ package final class ClockExchange: Sendable {
         task?.cancel()
     }
 
-    /// How far the members' median is ahead of this machine's clock, as of the last look.
+    /// How far the members' median time was ahead of the local clock at the last poll.
     package var offset: TimeSpan { state.withLock { $0.offset } }
 
-    /// All that take part: most of them vote in most groups.
+    /// The members that have run at least once. Most of them vote in most groups.
     private var voters: [NodeID] {
         let members = system.state
         return members.nodesForReplicas.filter { members.hasTakenPart($0) }
@@ -107,14 +111,15 @@ package final class ClockExchange: Sendable {
             let pause = state.hasCompared ? Self.milliseconds : Self.firstMilliseconds
             let isDue = state.lookedAt.map { now - $0 >= pause } ?? true
             if isDue { state.lookedAt = now }
-            // Within the lock, as `follow` is: whoever has compared meanwhile must not be made to wait again.
+            // Call this under the lock, like `follow`, so that it cannot undo a comparison that has
+            // just completed.
             if !state.hasCompared { clock.awaitComparison() }
             return isDue
         }
         if isDue { look() }
     }
 
-    /// A node alone has nobody to compare with.
+    /// Switches to the local clock, because a single node has no other clock to compare with.
     private func beAlone() {
         clock.followNobody()
         transferTargets.set([])
@@ -155,7 +160,8 @@ package final class ClockExchange: Sendable {
         state.withLock { $0.standings[peer] = standing }
     }
 
-    /// Leadership given to a node that some others can't hear would cut those off.
+    /// Whether `node` accepts leadership and reaches every peer that this node reaches. Otherwise a
+    /// transfer to it would cut off some peers.
     private func mayLead(_ node: NodeID) -> Bool {
         guard let standing = state.withLock({ $0.standings[node] }) else { return false }
         let heard = Set(peers.alive).subtracting([node])
@@ -169,7 +175,7 @@ package final class ClockExchange: Sendable {
         let verdict = verdict(voters, wall, monotonic)
         let isOff = if case .off = verdict { true } else { false }
         switch verdict {
-        // What was followed last holds on; with nothing to hold on to there is one guess.
+        // No majority agrees. Keep the last known time or, if there is none, make a one-time guess.
         case .unsettled(let clocks):
             transferTargets.set([])
             guard !state.withLock({ $0.hasCompared }) else { return }
@@ -191,7 +197,7 @@ package final class ClockExchange: Sendable {
                 return state.isOff != isOff
             }
             if hasChanged { report(isOff, median) }
-        // Then no group has a quorum here; what was seen last holds on.
+        // Too few peers responded, so no local group has a quorum either. Keep the last known time.
         case .unknown: transferTargets.set([])
         }
         #if CASECLUSTER_FAULTS
@@ -200,7 +206,8 @@ package final class ClockExchange: Sendable {
         if isOff { handOver() }
     }
 
-    /// By all members; where most of them are away, by the voters of a group that can go on without them.
+    /// Compares the local clock with all members. If most are unreachable, falls back to the voters
+    /// of a group that still has a quorum.
     private func verdict(
         _ voters: [NodeID],
         _ wall: Timestamp,

@@ -2,14 +2,14 @@ import ClusterPrimitives
 import ReplicaDriver
 import Synchronization
 
-/// A judge that the links feed and the replicas ask. Any thread.
+/// A thread-safe wrapper around `ClockJudge`.
 package final class ClockWatch: Sendable {
     private let judge = Mutex(ClockJudge())
 
-    /// An exchange of clocks has ended.
+    /// Records a sample of a peer's clock.
     package func take(_ reading: ClockReading) { judge.withLock { $0.take(reading) } }
 
-    /// What the voters' clocks say when this machine's shows `wall`, at `monotonic` milliseconds.
+    /// Checks the local clock against the voters' clocks. See `ClockJudge.verdict`.
     package func verdict(
         own: NodeID,
         voters: [NodeID],
@@ -19,7 +19,7 @@ package final class ClockWatch: Sendable {
         judge.withLock { $0.verdict(own: own, voters: voters, wall: wall, monotonic: monotonic) }
     }
 
-    /// Whose clocks are right, as `ClockJudge.agreeing` has it.
+    /// Returns the nodes whose clocks agree with the median. See `ClockJudge.agreeing`.
     func agreeing(with median: TimeSpan, wall: Timestamp, monotonic: Int64) -> Set<NodeID> {
         judge.withLock { $0.agreeing(with: median, wall: wall, monotonic: monotonic) }
     }

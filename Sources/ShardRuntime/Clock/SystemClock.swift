@@ -4,47 +4,50 @@ import Synchronization
 
 /// A machine's own clocks.
 package protocol MachineClock: Sendable {
-    /// The wall clock: may jump.
+    /// The wall-clock time, which may jump.
     func wall() -> Timestamp
-    /// Milliseconds since some moment: never falls.
+    /// Milliseconds since an arbitrary point. The value never decreases.
     func monotonicMilliseconds() -> Int64
-    /// The same clock, which has also counted while the machine was suspended.
+    /// Like `monotonicMilliseconds`, but includes the time during which the machine was suspended.
     func sinceBootMilliseconds() -> Int64
 }
 
 extension MachineClock {
-    /// For machines that are never suspended.
+    /// The default assumes that the machine is never suspended.
     package func sinceBootMilliseconds() -> Int64 { monotonicMilliseconds() }
-    /// For how long it was suspended since it was started.
+    /// The total time that the machine has been suspended since boot.
     fileprivate var suspendedMilliseconds: Int64 {
         sinceBootMilliseconds() - monotonicMilliseconds()
     }
 }
 
-/// Those of the machine that this process runs on.
+/// The real clocks of the machine that this process runs on.
 package struct OwnMachineClock: MachineClock {
     package func wall() -> Timestamp { SystemClock.wall() }
     package func monotonicMilliseconds() -> Int64 { SystemClock.monotonicMilliseconds() }
     package func sinceBootMilliseconds() -> Int64 { SystemClock.milliseconds(CLOCK_BOOTTIME) }
 }
 
-/// The clock of a node that is alone has stepped ahead so far that a person has to say whether it is right.
+/// A forward clock jump on a single-node cluster that is so large that an admin must confirm or
+/// reject it.
 package struct ClockStep: Hashable, Sendable {
-    /// The time in force, which has not followed.
+    /// The time that the node still uses, which ignores the jump.
     package var time: Timestamp
-    /// How far the machine's clock is ahead of it.
+    /// How far the machine's clock is ahead of `time`.
     package var ahead: TimeSpan
-    /// An admin has said that the clock is wrong.
+    /// True if an admin has rejected the jump.
     package var isRefused: Bool
 }
 
-/// The node's one source of time: the system's clocks through a `TimeKeeper`, and the median of the members'
-/// clocks once they were compared. Any thread.
+/// The node's only source of time. It reads the system clocks through a `TimeKeeper`, and follows
+/// the median of the members' clocks once that is known. Thread-safe.
 package final class SystemClock: Sendable {
-    /// A clock that is off by less is put right without a word: NTP steps by up to this.
+    /// Smaller clock errors are corrected without an alarm, because NTP can step the clock by this
+    /// much.
     static let alarmMin = TimeSpan(milliseconds: 500)
 
-    /// What most clocks showed at an instant of this machine's monotonic clock, in milliseconds.
+    /// The members' median time, paired with the local monotonic time (in milliseconds) at which it
+    /// was measured.
     private struct Median {
         var time: Timestamp
         var monotonic: Int64
@@ -56,11 +59,11 @@ package final class SystemClock: Sendable {
 
     private struct State {
         var keeper: TimeKeeper
-        /// Nil while there is nobody to compare with.
+        /// Nil while there are no other clocks to compare with.
         var median: Median?
     }
 
-    /// The machine's own clocks, which this one is made of.
+    /// The underlying machine clocks.
     package let machine: any MachineClock
     private let state: Mutex<State>
     private let reported = Mutex(false)
@@ -68,11 +71,12 @@ package final class SystemClock: Sendable {
     private let isTrusted: Atomic<Bool>
 
     /// - Parameters:
-    ///   - floor: the last time that the node's logs hold.
-    ///   - isAlone: whether there is nobody to compare this machine's clock with, so that it is believed as it
-    ///     is, within limits. Where others are, the node leads nothing before it has compared.
-    ///   - hadStep: whether the node ended while a step waited for a person: a restart is no answer.
-    ///   - machine: what it reads.
+    ///   - floor: The latest timestamp in the node's logs.
+    ///   - isAlone: Whether this is the only node. Its clock is then trusted, within limits.
+    ///     Otherwise the node cannot lead until it has compared clocks with its peers.
+    ///   - hadStep: Whether a clock jump was awaiting an admin's decision when the node stopped. A
+    ///     restart does not confirm the jump.
+    ///   - machine: The underlying clocks.
     package init(
         floor: Timestamp,
         isAlone: Bool = true,
@@ -94,7 +98,7 @@ package final class SystemClock: Sendable {
         isTrusted = Atomic(isAlone)
     }
 
-    /// The time now. It goes back only where it was ahead of most clocks.
+    /// Returns the current time. It moves backwards only if it was ahead of most members' clocks.
     package func now() -> Timestamp { state.withLock { now(&$0) } }
 
     private func now(_ state: inout State) -> Timestamp {
@@ -106,7 +110,7 @@ package final class SystemClock: Sendable {
         )
     }
 
-    /// The step that waits for a person; nil while the clock is believed.
+    /// The clock jump that awaits an admin's decision, or nil while the clock is trusted.
     package var step: ClockStep? { state.withLock { openStep(&$0) } }
 
     private func openStep(_ state: inout State) -> ClockStep? {
@@ -116,9 +120,10 @@ package final class SystemClock: Sendable {
         }
     }
 
-    /// A person has judged a step that they saw to be `ahead`. Where the clock is right, time goes on from it at once;
-    /// else it is waited for.
-    /// - Returns: the time from now on; nil where the clock shows no such step, or another one by now.
+    /// Applies an admin's decision about a clock jump of size `ahead`. If it is confirmed, time
+    /// follows the machine's clock immediately. If it is rejected, that clock is ignored until it
+    /// is corrected.
+    /// - Returns: The new current time, or nil if no jump of that size is pending.
     package func judge(isRight: Bool, ahead: TimeSpan) -> Timestamp? {
         state.withLock { state in
             guard let step = openStep(&state),
@@ -129,7 +134,8 @@ package final class SystemClock: Sendable {
         }
     }
 
-    /// The step, where one has begun to wait for a person since the last call, or none does any more.
+    /// Returns the pending clock jump, and whether a jump has appeared or been resolved since the
+    /// last call.
     package func changedStep() -> (step: ClockStep?, hasChanged: Bool) {
         let step = step
         let hasChanged = reportedStep.withLock { reported in
@@ -139,37 +145,40 @@ package final class SystemClock: Sendable {
         return (step, hasChanged)
     }
 
-    /// Whether the node may stand for election: a leader stamps time, and so it must know what most clocks show,
-    /// or have the only one.
+    /// Whether the node may campaign. A leader assigns timestamps, so it must know the members'
+    /// median time or be the only node.
     package var mayLead: Bool { isTrusted.load(ordering: .relaxed) }
 
-    /// Of several members' clocks: this one was not compared with most of them yet.
+    /// Prevents this node from campaigning until its clock has been compared with a majority of the
+    /// members.
     func awaitComparison() { isTrusted.store(false, ordering: .relaxed) }
 
-    /// Most clocks are ahead of this machine's by `median`, which showed `wall` at the instant `monotonic` of its
-    /// monotonic clock, in milliseconds. Time runs by them from there on, at the monotonic clock's rate: what the
-    /// machine's own clock does until the next comparison is not followed.
+    /// Adopts `wall + median` as the time at `monotonic`, a local monotonic time in milliseconds.
+    /// Until the next comparison, time advances with the monotonic clock and ignores the local wall
+    /// clock.
     package func follow(median: TimeSpan, wall: Timestamp, monotonic: Int64) {
         state.withLock { $0.median = Median(time: wall + median, monotonic: monotonic) }
         isTrusted.store(true, ordering: .relaxed)
     }
 
-    /// There is nobody to compare with.
+    /// Switches to the local clock, because there are no other members to compare with.
     func followNobody() {
         state.withLock { $0.median = nil }
         isTrusted.store(true, ordering: .relaxed)
     }
 
-    /// Time goes on from `floor` if it is not there yet, or stands there until most clocks have reached it.
+    /// Advances the time to at least `floor`. When following the median, time then pauses until
+    /// most clocks have reached `floor`.
     func raise(to floor: Timestamp) { state.withLock { $0.keeper.raise(to: floor) } }
 
-    /// The last time that is known to stand in a log.
+    /// The latest timestamp known to be stored in a log.
     package var floor: Timestamp { state.withLock { $0.keeper.floor } }
 
-    /// How far the clock lies behind the time in force; zero while it is right.
+    /// How far the clock is behind the time that the node uses. Zero while the clock is correct.
     package var alarm: TimeSpan { state.withLock { $0.keeper.alarm } }
 
-    /// The alarm, where it was raised or has ended since the last call; nil where nothing changed.
+    /// Returns the clock's lag if the alarm was raised since the last call, zero if it was cleared,
+    /// and nil if nothing changed.
     package func changedAlarm() -> TimeSpan? {
         let alarm = alarm
         let isRaised = alarm >= Self.alarmMin

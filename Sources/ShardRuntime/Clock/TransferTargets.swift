@@ -1,19 +1,19 @@
 import ClusterPrimitives
 import Synchronization
 
-/// The nodes that leadership may be given back to. Whoever else leads goes on leading: it would get it back at once,
-/// or the cluster would be worse off.
+/// The nodes to which leadership may be returned. A transfer to any other node would be reversed
+/// immediately or would harm the cluster.
 ///
-/// Such a node's clock is surely right; it is not about to stop, and its disk takes more; it hears every node that this
-/// one hears, so that it cuts nobody off. `ClockExchange` finds that out with its looks.
+/// A node qualifies if its clock is correct, it is not shutting down, it has disk space, and it
+/// reaches every node that this node reaches. `ClockExchange` determines this by polling.
 package final class TransferTargets: Sendable {
     private let nodes = Mutex<Set<NodeID>>([])
 
     package init() {}
 
-    /// As of the last look.
+    /// Replaces the set with the result of the latest poll.
     package func set(_ nodes: Set<NodeID>) { self.nodes.withLock { $0 = nodes } }
 
-    /// Whether this is one of them. Any thread.
+    /// Whether leadership may be returned to `node`. Thread-safe.
     package func contains(_ node: NodeID) -> Bool { nodes.withLock { $0.contains(node) } }
 }

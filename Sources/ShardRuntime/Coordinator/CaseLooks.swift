@@ -1,18 +1,18 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Who looks at which case now, so that two people don't answer at once. Lost with the coordinator; the next look says it
-/// again.
+/// Tracks the current viewers of each case, so that two agents do not reply at the same time. The
+/// data is lost when the coordinator changes, and is rebuilt from the viewers' next reports.
 package struct CaseLooks: Sendable {
-    /// A look counts for so long after it was last told.
+    /// A view expires this long after it was last reported.
     package static let lifetime = TimeSpan.seconds(60)
-    /// Cases that are looked at at a time; of further ones nothing is said.
+    /// The maximum number of cases tracked. No viewers are reported for further cases.
     package static let casesMax = 20_000
 
     private var readers: [CaseID: [PrincipalID: Timestamp]] = [:]
     private var tidiedAt = Timestamp.zero
 
-    /// Notes a look. Returns the others who look at the same case, by name.
+    /// Records that `reader` is viewing a case. Returns the case's other viewers, sorted by name.
     package mutating func note(
         _ reader: PrincipalID,
         at id: CaseID,

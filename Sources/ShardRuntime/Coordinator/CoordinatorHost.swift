@@ -7,11 +7,11 @@ import RaftCore
 import ReplicaDriver
 import Synchronization
 
-/// Performs the coordinator's duties while this node leads the system group: ticks the pure planner, proposes
-/// what it wants, feeds the answers back. Confined to the system replica's event loop.
+/// Runs the coordinator while this node leads the system group. It ticks the pure planner, proposes
+/// its commands and feeds the results back. Confined to the system replica's event loop.
 ///
-/// A leader first has `beginEpoch` applied, so that whoever led before is fenced off; only then does it
-/// tell shards anything.
+/// A new leader sends nothing to the shards until its `beginEpoch` command is applied, which fences
+/// off the previous coordinator.
 package final class CoordinatorHost: ShardListener {
     private struct LoopState {
         var coordinator: Coordinator?
@@ -19,12 +19,12 @@ package final class CoordinatorHost: ShardListener {
         var isBeginning = false
         var isStopped = false
         var zone: (name: String, rules: ZoneRules) = ("", .utc)
-        /// When shards fall due, as far as they have said: for metrics alone.
+        /// The next due time that each shard has reported. It is used only for metrics.
         var due: [ShardID: Timestamp] = [:]
         var looks = CaseLooks()
     }
 
-    /// Reads a page of a shard's cases; nil where that can't be had now.
+    /// Reads one page of a shard's cases. Replies with nil if the page is currently unavailable.
     package typealias Reading =
         @Sendable (
             _ shard: ShardID,
@@ -46,16 +46,16 @@ package final class CoordinatorHost: ShardListener {
     private let state: NIOLoopBoundBox<LoopState>
 
     /// - Parameters:
-    ///   - node: this one.
-    ///   - shards: all, by number.
-    ///   - system: the group whose leader coordinates.
-    ///   - clock: the node's.
-    ///   - peers: the other nodes.
-    ///   - meters: where sweeps are counted.
-    ///   - logger: hears who coordinates.
-    ///   - zones: the rules of a time zone by its name; nil for an unknown one.
-    ///   - read: reads a shard's cases, wherever it is led.
-    ///   - presenceTimes: how long somebody counts as there.
+    ///   - node: This node's ID.
+    ///   - shards: All shards, indexed by shard number.
+    ///   - system: The system group, whose leader is the coordinator.
+    ///   - clock: The node's clock.
+    ///   - peers: The client for calling other nodes.
+    ///   - meters: The metrics that count sweeps.
+    ///   - logger: Logs coordinator changes.
+    ///   - zones: Looks up a time zone's rules by name. Returns nil for an unknown zone.
+    ///   - read: Reads a shard's cases, regardless of which node leads it.
+    ///   - presenceTimes: How long an agent counts as present.
     package init(
         node: NodeID,
         shards: [any CoordinatedShard],
@@ -82,7 +82,7 @@ package final class CoordinatorHost: ShardListener {
         state = .makeBoxSendingValue(LoopState(), eventLoop: system.replica.eventLoop)
     }
 
-    /// Begins to tick.
+    /// Starts the periodic tick.
     package func start() {
         let delay = TimeAmount.milliseconds(PlannerLimits.tickMillisecondsMax)
         eventLoop.execute { [self] in
@@ -94,7 +94,7 @@ package final class CoordinatorHost: ShardListener {
         }
     }
 
-    /// No more effects after this.
+    /// Stops the coordinator. It performs no further effects.
     package func stop() {
         eventLoop.execute { [self] in
             state.value.isStopped = true
@@ -102,11 +102,12 @@ package final class CoordinatorHost: ShardListener {
         }
     }
 
-    /// From the store's thread.
+    /// Passes a shard's changes to the coordinator. Called on the store's thread.
     package func coordinatorNews(_ shard: ShardID, _ news: ShardNews) {
         heard(shard, news)
-        // Its own replica tells the coordinator, where its node has one: a moment later, when nobody may wait any more who
-        // is free for a case.
+        // If the coordinator's node has a replica of this shard, it learns of changes from that
+        // replica, but with a delay. Announce changes that affect case assignment anyway, so that a
+        // free agent does not wait.
         let group = shards[Int(shard.rawValue)]
         guard group.isLeader, let leader = system.leader, leader != node,
             let placement = system.machine.state.placement(of: shard),
@@ -116,7 +117,7 @@ package final class CoordinatorHost: ShardListener {
         peers.announce(news, of: group.group, to: leader, within: time)
     }
 
-    /// Another node, or this one, says what changed.
+    /// Handles a shard's change notification from this node or a peer.
     package func heard(_ shard: ShardID, _ news: ShardNews) {
         eventLoop.execute { [self] in
             if let due = news.due {
@@ -127,7 +128,8 @@ package final class CoordinatorHost: ShardListener {
         }
     }
 
-    /// Asks whoever coordinates, this node or another; fails where that is nobody just now.
+    /// Sends a query to the coordinator, on this node or another. Fails if there is currently no
+    /// coordinator.
     package func ask(
         _ question: CoordinatorQuestion,
         _ reply: @escaping @Sendable (Result<[UInt8], ReplicaFailure>) -> Void
@@ -139,7 +141,8 @@ package final class CoordinatorHost: ShardListener {
         peers.read(question.encodedBytes, group: .system, at: leader, within: time, reply: reply)
     }
 
-    /// Answers as the coordinator; fails where this node is not, or knows too little yet.
+    /// Handles a query as the coordinator. Fails if this node is not the coordinator or is not
+    /// ready yet.
     package func answer(
         _ question: CoordinatorQuestion,
         _ reply: @escaping @Sendable (Result<[UInt8], ReplicaFailure>) -> Void
@@ -178,10 +181,10 @@ package final class CoordinatorHost: ShardListener {
 
     // MARK: On the loop
 
-    /// Whether an owner keeps a case that a colleague asks for.
+    /// Returns the owner's presence, which determines whether a colleague may take over the case.
     private func facts(of owner: PrincipalID, on id: CaseID) -> OwnerFacts {
         let (known, now) = (system.machine.state, clock.now())
-        // An owner who has left the directory is not there.
+        // An owner who was removed from the directory counts as absent.
         guard let presence = state.value.coordinator?.presence, known.agentFacts(owner) != nil
         else { return OwnerFacts(id: owner, isThere: false) }
         let isThere = presence.absence(of: owner, known, at: now) == nil
@@ -191,7 +194,8 @@ package final class CoordinatorHost: ShardListener {
         )
     }
 
-    /// The board: who has how many cases, and which ones wait. Nil where this node does not coordinate.
+    /// The number of cases per agent and the waiting cases. Nil unless this node is the
+    /// coordinator.
     package var board: DispatchBoard? { state.value.coordinator?.board(system.machine.state) }
 
     private func tick() {
@@ -287,8 +291,8 @@ package final class CoordinatorHost: ShardListener {
         state.value.due[shard] = next
     }
 
-    /// The zone's rules, read when the setting changes. A zone that has gone from the machine's database
-    /// since it was set counts as UTC, and is reported.
+    /// Returns the time zone's rules, which are cached until the setting changes. If the zone is no
+    /// longer in the system database, logs an error and uses UTC.
     private func zone(_ name: String) -> ZoneRules {
         if state.value.zone.name != name {
             let rules = zones(name)
@@ -305,20 +309,21 @@ package final class CoordinatorHost: ShardListener {
 }
 
 extension Result {
-    /// The value, where the failure says nothing more than that there is none.
+    /// The success value, or nil on failure.
     fileprivate var value: Success? {
         if case .success(let value) = self { return value }
         return nil
     }
 }
 
-/// A shard as whoever coordinates reaches it.
+/// The coordinator's interface to a shard.
 package protocol CoordinatedShard: Sendable {
     var group: GroupID { get }
-    /// This node leads it.
+    /// Whether this node leads the shard.
     var isLeader: Bool { get }
 
-    /// Proposes a command wherever the leader is, within `time` or not at all.
+    /// Proposes a command to the shard's leader, on any node. The command is not proposed after
+    /// `time` has elapsed.
     func propose(
         _ command: ShardCommand,
         within time: TimeAmount?,

@@ -1,11 +1,12 @@
 import CaseStore
 
-/// Which shards this node has given away, as empty files beside the shards' own.
+/// Records the shards that this node has given up, as empty marker files next to the shard files.
 ///
-/// - `leaving-NNNN` from the decision until log and store have nothing of the shard any more: a start that finds
-///   it finishes the work.
-/// - `left-NNNN` for ever: a founder that had a replica once must not begin the shard again as one of its first
-///   voters, having forgotten what it voted and acknowledged. If the shard comes back, it comes as to a newcomer.
+/// - `leaving-NNNN` exists until the shard is removed from the log and the store. If startup finds
+///   it, the removal is resumed.
+/// - `left-NNNN` is permanent. It keeps an initial voter from bootstrapping the shard again after
+///   deleting its votes and acknowledged entries. If the shard returns, the node joins as a new
+///   member.
 package struct LeftShards: Sendable {
     package let files: any StoreFiles
 
@@ -13,17 +14,17 @@ package struct LeftShards: Sendable {
         "\(shard.directory)/\(word)-\(shard.name.split(separator: "-").last ?? "")"
     }
 
-    /// The node had a replica and gave it away, now or once.
+    /// Whether this node has ever given up a replica of the shard.
     func hasLeft(_ shard: StoreLocation) throws(StoreError) -> Bool {
         try files.exists(path("left", shard))
     }
 
-    /// What is there of the shard is to go.
+    /// Whether the removal of the shard's local data has started but not finished.
     func isLeaving(_ shard: StoreLocation) throws(StoreError) -> Bool {
         try files.exists(path("leaving", shard))
     }
 
-    /// Decided, durably.
+    /// Durably records the decision to remove the shard from this node.
     func begin(_ shard: StoreLocation) throws(StoreError) {
         for word in ["left", "leaving"] {
             try files.make(path(word, shard))
@@ -31,7 +32,7 @@ package struct LeftShards: Sendable {
         }
     }
 
-    /// Nothing of it is left.
+    /// Records that all of the shard's local data has been removed.
     func finish(_ shard: StoreLocation) throws(StoreError) {
         try files.remove(path("leaving", shard))
         try files.syncDirectory(shard.directory)

@@ -6,20 +6,23 @@ import RaftCore
 import ReplicaDriver
 import Synchronization
 
-/// Moves the groups that this node leads to the members that they should have, one step at a time, and tells
-/// the system group what their membership is.
+/// Moves each group that this node leads towards its desired membership, one step at a time, and
+/// reports the actual membership to the system group.
 ///
-/// It keeps nothing: what is left to do follows from the groups' own membership and the replicated map, so that
-/// any leader goes on where another ended. Before each change the map is read linearizably: a leader that knew
-/// less than the one before it could bring a member back.
+/// It is stateless: each step follows from the group's membership and the replicated shard map, so
+/// any leader can continue a move. It reads the map linearizably before each change, because a
+/// leader with a stale map could add back a removed member.
 package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
-    /// Between two looks, in milliseconds: a join of a small shard takes several looks.
+    /// The interval between reconciliation passes. Even adding a replica to a small shard takes
+    /// several passes.
     package static var milliseconds: Int64 { 100 }
-    /// Groups in which newcomers may be catching up at a time, on one leader: as many as there may be snapshots
-    /// on their way. More would be turned away, and would wait a second before they are sent again.
+    /// The maximum number of groups led by this node in which new members catch up concurrently. It
+    /// equals the snapshot transfer limit, because further snapshots would be refused and retried
+    /// only after a second.
     static var catchingUpMax: Int { PeerLimits.snapshotsMax }
 
-    /// Hears for how many more newcomers there is room.
+    /// A completion callback that receives the number of new members that may still be added in
+    /// this pass.
     private typealias Next = @Sendable (_ room: Int) -> Void
     private typealias Members = (voters: [NodeID], learners: [NodeID])
 
@@ -30,9 +33,9 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
     private let isStopped = Atomic(false)
 
     /// - Parameters:
-    ///   - shards: all, by number.
-    ///   - system: the group that has the map.
-    ///   - logger: hears of changes.
+    ///   - shards: All shards, indexed by shard number.
+    ///   - system: The system group, which stores the shard map.
+    ///   - logger: Logs membership changes.
     package init(
         shards: [GroupRoute<Machine>],
         system: GroupRoute<SystemMachine>,
@@ -43,7 +46,7 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
         self.logger = logger
     }
 
-    /// Looks from now on.
+    /// Starts periodic reconciliation.
     package func start() {
         let eventLoop = system.replica.eventLoop
         eventLoop.execute { [self] in
@@ -57,7 +60,7 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
         }
     }
 
-    /// Changes nothing more than what is under way.
+    /// Stops reconciliation. A change that is already in flight may still complete.
     package func stop() { isStopped.store(true, ordering: .relaxed) }
 
     private func look() {
@@ -67,7 +70,7 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
         moveSystem { [self] room in look(at: 0, room) }
     }
 
-    /// One shard after the other.
+    /// Reconciles the shards one at a time, starting at index `first`.
     private func look(at first: Int, _ room: Int) {
         let state = system.machine.state
         for (position, placement) in state.shardMap.enumerated().dropFirst(first)
@@ -89,7 +92,8 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
                 let state = system.machine.state
                 let voting = status.configuration.voters.incoming.voters
                 let voters = Placement.systemVoters(state, voting: voting)
-                // Who leaves follows until the end: what it still leads it can only move by the map as it is now.
+                // A leaving node remains a learner of the system group, because it needs the
+                // current map to move the shards that it still leads.
                 let others = state.nodesForReplicas.filter { !voters.contains($0) }
                 return (voters, others + state.nodesLeaving)
             }
@@ -114,7 +118,8 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
                     room,
                     { [system] _ in
                         let state = system.machine.state
-                        // Whoever has just joined may need what would be taken away now.
+                        // Wait while placement changes are pending. A node that has just joined may
+                        // need a replica that would be removed now.
                         guard Placement.changes(state).isEmpty,
                             let placement = state.placement(of: shard)
                         else { return ([], []) }
@@ -162,7 +167,8 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
                     metadata: ["group": "\(route.group)", "now": "\(configuration)"]
                 )
             case .failure(let failure):
-                // Whatever it was, the next look sees what came of it.
+                // No error handling is needed, because the next pass starts from the actual
+                // membership.
                 logger.debug(
                     "a change of membership did not come about",
                     metadata: ["group": "\(route.group)", "reason": "\(failure)"]
@@ -172,8 +178,9 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
         }
     }
 
-    /// The shard map follows Raft's own word, in its order. Who is not in it any more lets go of the shard: so not
-    /// before those who stay can do without them, whatever they forget.
+    /// Reports a shard's Raft membership to the shard map, with its log index for ordering. Nodes
+    /// dropped from the map delete their replica, so the report waits for `isMembershipSettled`.
+    /// The remaining members then no longer need those nodes, even after a crash.
     private func report(
         _ shard: ShardID,
         _ status: RaftStatus,
@@ -193,7 +200,7 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
         propose(report, next)
     }
 
-    /// Who was replaced, and has nothing any more, is a member no more.
+    /// Removes a replaced node from the cluster once it holds no more replicas.
     private func removeReplaced(_ status: RaftStatus, _ next: @escaping @Sendable () -> Void) {
         let state = system.machine.state
         let leaving = state.nodesLeaving
@@ -221,7 +228,7 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
 }
 
 extension RaftStatus {
-    /// A member is on its way to being caught up.
+    /// Whether an active learner is still catching up.
     fileprivate var isCatchingUp: Bool {
         configuration.learners.contains { learner in
             progress.contains { $0.id == learner && $0.progress.recentActive }
@@ -237,6 +244,6 @@ extension RaftStatus {
 }
 
 extension ConfigurationChange {
-    /// Brings somebody new.
+    /// Whether this change adds a new member.
     fileprivate var adds: Bool { transition == .single && steps.first?.action == .addLearner }
 }

@@ -9,21 +9,22 @@ import ReplicaDriver
 import ReplicationLog
 import Synchronization
 
-/// How a node makes replicas of shards: where their files are, and what they run on. The server's and the simulator's.
+/// Creates a node's shard replicas, and provides their file locations and threads. The server and
+/// the simulator each implement it.
 package protocol ShardFactory: Sendable {
     associatedtype Machine: RoutedMachine where Machine.Command == ShardCommand
 
     var recovery: ReplicaRecovery { get }
-    /// The event loop of the next replica, or of the way to one.
+    /// The event loop to use for the next replica or `GroupRoute`.
     var eventLoop: any EventLoop { get }
 
-    /// A shard's file.
+    /// Returns the location of a shard's store file.
     func location(of shard: ShardID) -> StoreLocation
 
-    /// Opens a shard's file, or makes it.
+    /// Opens or creates a shard's store file.
     func machine(of shard: ShardID, at location: StoreLocation) throws -> Machine
 
-    /// Puts a replica together. The node has `count` shards' replicas at most.
+    /// Creates a replica. `count` is the maximum number of shard replicas on this node.
     func host(
         _ machine: Machine,
         of shard: ShardID,
@@ -31,23 +32,25 @@ package protocol ShardFactory: Sendable {
         count: Int
     ) throws -> ReplicaHost<Machine>
 
-    /// Lets a replica be found by what comes from others, and by whoever listens to its shard. It starts next.
+    /// Registers a replica for peer messages and with its shard's listeners. Called just before the
+    /// replica starts.
     func introduce(_ replica: ReplicaHost<Machine>)
 
-    /// A replica is found no more.
+    /// Unregisters a replica.
     func dismiss(_ replica: ReplicaHost<Machine>)
 
-    /// The disk fails: the node can't go on.
+    /// Reports a fatal disk error. The node must stop.
     func failed(_ error: any Error)
 }
 
 extension ShardFactory {
-    /// Whether the log holds something of a shard.
+    /// Whether the log has any records for the shard.
     fileprivate func isKnown(_ shard: ShardID) throws -> Bool {
         try recovery.found(GroupID(shard: shard)) != nil
     }
 
-    /// A shard's replica as log and store have it; `founding` is its membership if they know nothing of it.
+    /// Recovers a shard's replica from the log and the store. `founding` is the initial membership,
+    /// used if neither has data for the shard.
     package func recovered(
         _ shard: ShardID,
         of count: Int,
@@ -65,9 +68,9 @@ extension ShardFactory {
         return try host(machine, of: shard, from: start, count: count)
     }
 
-    /// A replica of a shard that this node has nothing of: it waits for a leader to bring it everything.
+    /// Creates an empty replica, which waits for the leader to send it the shard's data.
     fileprivate func fresh(_ shard: ShardID, of count: Int) throws -> ReplicaHost<Machine> {
-        // What an earlier attempt may have left, of which the log knows nothing.
+        // Delete any store left by an earlier attempt, because the log has no records for it.
         try removeStore(of: shard)
         let machine = try machine(of: shard, at: location(of: shard))
         let nobody = Configuration()
@@ -83,28 +86,32 @@ extension ShardFactory {
     }
 }
 
-/// The shards that this node holds: opens the replicas that the shard map gives it, and lets go of those that
-/// the map takes away.
+/// Manages this node's shard replicas. It opens those that the shard map assigns to the node, and
+/// removes those that the map takes away.
 ///
-/// The map as applied here lags. What it gives may be opened early: an empty replica waits for its group's word. What it
-/// takes away may have been given back since, and then the group counts on what is here: so the map is read
-/// linearizably before a replica rests, and once more before anything of it is removed. Behind that read nothing brings
-/// the shard back but the map: a leader moves members only after it has read it linearizably too (`MembershipReconciler`).
-/// Work is done on a lane of its own, in order: opening reads files.
+/// The local copy of the map may lag. Opening a replica too early is safe, because an empty replica
+/// just waits for its leader. Removing one is not safe, because the shard may have been assigned
+/// back and the group may rely on its data.
+///
+/// The manager therefore reads the map linearizably before it stops a replica, and again before it
+/// deletes any data. This suffices because a leader also reads the map linearizably before it
+/// changes members (`MembershipReconciler`). The work runs in order on a dedicated lane, because it
+/// does file I/O.
 package final class ReplicaManager<Factory: ShardFactory>: Sendable {
     package typealias Machine = Factory.Machine
 
-    /// Until something is tried again that nobody could say, or that had no room, in milliseconds: about an election.
+    /// The delay before retrying after a failed map read or a full disk. It is about the duration
+    /// of an election.
     private static var askMilliseconds: Int64 { 500 }
 
     private struct State {
         var mapVersion: UInt64?
-        /// Being opened, or on their way out.
+        /// The shards whose replica is being opened or removed.
         var busy: Set<ShardID> = []
         var isStopped = false
     }
 
-    /// All shards, by number.
+    /// The routes to all shards, indexed by shard number.
     package let routes: [GroupRoute<Machine>]
     private let factory: Factory
     private let system: GroupRoute<SystemMachine>
@@ -113,7 +120,8 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
     private let left: LeftShards
     private let state = Mutex(State())
 
-    /// Opens what this node holds already, or founds. Nothing runs yet.
+    /// Opens the node's existing replicas and bootstraps its initial ones. They do not run until
+    /// `start`.
     package init(
         _ factory: Factory,
         system: GroupRoute<SystemMachine>,
@@ -140,7 +148,8 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
         }
     }
 
-    /// What log and store have of a shard; a founder's beginning; nil where the node has no part in it yet.
+    /// Recovers the node's replica of a shard, or bootstraps it if the node is an initial voter.
+    /// Returns nil if the node holds no replica.
     private static func known(
         _ placement: ShardPlacement,
         _ state: SystemState,
@@ -150,7 +159,7 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
         let shard = placement.shard
         let location = factory.location(of: shard)
         guard try !left.isLeaving(location) else {
-            // A retirement was cut short.
+            // Finish a removal that was interrupted.
             if try factory.isKnown(shard) { try factory.recovery.log.forget(GroupID(shard: shard)) }
             try factory.removeStore(of: shard)
             try left.finish(location)
@@ -166,7 +175,7 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
         )
     }
 
-    /// Lets the replicas run, and keeps to the map from now on.
+    /// Starts the replicas and begins following changes to the shard map.
     package func start() {
         for route in routes {
             if let replica = route.local { run(replica) }
@@ -210,8 +219,9 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
         map.belongs(factory.recovery.node, to: placement)
     }
 
-    /// A shard may go from here when its group has arrived where it is to be, and nothing else is to be moved: until then
-    /// its leader may have made this node a member that the map does not show yet.
+    /// Whether this node may remove its replica. The group must have reached its target membership,
+    /// with no placement changes pending. Until then, the leader may have added this node without
+    /// the map showing it.
     private func mayGo(_ placement: ShardPlacement, _ map: SystemState) -> Bool {
         #if CASECLUSTER_FAULTS
         if DeliberateFault.letsGoBeforeItsGroup.isOn {
@@ -222,7 +232,7 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
             && Placement.changes(map).isEmpty
     }
 
-    /// Lets a node have a replica. `make` is tried again where the disk has no room.
+    /// Creates a replica with `make` and starts it. Retries while the disk is full.
     private func open(
         _ shard: ShardID,
         _ route: GroupRoute<Machine>,
@@ -238,8 +248,8 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
         }
     }
 
-    /// Does something with files on the roster's lane, and again while the disk is full: the node goes on meanwhile, as it
-    /// does where a replica finds no room.
+    /// Runs a file operation on the manager's lane, and retries it while the disk is full. A full
+    /// disk does not stop the node.
     private func withRoom(_ job: @escaping @Sendable () throws -> Void) {
         lane.submit { [self] in
             do {
@@ -264,7 +274,8 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
             guard mayGo, let replica = route.close() else { return settled(shard) }
             factory.dismiss(replica)
             replica.retire { [self] in
-                // It promises nothing any more.
+                // The replica has stopped voting and acknowledging. Check the map again before
+                // deleting its data.
                 askMap(shard) { [self] mayGo in
                     mayGo ? remove(replica, shard) : takeBack(replica, shard, route)
                 }
@@ -272,7 +283,8 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
         }
     }
 
-    /// Whether a shard may go by the map as it is now. Asks until somebody can say.
+    /// Reads the shard map linearizably and replies whether the replica may be removed. Retries
+    /// until the read succeeds.
     private func askMap(_ shard: ShardID, _ reply: @escaping @Sendable (Bool) -> Void) {
         system.read { [self] failure in
             guard failure != nil else {
@@ -286,14 +298,15 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
         }
     }
 
-    /// The shard came back before anything of it was removed.
+    /// Reopens a stopped replica whose shard was assigned back before any data was deleted.
     private func takeBack(
         _ replica: ReplicaHost<Machine>,
         _ shard: ShardID,
         _ route: GroupRoute<Machine>
     ) {
         withRoom { [self] in
-            // Behind what the log still has to write of it: that may put a snapshot in the store's place.
+            // Wait for the group's queued log writes, because one of them may install a snapshot
+            // over the store.
             _ = try factory.recovery.found(replica.group)
             guard !factory.recovery.log.isFull else { throw StoreError.diskFull }
             behind(replica.storeLanes) { [self] in
@@ -306,7 +319,8 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
         }
     }
 
-    /// Behind everything that was given to the log and to each lane: then the files are nobody's.
+    /// Deletes a replica's data. It first waits for the work queued on the log and on each lane, so
+    /// that the files are no longer in use.
     private func remove(_ replica: ReplicaHost<Machine>, _ shard: ShardID) {
         let location = factory.location(of: shard)
         withRoom { [self] in
@@ -331,13 +345,14 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
         first.submit { [self] in behind(Array(lanes.dropFirst()), job) }
     }
 
-    /// The map may have changed meanwhile.
+    /// Marks the work on a shard as finished, and checks the map again because it may have changed
+    /// meanwhile.
     private func settled(_ shard: ShardID) {
         state.withLock { _ = $0.busy.remove(shard) }
         look()
     }
 
-    /// Opens and releases nothing any more; returns when nothing of that is under way.
+    /// Stops opening and removing replicas, and waits for the work in progress.
     package func stop() {
         state.withLock { $0.isStopped = true }
         lane.close()

@@ -1,6 +1,7 @@
 import Synchronization
 
-/// A number that only grows. A relaxed atomic: a few nanoseconds, from any thread.
+/// A counter that only increases. It is a relaxed atomic, so an update is thread-safe and takes a
+/// few nanoseconds.
 package final class Counter: Sendable {
     private let count = Atomic<UInt64>(0)
 
@@ -11,11 +12,11 @@ package final class Counter: Sendable {
     package func add(_ number: UInt64 = 1) { count.add(number, ordering: .relaxed) }
 }
 
-/// How often something took how long. A short lock, that hardly anybody else holds: each histogram is filled by
-/// a thread or two.
+/// A histogram of durations. Its lock is rarely contended, because only one or two threads write to
+/// each histogram.
 package final class Histogram: Sendable {
-    /// Upper bounds of the buckets in nanoseconds, ascending; the last bucket has none. From a tenth of a
-    /// millisecond, below which nothing here is worth telling apart, to ten seconds, when every caller is gone.
+    /// The buckets' upper bounds, in ascending order. A final bucket is unbounded. They range from
+    /// 0.1 ms, below which differences do not matter, to 10 s, by which every caller has timed out.
     package static let boundsNanoseconds: [UInt64] = [
         100_000, 250_000, 500_000, 1_000_000, 2_500_000, 5_000_000, 10_000_000, 25_000_000,
         50_000_000, 100_000_000, 250_000_000, 500_000_000, 1_000_000_000, 2_500_000_000,
@@ -23,7 +24,7 @@ package final class Histogram: Sendable {
     ]
 
     package struct Counts: Equatable, Sendable {
-        /// By bucket; one more than there are bounds.
+        /// The count per bucket, including the final unbounded bucket.
         package var buckets = [UInt64](repeating: 0, count: boundsNanoseconds.count + 1)
         package var nanoseconds: UInt64 = 0
 
@@ -36,7 +37,7 @@ package final class Histogram: Sendable {
 
     package var value: Counts { counts.withLock { $0 } }
 
-    /// Counts one of that length, or several that took as long.
+    /// Records `times` observations of the given duration.
     package func observe(nanoseconds: UInt64, times: UInt64 = 1) {
         let bucket =
             Self.boundsNanoseconds.firstIndex { nanoseconds <= $0 } ?? Self.boundsNanoseconds.count

@@ -4,17 +4,17 @@ import ReplicaDriver
 import ReplicationLog
 import Synchronization
 
-/// Counters of a node that are raised where something happens. All other metrics are looked up when somebody asks for them.
+/// The node's metrics that are updated as events occur. All other metrics are computed on request.
 package final class NodeMeters: Sendable {
-    /// Commands that were given to a leader here.
+    /// The number of commands proposed by leaders on this node.
     package let proposed = Counter()
-    /// From a proposal to its commit, on this leader.
+    /// The time from proposal to commit, measured on the leader.
     package let commit = Histogram()
-    /// A transaction of a store.
+    /// The time that a store takes to apply one batch of entries.
     package let apply = Histogram()
     /// Entries that stores have applied.
     package let applied = Counter()
-    /// A write of the log, and its sync.
+    /// The durations of log writes and log syncs.
     package let logWrite = Histogram()
     package let logSync = Histogram()
     private let failures = Mutex<[String: UInt64]>([:])
@@ -26,26 +26,27 @@ package final class NodeMeters: Sendable {
     package let sweepsTold = Counter()
     package let sweepsFailed = Counter()
     package let sweptCases = Counter()
-    /// From when a shard was due to the answer to its sweep.
+    /// The time from a shard's due time to the result of its sweep.
     package let sweepLateness = Histogram()
     package let mailsTaken = Counter()
     package let mailsRefused = Counter()
     package let mailsPostponed = Counter()
     package let leadershipChanges = Counter()
-    /// How late event loops get to what they are given.
+    /// How long tasks wait before an event loop runs them.
     package let loopDelay = Histogram()
 
     package init() {}
 
-    /// Commands and reads that ended without a result, by the kind of reason.
+    /// The number of failed commands and reads, keyed by failure label.
     package var failed: [String: UInt64] { failures.withLock { $0 } }
 
-    /// A command or a read ended without a result.
+    /// Counts a failed command or read.
     package func count(_ failure: ReplicaFailure) {
         failures.withLock { $0[failure.label, default: 0] += 1 }
     }
 
-    /// Watches the log's thread; called on it alone.
+    /// Returns an observer that times log writes and syncs. It must be called only on the log's
+    /// thread.
     package func logObserver() -> LogPhaseObserver {
         let began = Mutex<(write: UInt64, sync: UInt64)>((0, 0))
         return { [self] phase, edge in
@@ -69,13 +70,13 @@ package final class NodeMeters: Sendable {
 }
 
 extension ReplicaFailure {
-    /// All labels, for those that have not happened.
+    /// All failure labels, so that metrics can report zero for failures that have not occurred.
     package static let labels = [
         "not-leader", "overloaded", "too-large", "disk-full", "unfit-change", "outcome-unknown",
         "stopping",
     ]
 
-    /// As metrics name it.
+    /// The label that identifies this failure in metrics.
     package var label: String {
         switch self {
         case .notLeader: "not-leader"

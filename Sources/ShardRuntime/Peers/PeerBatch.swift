@@ -1,13 +1,14 @@
 import ClusterPrimitives
 import RaftCore
 
-/// A replica's message, in files where `Message` is Protocol Buffers' word.
+/// An alias for Raft's `Message`, for files that also import the Protocol Buffers `Message`.
 package typealias ReplicaMessage = Message
 
-/// Messages as a link carries them; Protocol/peer.md specifies the bytes.
+/// Encodes and decodes the batches of Raft messages sent over a peer link. Protocol/peer.md
+/// specifies the format.
 package enum PeerBatch {
-    /// Field 2 of `PeerFrame`, of a length-delimited kind, as Protocol Buffers write it. Frames are put
-    /// together by hand because a generated message would copy each of them once more.
+    /// The protobuf tag of `PeerFrame` field 2 (length-delimited). Frames are encoded by hand,
+    /// because the generated code would make an extra copy.
     private static let messagesTag: UInt8 = 2 << 3 | 2
 
     /// One message of a group.
@@ -16,7 +17,7 @@ package enum PeerBatch {
         package let message: Message
     }
 
-    /// A message as it waits to be sent: the group, its length, itself.
+    /// Encodes a message for the outbox: the group ID, the message length, then the message.
     package static func encode(_ message: Message, group: GroupID) -> [UInt8] {
         let bytes = message.encodedBytes
         var writer = ByteWriter(reserving: bytes.count + 16)
@@ -35,8 +36,8 @@ package enum PeerBatch {
         return writer.bytes
     }
 
-    /// Reads the messages of a frame.
-    /// - Throws: at the first byte that does not fit; nothing of such a frame is used.
+    /// Decodes the messages of a frame.
+    /// - Throws: An error if any part is malformed. The whole frame is then discarded.
     package static func decode(_ bytes: [UInt8]) throws(DecodingFault) -> [Item] {
         var reader = ByteReader(bytes)
         var items: [Item] = []

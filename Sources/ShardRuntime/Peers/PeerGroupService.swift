@@ -8,26 +8,27 @@ import ReplicaDriver
 import SwiftProtobuf
 import Synchronization
 
-/// One group's side of what other nodes ask.
+/// Handles other nodes' requests for one group.
 package protocol GroupAnswering: Sendable {
-    /// Proposes here, or says that this node does not lead. Never passes on.
+    /// Proposes a command locally, or replies that this node is not the leader. It never forwards
+    /// the command.
     func answerPropose(
         _ command: [UInt8],
         within time: TimeAmount,
         reply: @escaping @Sendable (Result<RemoteAnswer, ReplicaFailure>) -> Void
     ) throws(DecodingFault)
 
-    /// Answers with the read index in a round of its own.
+    /// Replies with a read index, confirmed by a new quorum round.
     func answerReadIndex(
         reply: @escaping @Sendable (Result<LogIndex, ReplicaFailure>) -> Void
     )
 
-    /// How the members are, on the group's leader; nil elsewhere.
+    /// Returns the members' replication progress, or nil if this node does not lead the group.
     func led() async -> PBLedGroup?
 }
 
 extension GroupRoute: GroupAnswering {
-    /// How the members are, on the group's leader; nil elsewhere.
+    /// Returns the members' replication progress, or nil if this node does not lead the group.
     package func led() async -> PBLedGroup? {
         guard isLeader else { return nil }
         let status: RaftStatus? = await withCheckedContinuation { waiter in
@@ -49,7 +50,8 @@ extension GroupRoute: GroupAnswering {
     }
 }
 
-/// The unary half of `casecluster.v1.Peer`: what other nodes ask of this one's groups.
+/// Implements the unary methods of `casecluster.v1.Peer`, through which other nodes call this
+/// node's groups.
 package final class PeerGroupService: Sendable {
     private let peers: PeerService
     private let groups = Mutex<[GroupID: any GroupAnswering]>([:])
@@ -68,10 +70,11 @@ package final class PeerGroupService: Sendable {
         self.log = log
     }
 
-    /// The node is about to stop, and says so to whoever looks.
+    /// Reports to polling peers that this node no longer accepts leadership, because it is shutting
+    /// down.
     package func leadsNoMore() { isLeaving.store(true, ordering: .relaxed) }
 
-    /// Runs another node's question on a shard's store.
+    /// Runs another node's query on a shard's store.
     package typealias ShardAnswering =
         @Sendable (
             _ shard: ShardID,
@@ -79,17 +82,17 @@ package final class PeerGroupService: Sendable {
             _ reply: @escaping @Sendable (Result<[UInt8], ReplicaFailure>) -> Void
         ) throws(DecodingFault) -> Void
 
-    /// Lets shards be asked.
+    /// Sets the handler for shard queries.
     package func answer(_ reading: @escaping ShardAnswering) {
         self.reading.withLock { $0 = reading }
     }
 
-    /// Lets the coordinator hear what other nodes announce, and be asked.
+    /// Sets the coordinator that receives other nodes' announcements and queries.
     package func hear(_ coordinator: CoordinatorHost) {
         self.coordinator.withLock { $0 = coordinator }
     }
 
-    /// Lets a group be asked.
+    /// Registers a group, so that other nodes can call it.
     package func add(_ group: any GroupAnswering, _ id: GroupID) {
         groups.withLock { $0[id] = group }
     }
@@ -103,7 +106,7 @@ package final class PeerGroupService: Sendable {
         unary(&router, PeerMethods.led, \.hello, led)
     }
 
-    /// A method for members alone.
+    /// Registers a unary method that only cluster members may call.
     private func unary<Request, Response>(
         _ router: inout RPCRouter,
         _ method: ProtocolMethod<Request, Response>,
@@ -150,7 +153,7 @@ package final class PeerGroupService: Sendable {
 
     @Sendable
     private func propose(_ request: PBProposeRequest, _ reply: MessageReply<PBProposeResponse>) {
-        // Starting: it leads nothing yet.
+        // The node is still starting, so it does not lead the group.
         guard let group = group(request.group) else {
             return reply.complete(.with { $0.failure = ReplicaFailure.notLeader(leader: nil).wire })
         }
@@ -171,7 +174,8 @@ package final class PeerGroupService: Sendable {
                 )
             }
         } catch {
-            // A newer program's command: surely not proposed, and this node can't.
+            // This node cannot decode the command, which must come from a newer version. It was
+            // definitely not proposed.
             reply.fail(RPCStatus(.failedPrecondition, "command: \(error)"))
         }
     }
@@ -206,7 +210,7 @@ package final class PeerGroupService: Sendable {
         }
     }
 
-    /// A question to the coordinator.
+    /// Handles a query for the coordinator.
     private func ask(_ question: [UInt8], _ reply: MessageReply<PBReadResponse>) {
         guard let coordinator = coordinator.withLock({ $0 }) else {
             return reply.complete(PBReadResponse(.failure(.notLeader(leader: nil))))

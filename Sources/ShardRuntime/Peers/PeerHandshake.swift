@@ -3,14 +3,15 @@ import ClusterPrimitives
 import Foundation
 import RPC
 
-/// Who this node is to others, and whom it believes.
+/// Identifies this node to its peers and verifies their identities.
 package struct PeerHandshake: Sendable {
     /// The cluster's id, 16 bytes.
     package let cluster: [UInt8]
     package let node: NodeID
     /// The cluster's name in certificates.
     package let token: String
-    /// What nodes prove themselves by that speak plain text; nil where certificates do.
+    /// The shared secret that authenticates nodes on unencrypted connections. Nil if certificates
+    /// are used.
     package let secret: SHA256Digest?
 
     package init(cluster: [UInt8], node: NodeID, token: String, secret: SHA256Digest?) {
@@ -22,14 +23,15 @@ package struct PeerHandshake: Sendable {
 
     private static let nodeHeader = "casecluster-node"
 
-    /// What this node sends with the head of each call.
+    /// The authentication metadata that this node sends with each call.
     package var metadata: RPCMetadata {
         guard let secret else { return [:] }
         return [Self.nodeHeader: "\(node)", "authorization": "Bearer \(secret)"]
     }
 
-    /// Who calls: found in the head, before anything else of the call is looked at.
-    /// - Throws: PERMISSION_DENIED for a caller that proves to be no node of this cluster.
+    /// Authenticates the calling node by its certificate or headers, before the request body is
+    /// read.
+    /// - Throws: PERMISSION_DENIED if the caller is not a node of this cluster.
     package func caller(of call: RPCContext) throws(RPCStatus) -> NodeID {
         guard let secret else {
             guard let node = PeerName.node(in: token, call.peer.identity) else {
@@ -45,7 +47,7 @@ package struct PeerHandshake: Sendable {
         return NodeID(node)
     }
 
-    /// What this node says first.
+    /// Returns the hello message that introduces this node to `peer`.
     func hello(to peer: NodeID) -> PBPeerHello {
         PBPeerHello.with {
             $0.clusterID = Data(cluster)
@@ -56,9 +58,9 @@ package struct PeerHandshake: Sendable {
         }
     }
 
-    /// Checks what a caller says of itself against who it is.
-    /// - Returns: who it is.
-    /// - Throws: a status that says what does not fit; never retry unchanged.
+    /// Validates a caller's hello against its authenticated identity.
+    /// - Returns: The caller's node ID.
+    /// - Throws: A status that describes the mismatch. Retrying the same request does not help.
     package func check(caller hello: PBPeerHello, _ call: RPCContext) throws(RPCStatus) -> NodeID {
         let from = try check(hello)
         let caller = try caller(of: call)
@@ -71,7 +73,8 @@ package struct PeerHandshake: Sendable {
         return from
     }
 
-    /// Checks the answer of the node that was called; its certificate was checked while connecting.
+    /// Validates the hello returned by the called node. Its certificate was already verified while
+    /// connecting.
     package func check(answer hello: PBPeerHello, of peer: NodeID) throws(RPCStatus) {
         guard try check(hello) == peer else {
             throw RPCStatus(

@@ -2,50 +2,55 @@ import HTTP2Transport
 import NIOCore
 import RPC
 
-/// Every bound of what nodes say to each other, with its unit and its reason.
+/// The limits for communication between nodes.
 package enum PeerLimits {
-    /// The version of the nodes' service that this program speaks at most.
+    /// The newest version of the peer protocol that this program supports.
     static let versionNewest: UInt32 = 1
-    /// The version that it speaks at least.
+    /// The oldest version of the peer protocol that this program supports.
     static let versionOldest: UInt32 = 1
 
-    /// Bytes of messages in one frame, unless one message alone has more: some milliseconds of a gigabit
-    /// link, so that heartbeats behind it are in time.
+    /// The maximum size of a frame, unless a single message is larger. A frame takes a few
+    /// milliseconds on a gigabit link, so heartbeats queued after it arrive in time.
     static let frameBytesMax = 1 << 20
-    /// Bytes of messages with entries that wait for one peer; more are dropped, and Raft sends them again.
-    /// Two replicas' worth of what Raft has in flight: a peer that is further behind is not waiting for these.
+    /// The maximum bytes of entry-carrying messages queued for one peer. Further messages are
+    /// dropped, and Raft resends them. It equals the in-flight windows of two replicas. Queueing
+    /// more would not help a peer that lags further.
     static let outboxBytesMax = 32 << 20
-    /// Bytes kept free for messages without entries, so that a flood of entries never costs a heartbeat.
+    /// Extra outbox capacity for messages without entries, so that a flood of entries never causes
+    /// a heartbeat to be dropped.
     static let outboxReserveBytes = 1 << 20
-    /// Bytes of one message on the wire: a frame, or the largest entry, and room for what stands around it.
+    /// The maximum size of one gRPC message. It fits a frame or the largest entry, plus encoding
+    /// overhead.
     package static let messageBytesMax = 16 << 20
 
-    /// The first pause before a link is opened again, in milliseconds; it doubles.
+    /// The initial delay before reconnecting a link. It doubles after each failure.
     static let reconnectMillisecondsMin: Int64 = 50
-    /// The longest pause: half an election's time, so that a node that is back is heard in time.
+    /// The maximum reconnect delay. It is about half the duration of an election, so that a
+    /// recovered node is reconnected in time.
     static let reconnectMillisecondsMax: Int64 = 500
-    /// Time for the other side's hello, in milliseconds: then the link is opened anew.
+    /// The timeout for the peer's hello. After it, the link reconnects.
     static let helloMillisecondsMax: Int64 = 3_000
-    /// Time for TCP to connect, in seconds: an unreachable machine answers nothing.
+    /// The TCP connect timeout. It is needed because an unreachable machine sends no response.
     static let connectSeconds: Int64 = 1
-    /// Silence after which the transport asks whether the peer is there, and time for the answer, in seconds:
-    /// a machine that vanished is noticed within the sum.
+    /// The idle time before a keepalive ping. The ping times out after twice this time, so a dead
+    /// peer is detected within three times this value.
     static let keepaliveSeconds: Int64 = 1
 
-    /// Snapshots that a node sends at a time, and takes at a time: more would only slow each other down.
+    /// The maximum number of concurrent snapshot transfers per node, in each direction. More
+    /// transfers would only slow each other down.
     static let snapshotsMax = 2
     /// Bytes of one chunk of a snapshot.
     static let chunkBytes = 256 << 10
-    /// Time for one whole snapshot, in seconds: 10 GB at 10 MB/s, with room.
+    /// The timeout for a whole snapshot transfer. It allows 10 GB at 10 MB/s, with a margin.
     static let snapshotSeconds: Int64 = 1_800
 
-    /// The bounds of connections between nodes.
+    /// The limits for connections between nodes.
     package static var http2: HTTP2Limits {
         var limits = HTTP2Limits()
         limits.streamWindowBytes = 4 << 20
         limits.connectionWindowBytes = 16 << 20
         limits.streamOutboundBytesMax = 2 * messageBytesMax
-        // What clients of one node have in flight may all be forwarded to another.
+        // A node may forward all of its clients' in-flight requests to a single peer.
         limits.concurrentStreamsMax = 4_096
         limits.abandonedHandlersMax = 4 * limits.concurrentStreamsMax
         limits.idleTime = nil
@@ -54,7 +59,7 @@ package enum PeerLimits {
         return limits
     }
 
-    /// The bounds of calls between nodes.
+    /// The limits for calls between nodes.
     package static var rpc: RPCLimits {
         var limits = RPCLimits()
         limits.messageBytesMax = messageBytesMax

@@ -7,26 +7,27 @@ import RPC
 import SwiftProtobuf
 import Synchronization
 
-/// This node's way to one other: a call that carries messages for as long as both are there, opened again
-/// whenever it breaks, and a second connection for questions, so that a large command delays no heartbeat.
+/// This node's link to one peer. A long-lived streaming call carries Raft messages and is reopened
+/// when it fails. Unary calls use a second connection, so that a large command cannot delay
+/// heartbeats.
 ///
-/// Messages that come while a frame is on its way gather for the next one. While the peer is away they are
-/// dropped.
+/// Messages are batched while a frame is being sent. They are dropped while the peer is
+/// unreachable.
 package final class PeerLink: Sendable {
     private enum Phase {
-        /// Between two attempts.
+        /// The link is waiting for its next connection attempt.
         case waiting
-        /// The call is opened; the other side's hello has not come.
+        /// The call is open, but the peer's hello has not arrived yet.
         case greeting(RPCClientStream)
         case open(RPCClientStream)
         case stopped
     }
 
-    /// Confined to the loop.
+    /// State that is confined to the event loop.
     private struct LoopState {
         var phase = Phase.waiting
         var failures = 0
-        /// Tells a call's late words from its successor's.
+        /// The current attempt's number, used to ignore late events from earlier attempts.
         var attempt: UInt64 = 0
         var lastReason = ""
     }
@@ -35,9 +36,10 @@ package final class PeerLink: Sendable {
         var outbox = PeerOutbox()
         var isScheduled = false
         var isOpen = false
-        /// Messages are worth keeping: the call is open, or about to be.
+        /// Whether outgoing messages are queued rather than dropped. True while the link is open or
+        /// connecting.
         var isGathering = false
-        /// Bytes of frames given to the transport, and times that the link was opened; ever.
+        /// Lifetime totals of the frame bytes sent and of the times that the link was opened.
         var sentBytes: UInt64 = 0
         var opened: UInt64 = 0
     }
@@ -53,9 +55,9 @@ package final class PeerLink: Sendable {
     private let shared = Mutex(Shared())
     private let state: NIOLoopBoundBox<LoopState>
 
-    /// `targets` are where the peer may be, with the name that its certificate must have; `address` is the one on record;
-    /// `onRemoved` is called whenever the peer says
-    /// that this node is a member no more.
+    /// `targets` are the addresses to try, each with the name expected in the peer's certificate.
+    /// `address` is the peer's registered address. `onRemoved` is called whenever the peer reports
+    /// that this node was removed from the cluster.
     package init(
         to peer: NodeID,
         address: String,
@@ -78,7 +80,7 @@ package final class PeerLink: Sendable {
         configuration.connectTime = .seconds(PeerLimits.connectSeconds)
         configuration.backoffMin = .milliseconds(PeerLimits.reconnectMillisecondsMin)
         configuration.backoffMax = .milliseconds(PeerLimits.reconnectMillisecondsMax)
-        // On the link's own loop: no hop between the two.
+        // Run both clients on the link's event loop to avoid thread hops.
         linkClient = RPCClient(configuration, group: eventLoop)
         callClient = RPCClient(configuration, group: eventLoop)
         state = .makeBoxSendingValue(LoopState(), eventLoop: eventLoop)
@@ -86,20 +88,21 @@ package final class PeerLink: Sendable {
 
     // MARK: From any thread
 
-    /// The peer has answered, and the transport has heard from it within its keepalive time.
+    /// Whether the peer has sent its hello and the connection has not failed or timed out since.
     package var isOpen: Bool { shared.withLock { $0.isOpen } }
 
-    /// Messages that found no room or no peer, ever.
+    /// The total number of messages dropped because the outbox was full or the peer was
+    /// unreachable.
     package var dropped: UInt64 { shared.withLock { $0.outbox.dropped } }
 
-    /// Bytes of frames sent and times opened, ever; messages dropped; whether it is open.
+    /// The link's lifetime counters and its current state, for metrics.
     package var figures: (sentBytes: UInt64, opened: UInt64, dropped: UInt64, isOpen: Bool) {
         shared.withLock { ($0.sentBytes, $0.opened, $0.outbox.dropped, $0.isOpen) }
     }
 
     package func start() { eventLoop.execute { [self] in connect() } }
 
-    /// Sends with the next frame, or drops.
+    /// Queues a message for the next frame. Drops it if the outbox is full or the link is down.
     package func send(_ message: [UInt8], isBulk: Bool) {
         let mustSchedule = shared.withLock { shared in
             shared.outbox.add(message, isBulk: isBulk)
@@ -114,7 +117,7 @@ package final class PeerLink: Sendable {
         if mustSchedule { eventLoop.execute { [self] in flush() } }
     }
 
-    /// Asks the peer; the reply comes once, on any thread.
+    /// Makes a unary call to the peer. `reply` is called once, on any thread.
     package func call(
         _ method: String,
         _ message: [UInt8],
@@ -129,7 +132,7 @@ package final class PeerLink: Sendable {
         ) { result in reply(result.map(\.message)) }
     }
 
-    /// Ends everything; nothing is sent any more.
+    /// Closes both connections permanently.
     package func stop() async {
         eventLoop.execute { [self] in
             end()
@@ -167,7 +170,8 @@ package final class PeerLink: Sendable {
         }
     }
 
-    /// A refused call is heard of where it was made; anything else on the loop already.
+    /// Handles an event of the streaming call. An immediate refusal arrives on the calling thread,
+    /// and all other events arrive on the event loop.
     private func hear(_ inbound: RPCInbound, _ attempt: UInt64) {
         guard eventLoop.inEventLoop else {
             return eventLoop.execute { [self] in hear(inbound, attempt) }
@@ -237,7 +241,7 @@ package final class PeerLink: Sendable {
         end()
         state.value.phase = .waiting
         state.value.failures += 1
-        // Said once, not at every attempt.
+        // Log each failure reason once, not on every attempt.
         if wasOpen || reason != state.value.lastReason {
             logger.notice(
                 "a peer can't be reached",

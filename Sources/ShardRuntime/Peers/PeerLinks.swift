@@ -7,7 +7,7 @@ import RPC
 import RaftCore
 import Synchronization
 
-/// All ways of this node to others.
+/// This node's links to all its peers.
 package final class PeerLinks: PeerTransport {
     private struct State {
         var links: [NodeID: PeerLink] = [:]
@@ -24,8 +24,9 @@ package final class PeerLinks: PeerTransport {
     private let snapshots: SnapshotSender
     private let state = Mutex(State())
 
-    /// `told` has where members are by this node's own options: tried beside what is on record. `tls` has this node's
-    /// certificate, or is nil for plain text on loopback; `files` are threads that read snapshots.
+    /// `told` holds the peer addresses from this node's options, which are tried in addition to the
+    /// registered ones. `tls` holds this node's certificate, or is nil for unencrypted loopback
+    /// connections. `files` is the thread pool that reads snapshots.
     package init(
         handshake: PeerHandshake,
         told: [NodeID: String] = [:],
@@ -42,8 +43,8 @@ package final class PeerLinks: PeerTransport {
         snapshots = SnapshotSender(handshake: handshake, tls: tls, group: group, files: files)
     }
 
-    /// Where other nodes are from now on: opens links to new ones, moves those whose address changed, and
-    /// closes those that are gone.
+    /// Sets the peers' addresses. Opens links to new peers, reconnects those whose address changed,
+    /// and closes links to removed peers.
     package func update(_ addresses: [NodeID: String]) {
         var wanted = addresses
         wanted[handshake.node] = nil
@@ -76,7 +77,7 @@ package final class PeerLinks: PeerTransport {
         for link in ended { Task { await link.stop() } }
     }
 
-    /// Calls `action` once, when another node has said that this one is a member no more.
+    /// Calls `action` once when a peer reports that this node was removed from the cluster.
     package func whenRemoved(_ action: @escaping @Sendable () -> Void) {
         let isRemoved = state.withLock { state in
             if !state.isRemoved { state.onRemoved = action }
@@ -85,10 +86,10 @@ package final class PeerLinks: PeerTransport {
         if isRemoved { action() }
     }
 
-    /// Another node has said that this one is a member no more.
+    /// Whether a peer has reported that this node was removed from the cluster.
     package var isRemoved: Bool { state.withLock { $0.isRemoved } }
 
-    /// This node is a member no more.
+    /// Records that this node was removed from the cluster, and runs the `whenRemoved` action.
     package func removed() {
         let action = state.withLock { state in
             defer { state.onRemoved = nil }
@@ -115,7 +116,8 @@ package final class PeerLinks: PeerTransport {
             return RPCTarget(
                 host: target.host,
                 port: target.port,
-                // Whoever has an old address now is not taken for the node.
+                // Verify the node's name, so that another host that reuses its old address is not
+                // mistaken for it.
                 serverName: tls == nil ? nil : PeerName.of(node, in: handshake.token)
             )
         }
@@ -123,15 +125,15 @@ package final class PeerLinks: PeerTransport {
 
     private func link(_ node: NodeID) -> PeerLink? { state.withLock { $0.links[node] } }
 
-    /// The nodes that there are links to.
+    /// The IDs of all peers, connected or not, in ascending order.
     package var peers: [NodeID] { state.withLock { $0.links.keys.sorted() } }
 
-    /// The peers that were heard from within the transport's keepalive time, ascending.
+    /// The peers that have responded within the keepalive time, sorted by ID.
     package var alive: [NodeID] {
         state.withLock { $0.links }.filter { $0.value.isOpen }.keys.sorted()
     }
 
-    /// Whether a node is known, so that its word counts.
+    /// Whether `node` is a known peer, whose messages are accepted.
     package func knows(_ node: NodeID) -> Bool { link(node) != nil }
 
     /// Whether a node was heard from within the transport's keepalive time.
@@ -139,10 +141,11 @@ package final class PeerLinks: PeerTransport {
         node == handshake.node || link(node)?.isOpen == true
     }
 
-    /// Messages that found no room or no peer, ever, by peer.
+    /// The total number of messages dropped per peer because the outbox was full or the peer was
+    /// unreachable.
     package var dropped: [NodeID: UInt64] { state.withLock { $0.links }.mapValues(\.dropped) }
 
-    /// What each link has done, by peer.
+    /// The metrics of each link, sorted by peer.
     package var figures:
         [(node: NodeID, sentBytes: UInt64, opened: UInt64, dropped: UInt64, isOpen: Bool)]
     {
@@ -152,7 +155,8 @@ package final class PeerLinks: PeerTransport {
         }
     }
 
-    /// Asks a node; the reply comes once, on any thread. An unknown node is surely not asked.
+    /// Makes a unary call to a node. `reply` is called once, on any thread. Fails with `.notSent`
+    /// if the node is unknown or disconnected.
     package func call(
         _ node: NodeID,
         _ method: String,
@@ -210,10 +214,10 @@ package final class PeerLinks: PeerTransport {
     }
 }
 
-/// Why a node gave no answer.
+/// The reason why a call to a peer failed.
 package enum PeerCallFailure: Error, Equatable {
-    /// It surely never heard of it.
+    /// The peer definitely did not receive the request.
     case notSent
-    /// It refused, or nobody knows whether it acted.
+    /// The peer refused the request, or its outcome is unknown.
     case answered(RPCStatus)
 }

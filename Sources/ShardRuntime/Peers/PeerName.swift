@@ -1,15 +1,16 @@
 import ClusterPrimitives
 import HTTP2Transport
 
-/// The name by which a node proves to others who it is: a DNS name in its certificate.
+/// The DNS name in a node's certificate, which identifies the node to its peers.
 package enum PeerName {
-    /// Characters of a cluster's name, at most: a DNS label has 63.
+    /// The maximum length of a cluster name, which is the limit for a DNS label.
     package static let tokenCharactersMax = 63
 
-    /// `node-2.casecluster`.
+    /// Returns a node's name, such as `node-2.casecluster`.
     package static func of(_ node: NodeID, in token: String) -> String { "node-\(node).\(token)" }
 
-    /// The node of this cluster that a verified certificate names; the first one, if there are several.
+    /// Returns the first node of this cluster that is named in a verified certificate, or nil if
+    /// there is none.
     package static func node(in token: String, _ identity: PeerIdentity?) -> NodeID? {
         for name in identity?.dnsNames ?? [] {
             let label = name.prefix { $0 != "." }.split(
@@ -24,7 +25,8 @@ package enum PeerName {
         return nil
     }
 
-    /// A DNS label in lower case, so that names compare byte by byte.
+    /// Whether `text` is a valid cluster name. It must be a lower-case DNS label, so that names can
+    /// be compared byte by byte.
     package static func isToken(_ text: String) -> Bool {
         let isLabel = text.utf8.allSatisfy { byte in
             (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte)

@@ -1,19 +1,20 @@
-/// What waits to be sent to one peer: a value, so that its rules can be tested alone.
+/// The queue of messages to send to one peer. It is a plain value, so that it can be tested in
+/// isolation.
 ///
-/// Invariants: messages leave in the order they came; `bytes` is the sum of what waits; it never passes
-/// `outboxBytesMax + outboxReserveBytes`.
+/// Invariants: messages leave in FIFO order. `bytes` is the total size of the queued messages, and
+/// never exceeds `outboxBytesMax + outboxReserveBytes`.
 package struct PeerOutbox {
     private var messages: [[UInt8]] = []
     private var start = 0
-    /// Bytes that wait.
+    /// The total size of the queued messages.
     package private(set) var bytes = 0
-    /// Messages that found no room, ever.
+    /// The total number of messages dropped.
     package private(set) var dropped: UInt64 = 0
 
     package var isEmpty: Bool { start == messages.count }
 
-    /// Takes an encoded message, or drops it and counts it; says whether it was taken. A bulky one carries
-    /// entries; the others have a reserve of their own.
+    /// Queues an encoded message. If the outbox is full, counts the message as dropped and returns
+    /// false. `isBulk` marks a message with entries, which may not use the reserved capacity.
     @discardableResult
     package mutating func add(_ message: [UInt8], isBulk: Bool) -> Bool {
         let limit = PeerLimits.outboxBytesMax + (isBulk ? 0 : PeerLimits.outboxReserveBytes)
@@ -26,7 +27,8 @@ package struct PeerOutbox {
         return true
     }
 
-    /// The next frame: as many messages as it holds, at least one; nil when nothing waits.
+    /// Dequeues as many messages as fit in a frame, but at least one, and returns the frame.
+    /// Returns nil if the outbox is empty.
     mutating func takeFrame() -> [UInt8]? {
         guard !isEmpty else { return nil }
         var end = start
@@ -51,7 +53,7 @@ package struct PeerOutbox {
         return frame
     }
 
-    /// Drops all that waits: the peer is away, and Raft will ask anew.
+    /// Drops all queued messages because the peer is unreachable. Raft will resend what it needs.
     mutating func clear() {
         dropped += UInt64(messages.count - start)
         messages = []

@@ -8,10 +8,11 @@ import RaftCore
 import SwiftProtobuf
 import Synchronization
 
-/// `casecluster.v1.Peer`, the other end of links: checks who speaks, hands messages to replicas.
+/// The server side of peer links (`casecluster.v1.Peer`). It authenticates the caller and delivers
+/// its messages to the replicas.
 ///
-/// Promises: nothing of a call is read whose caller is no member now. That is decided at the router's gate, which no
-/// method can miss; a call that lasts asks again with each message.
+/// A request is read only if the caller is a current member. The router's gate enforces this for
+/// every method, and a long-lived call repeats the check for each message.
 package final class PeerService: Sendable {
     private let handshake: PeerHandshake
     private let receivers: ReceiverTable
@@ -20,11 +21,11 @@ package final class PeerService: Sendable {
     private let isRemoved: @Sendable (NodeID) -> Bool
     private let belongs: @Sendable (NodeID, GroupID) -> Bool
     private let logger: SparseLog
-    /// Messages that were no replica's business here, ever.
+    /// The total number of received messages that were not delivered to a replica.
     private let strays = Atomic<UInt64>(0)
 
-    /// `knows` says whether a node may speak to this one, `isRemoved` whether it once might, and `belongs` whether it
-    /// has, or is to have, a replica of a group.
+    /// `knows` returns whether a node is a current member, and `isRemoved` whether it is a former
+    /// member. `belongs` returns whether a node has, or is assigned, a replica of a group.
     package init(
         handshake: PeerHandshake,
         receivers: ReceiverTable,
@@ -43,7 +44,8 @@ package final class PeerService: Sendable {
         self.belongs = belongs
     }
 
-    /// A router for what nodes say to each other: with the gate, and with this service's own methods.
+    /// Returns the router for peer calls, with the membership check and this service's streaming
+    /// methods.
     package func router() -> RPCRouter {
         var router = RPCRouter()
         router.gate = { [self] call in admit(call) }
@@ -73,7 +75,8 @@ package final class PeerService: Sendable {
         }
     }
 
-    /// Checks what a caller says of itself; it may have been removed since its call began.
+    /// Validates a caller's hello and rechecks its membership, because it may have been removed
+    /// since the call began.
     package func check(_ hello: PBPeerHello, _ context: RPCContext) throws(RPCStatus) -> NodeID {
         let from = try handshake.check(caller: hello, context)
         try requireMember(from)
@@ -88,15 +91,17 @@ package final class PeerService: Sendable {
         throw RPCStatus(.permissionDenied, "node \(node) is no member of this cluster")
     }
 
-    /// What tells a node that it was a member and never will be again.
+    /// The status code that tells a node that it was permanently removed from the cluster.
     static let removedCode = RPCStatusCode.notFound
 
-    /// What came and was for nobody here, ever: of unknown groups, forged or of kinds that don't travel so.
+    /// The total number of received messages dropped for an unknown group, a forged sender or
+    /// recipient, or a kind that links do not carry.
     var strayMessages: UInt64 { strays.load(ordering: .relaxed) }
 
     private func link(_ call: StreamCall) {
         let speaker = Mutex<NodeID?>(nil)
-        // On the connection's loop, without a Task: this is the path of every heartbeat and entry.
+        // Handle messages on the connection's event loop without a Task, because every heartbeat
+        // and entry takes this path.
         call.messages.receive { [self] inbound in
             switch inbound {
             case .message(let bytes):
@@ -146,8 +151,8 @@ package final class PeerService: Sendable {
         }
     }
 
-    /// What replicas say to each other on a link. Snapshots have a call of their own; proposals, transfers
-    /// and reads are not passed from replica to replica in this product.
+    /// Whether this kind of message is allowed on a link. Snapshots use a separate call.
+    /// CaseCluster does not forward proposals, transfers or reads as Raft messages.
     private static func travels(_ kind: ReplicaMessage.Kind) -> Bool {
         switch kind {
         case .append, .appendResponse, .heartbeat, .heartbeatResponse, .preVote,

@@ -5,7 +5,7 @@ import RPC
 import ReplicaDriver
 import SwiftProtobuf
 
-/// Asks over the links.
+/// A `PeerClient` that makes gRPC calls over `PeerLinks`.
 package struct RPCPeerClient: PeerClient {
     package let links: PeerLinks
 
@@ -52,7 +52,7 @@ package struct RPCPeerClient: PeerClient {
         }
         ask(node, PeerMethods.readIndex, request, within: time) { result in
             switch result {
-            // Nothing happened by asking.
+            // The request has no side effects, so every failure is safe to retry.
             case .failure: reply(.failure(.notLeader(leader: nil)))
             case .success(let response) where response.hasFailure:
                 reply(.failure(ReplicaFailure(response.failure)))
@@ -75,7 +75,7 @@ package struct RPCPeerClient: PeerClient {
         }
         ask(node, PeerMethods.read, request, within: time) { result in
             switch result {
-            // Nothing happened by asking.
+            // The query is safe to retry after any failure.
             case .failure: reply(.failure(.notLeader(leader: nil)))
             case .success(let response) where response.hasFailure:
                 reply(.failure(ReplicaFailure(response.failure)))
@@ -121,7 +121,7 @@ package struct RPCPeerClient: PeerClient {
         ask(node, PeerMethods.announce, request, within: time) { _ in }
     }
 
-    /// What another node leads; nothing where it does not answer.
+    /// Returns the groups that `node` leads, or an empty list if it does not respond.
     package func led(at node: NodeID, within time: TimeAmount) async -> [PBLedGroup] {
         let request = PBLedRequest.with { $0.hello = links.handshake.hello(to: node) }
         return await withCheckedContinuation { waiter in
@@ -162,7 +162,8 @@ package struct RPCPeerClient: PeerClient {
         }
     }
 
-    /// What a call's own error says of a command: refused at the door, or nobody knows.
+    /// Maps the RPC error of a forwarded command. Either the peer refused the command before
+    /// proposing it, or the outcome is unknown.
     private static func outcome(_ status: RPCStatus) -> ReplicaFailure {
         switch status.code {
         case .permissionDenied, .failedPrecondition, .unimplemented: .notLeader(leader: nil)
@@ -172,7 +173,7 @@ package struct RPCPeerClient: PeerClient {
 }
 
 extension ReplicaFailure {
-    /// As another node says it.
+    /// Decodes a failure reported by another node.
     package init(_ failure: PBPeerFailure) {
         let (found, limit) = (Int(clamping: failure.found), Int(clamping: failure.limit))
         switch failure.kind {
@@ -186,7 +187,7 @@ extension ReplicaFailure {
         }
     }
 
-    /// As another node is told.
+    /// The failure encoded for sending to another node.
     var wire: PBPeerFailure {
         PBPeerFailure.with {
             switch self {

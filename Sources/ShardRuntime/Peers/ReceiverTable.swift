@@ -1,13 +1,13 @@
 import ClusterPrimitives
 import Synchronization
 
-/// The replicas of this node by group, as peers' messages find them. Any thread.
+/// Maps groups to this node's replicas, for delivering peer messages. Thread-safe.
 package final class ReceiverTable: Sendable {
     private let receivers = Mutex<[GroupID: any ReplicaReceiver]>([:])
 
     package init() {}
 
-    /// Lets a replica be found.
+    /// Registers the replica of a group.
     package func add(_ receiver: any ReplicaReceiver, group: GroupID) {
         receivers.withLock { receivers in
             precondition(receivers[group] == nil, "two replicas of \(group)")
@@ -15,10 +15,11 @@ package final class ReceiverTable: Sendable {
         }
     }
 
-    /// A replica is no more.
+    /// Unregisters the replica of a group.
     package func remove(_ group: GroupID) { receivers.withLock { $0[group] = nil } }
 
-    /// Nil for a group that this node has no replica of (yet): the message is dropped.
+    /// Returns the group's replica, or nil if this node has none. The caller then drops the
+    /// message.
     package func receiver(of group: GroupID) -> (any ReplicaReceiver)? {
         receivers.withLock { $0[group] }
     }

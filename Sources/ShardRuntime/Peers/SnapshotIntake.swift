@@ -6,7 +6,8 @@ import RaftCore
 import SwiftProtobuf
 import Synchronization
 
-/// Takes snapshots from other nodes into the files that their replicas name, a few at a time.
+/// Receives snapshots from other nodes, a few at a time. Each is written to a file chosen by the
+/// target replica.
 package final class SnapshotIntake: Sendable {
     private let receivers: ReceiverTable
     private let files: NIOThreadPool
@@ -20,7 +21,7 @@ package final class SnapshotIntake: Sendable {
         self.files = files
     }
 
-    /// Answers a `Snapshot` call.
+    /// Handles a `Snapshot` call.
     package func take(_ call: StreamCall, check: @escaping Check) {
         let hasRoom = running.withLock { running in
             guard running < PeerLimits.snapshotsMax else { return false }
@@ -79,7 +80,7 @@ package final class SnapshotIntake: Sendable {
             throw error
         }
         do {
-            // It may have been removed since.
+            // The sender may have been removed during the transfer.
             _ = try check(head.hello, group)
         } catch {
             receiver.abandonSnapshot()

@@ -37,10 +37,10 @@ package final class SnapshotSender: Sendable {
         self.files = files
     }
 
-    /// Milliseconds between two words about a snapshot that gets on.
+    /// The minimum interval between progress reports during a snapshot transfer.
     static let progressMilliseconds: Int64 = 1_000
 
-    /// Sends a file; the reply says why it did not arrive, or nil.
+    /// Sends a snapshot file. `reply` receives nil on success, or the error.
     package func send(
         _ message: ReplicaMessage,
         group: GroupID,
@@ -82,13 +82,13 @@ package final class SnapshotSender: Sendable {
             }
             reply(failure)
         }
-        // It may have ended already; then nothing is kept.
+        // The task may have finished already. Store it only if a transfer is still running.
         state.withLock { state in
             if state.running > 0 { state.tasks[id] = task }
         }
     }
 
-    /// Breaks off what is on its way.
+    /// Cancels the transfers in flight and waits for them to end.
     package func stop() async {
         let tasks = state.withLock { state in
             state.isStopped = true
@@ -159,7 +159,8 @@ package final class SnapshotSender: Sendable {
                     $0.checksum = checksum
                 }
                 offset += UInt64(bytes.count)
-                // Waits while the receiver takes nothing: each time round some of it has arrived.
+                // `send` waits while the receiver is not reading, so each iteration implies real
+                // progress.
                 try await call.writer.send(try chunk.serializedBytes())
                 let now = SystemClock.monotonicMilliseconds()
                 let isLast = offset == file.size
@@ -169,7 +170,8 @@ package final class SnapshotSender: Sendable {
             }
             call.writer.finish()
         } catch {
-            // The receiver's own words say more than that the call is over.
+            // Rethrow the original error, because the receiver's status is more informative than
+            // the cancellation.
             call.cancel()
             throw error
         }
@@ -178,16 +180,16 @@ package final class SnapshotSender: Sendable {
     }
 }
 
-/// A snapshot's file, in order from its beginning. Used by one task at a time.
+/// A snapshot file that is read or written sequentially.
 ///
-/// `@unchecked Sendable`: its one user hands it from thread to thread.
+/// `@unchecked Sendable`: only one task uses it at a time, although on different threads.
 package final class SnapshotFile: @unchecked Sendable {
     private let descriptor: Int32
     private let path: String
-    /// Bytes when it was opened; 0 for one that is written.
+    /// The file's size in bytes when it was opened. It is 0 for a file opened for writing.
     package let size: UInt64
 
-    /// Opens a complete file.
+    /// Opens a complete snapshot file for reading.
     package init(reading path: String) throws(RPCStatus) {
         self.path = path
         descriptor = open(path, O_RDONLY | O_CLOEXEC)
@@ -208,7 +210,7 @@ package final class SnapshotFile: @unchecked Sendable {
         guard descriptor >= 0 else { throw Self.failure(path) }
     }
 
-    /// The next bytes; empty at the end.
+    /// Reads up to `countMax` bytes. Returns an empty array at the end of the file.
     package func read(_ countMax: Int) throws(RPCStatus) -> [UInt8] {
         var bytes = [UInt8](repeating: 0, count: countMax)
         while true {
@@ -232,7 +234,7 @@ package final class SnapshotFile: @unchecked Sendable {
         }
     }
 
-    /// Makes what was written durable.
+    /// Syncs the file to disk.
     package func synchronize() throws(RPCStatus) {
         guard fsync(descriptor) == 0 else { throw Self.failure(path) }
     }

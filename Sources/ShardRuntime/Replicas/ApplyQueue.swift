@@ -1,70 +1,81 @@
 import ClusterPrimitives
 import ReplicaDriver
 
-/// What is committed by the group and waits for the store, or is in the store's open transaction.
+/// Tracks committed Raft entries that wait to be applied, or that are in the store's open
+/// transaction.
 ///
-/// A leader's store applies at once: callers wait for answers. At a follower nobody does, unless a read asks for an
-/// index, so there entries gather for a while. Either way rows need not be seen before somebody reads: a leader's
-/// transaction stays open for some batches, a follower's takes what gathered, and pages that many entries share are
-/// written once. A comment costs a leader five pages in a transaction with three others, and two in one of forty; the
-/// index of keys, whose entries lie anywhere, takes the longest to gain. Three nodes under a full load used 9 % less
-/// processor time a comment with a second and 1,024 entries than with a quarter of each.
+/// A leader applies entries immediately, because callers wait for results, but keeps its
+/// transaction open across several batches. A follower collects entries for a while, unless a read
+/// needs them, and applies them in one transaction. Rows need not be visible until they are read,
+/// and large transactions write shared pages only once.
 ///
-/// A pure value; whoever holds it calls `mustSchedule` after each change.
+/// Measurements: a case comment costs a leader five page writes in a transaction of four, and two
+/// in a transaction of forty. The key index needs the largest batches to benefit, because its
+/// writes are scattered. With limits of one second and 1,024 entries, three fully loaded nodes used
+/// 9% less CPU per comment than with a quarter of each.
+///
+/// This is a pure value. Its owner must call `mustSchedule` after each change.
 package struct ApplyQueue<Ticket: Sendable> {
-    /// Entries that are let gather, and that an open transaction holds: some 50 ms of work, which a follower that takes
-    /// over has to catch up with in each shard, at most.
+    /// The maximum number of entries that are deferred, or held in an open transaction. It limits a
+    /// newly elected leader's backlog to about 50 ms of work per shard.
     static var patientEntriesMax: Int { 1_024 }
-    /// Bytes of payload that are let gather.
+    /// The maximum payload bytes that are deferred, or held in an open transaction.
     static var patientBytesMax: Int { 1 << 20 }
-    /// For how long they are let gather, in ticks: a second. Whoever watches waits a tick at most.
+    /// The maximum time for which entries are deferred (one second). While a feed is being watched,
+    /// the delay is at most one tick.
     static var patientTicksMax: Int { 40 }
-    /// How old rows may be, in ticks, before somebody who reads them as they are has the store brought up: 250 ms.
-    /// Sooner, and many such readers would take from the transactions what patience gives them.
+    /// A stale read forces deferred entries to be applied only once they are this old (250 ms).
+    /// With a lower value, frequent stale reads would defeat the batching.
     static var staleTicksMax: Int { 10 }
-    /// Entries that are applied at a time, before other shards of the same lane have their turn: a few milliseconds.
+    /// The maximum number of entries applied before yielding to other shards on the same lane. They
+    /// take a few milliseconds.
     static var takenMax: Int { 128 }
 
-    /// What the open transaction holds.
+    /// The contents of the store's open transaction.
     package struct Open {
-        /// Without their tickets, which are answered: to be given again should the transaction be undone.
+        /// The applied entries, kept so that they can be applied again after a rollback. Their
+        /// tickets have been completed and removed.
         package var entries: [DeliveredEntry<Ticket>] = []
-        /// How many of them had one.
+        /// The number of these entries that had a ticket.
         var tickets = 0
         package var bytes = 0
         package var ticks = 0
-        /// A leader's first entry, or a change of membership: the replica goes on when it is seen.
+        /// True if the transaction holds a leader's first entry or a membership change. The replica
+        /// cannot proceed until the transaction commits.
         var isUrgent = false
     }
 
-    /// Nothing is put off where false.
+    /// Whether entries may be deferred for batching. If false, they are applied and committed
+    /// immediately.
     let isPatient: Bool
     package private(set) var entries: [DeliveredEntry<Ticket>] = []
     private var bytes = 0
     package private(set) var open = Open()
-    /// Somebody is sent for what is there, or at work on it; or comes when a full disk may have room again.
+    /// True while an apply task is queued, running, or waiting to retry after a full disk.
     private var isScheduled = false
-    /// Everything up to here is waited for.
+    /// The highest index that a reader is waiting for.
     private var awaited = LogIndex.zero
-    /// Since the oldest of `entries` came, in ticks.
+    /// Ticks since the oldest element of `entries` arrived.
     private var ticksWaiting = 0
-    /// Since the oldest came of those that were taken and that readers can't see yet, in ticks; nil without one.
+    /// The age, in ticks, of the oldest dequeued entry that is not yet visible to readers. Nil if
+    /// there is none.
     private var ticksTaken: Int?
-    /// A change of membership is among `entries`: until it is applied the replica stands for no election.
+    /// True if `entries` contains a membership change. The replica cannot campaign until the change
+    /// is applied.
     private var hasChange = false
-    /// What gathered is being applied, a part at a time.
+    /// True while a backlog is being applied in several chunks.
     private var isDraining = false
     /// The store failed: nothing is applied any more.
     var isFailed = false
-    /// The node has no part in the group any more: the store is about to be closed and removed.
+    /// True once the node has left the group. The store is about to be closed and deleted.
     var isRetired = false
     /// The store's disk is full.
     package var isFull = false
     /// This replica leads.
     package var leads = false
 
-    /// Answered entries that the open transaction may hold: until it ends they count against what a shard may have
-    /// in flight, of which this is a quarter.
+    /// The maximum number of completed tickets in the open transaction. They count against the
+    /// shard's in-flight limit until it commits, so this is a quarter of that limit.
     let ticketsMax: Int
 
     package init(isPatient: Bool, inFlightMax: Int = .max) {
@@ -80,26 +91,29 @@ package struct ApplyQueue<Ticket: Sendable> {
         }
     }
 
-    /// Somebody waits for everything up to `index`, whether it is committed yet or not.
+    /// Stops deferring entries up to `index`, including those not committed yet, because a reader
+    /// is waiting for them.
     mutating func applyPromptly(through index: LogIndex) { awaited = max(awaited, index) }
 
-    /// All that is there is put off no longer, if some of it is so old.
+    /// Stops deferring all pending entries if the oldest has waited at least `ticks` ticks.
     mutating func applyPromptly(olderThan ticks: Int) {
         guard self.ticks >= ticks, let last = entries.last ?? open.entries.last else { return }
         applyPromptly(through: last.entry.index)
     }
 
-    /// One tick has passed.
+    /// Ages the pending entries by one tick.
     package mutating func tick() {
         if !entries.isEmpty { ticksWaiting += 1 }
         if let taken = ticksTaken { ticksTaken = taken + 1 }
         if !open.entries.isEmpty { open.ticks += 1 }
     }
 
-    /// For how long, in ticks, the oldest entry that readers can't see has waited; 0 without one.
+    /// The age, in ticks, of the oldest entry that is not yet visible to readers. Zero if there is
+    /// none.
     package var ticks: Int { max(ticksWaiting, ticksTaken ?? 0) }
 
-    /// Whether somebody has to be sent for what is there; then they count as sent for.
+    /// Returns true if the caller must schedule an apply task. The queue then considers the task
+    /// scheduled.
     mutating func mustSchedule(isCommitWanted: Bool = false) -> Bool {
         guard !isScheduled, !isRetired else { return false }
         isScheduled = mustApply(isCommitWanted) || mustCommit(isCommitWanted: isCommitWanted)
@@ -116,11 +130,11 @@ package struct ApplyQueue<Ticket: Sendable> {
             || last.ticket != nil
     }
 
-    /// Whether the open transaction has to end.
+    /// Whether the open transaction must be committed now.
     func mustCommit(isCommitWanted: Bool) -> Bool {
         guard let first = open.entries.first else { return false }
         return !isPatient || (!leads && !isDraining) || isCommitWanted || open.isUrgent
-            // Whether there is room again is known by a commit alone.
+            // Only a commit can show whether the disk has space again.
             || isFull
             || (first.entry.index <= awaited && !isAwaitedDraining)
             || open.ticks >= Self.patientTicksMax
@@ -129,31 +143,34 @@ package struct ApplyQueue<Ticket: Sendable> {
             || open.tickets >= ticketsMax
     }
 
-    /// What is waited for is not complete yet, and the next part has more of it.
+    /// Whether the next chunk of the backlog contains more entries that a reader is waiting for.
     private var isAwaitedDraining: Bool {
         isDraining && entries.first.map { $0.entry.index <= awaited } ?? false
     }
 
-    /// Everything, and nobody is sent for it any more.
+    /// Removes and returns all queued entries, and clears `isScheduled`.
     mutating func takeAll() -> [DeliveredEntry<Ticket>] {
         isScheduled = false
         return drain()
     }
 
-    /// The next that the store applies together. Whoever takes them says when they are done.
+    /// Removes and returns the next chunk to apply. The caller must call `taskEnded` when it has
+    /// finished.
     mutating func takeSome() -> [DeliveredEntry<Ticket>] {
         guard entries.count > Self.takenMax else { return drain() }
         let taken = Array(entries[..<Self.takenMax])
         entries.removeFirst(Self.takenMax)
         isDraining = true
         for item in taken { bytes -= item.entry.payload.count }
-        // Of the rest nobody knows when it came: not before.
+        // Keep `ticksWaiting` as an upper bound for the remaining entries, because their arrival
+        // times are not tracked.
         ticksTaken = max(ticksTaken ?? 0, ticksWaiting)
         return taken
     }
 
-    /// Who was sent has done what there was.
-    /// - Returns: whether somebody has to be sent again; then they count as sent for.
+    /// Records that the scheduled apply task has finished.
+    /// - Returns: True if the caller must schedule another task. The queue then considers that task
+    ///   scheduled.
     mutating func taskEnded(isCommitWanted: Bool) -> Bool {
         isScheduled = false
         return mustSchedule(isCommitWanted: isCommitWanted)
@@ -169,7 +186,7 @@ package struct ApplyQueue<Ticket: Sendable> {
         return entries
     }
 
-    /// They are in the open transaction, and answered.
+    /// Records that `batch` was applied in the open transaction. The caller completes its tickets.
     package mutating func applied(_ batch: [DeliveredEntry<Ticket>]) {
         if !batch.isEmpty { ticksTaken = ticksTaken ?? 0 }
         open.entries.reserveCapacity(open.entries.count + batch.count)
@@ -182,16 +199,16 @@ package struct ApplyQueue<Ticket: Sendable> {
         }
     }
 
-    /// The open transaction was committed, or is of no use any more.
-    /// - Returns: what it held.
+    /// Resets the open transaction after it was committed or discarded.
+    /// - Returns: The transaction's contents.
     mutating func takeOpen() -> Open {
         defer { open = Open() }
         ticksTaken = nil
         return open
     }
 
-    /// The open transaction was undone, and `batch` could not be applied: both again, in a while. Whoever puts them
-    /// back comes for them again.
+    /// Requeues the entries of a rolled-back transaction, followed by the failed `batch`. The
+    /// caller must schedule the retry.
     mutating func putBack(_ batch: [DeliveredEntry<Ticket>]) {
         let again = open.entries + batch
         for item in again {
@@ -201,7 +218,8 @@ package struct ApplyQueue<Ticket: Sendable> {
         entries = again + entries
         ticksWaiting = max(ticksWaiting, ticksTaken ?? 0)
         ticksTaken = nil
-        // Those that were answered still count as in the store.
+        // Keep the ticket count, because the driver still counts those completed tickets as in
+        // flight.
         open = Open(tickets: open.tickets)
         isScheduled = true
     }

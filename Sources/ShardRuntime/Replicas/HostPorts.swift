@@ -5,10 +5,11 @@ import RaftCore
 import ReplicaDriver
 import Synchronization
 
-/// The way to a replica, for those that outlive it: cut when it stops, or has no part in its group any more.
+/// A reference to a replica for objects that may outlive it. It is cleared when the replica stops
+/// or leaves its group.
 ///
-/// Why not weak references: an object that has any counts all its references in a table beside it, some thirty times
-/// a command.
+/// A weak reference would be slower: it moves the object's reference counts to a side table, and
+/// they change about thirty times per command.
 package final class ReplicaLink<Machine: StateMachine>: Sendable {
     private struct Target {
         var host: ReplicaHost<Machine>?
@@ -17,26 +18,28 @@ package final class ReplicaLink<Machine: StateMachine>: Sendable {
 
     private let target = Mutex(Target())
 
-    /// The replica; nil before it starts, and after its end.
+    /// The replica, or nil before it starts and after it stops.
     package var host: ReplicaHost<Machine>? { target.withLock { $0.host } }
 
-    /// Its end has come.
+    /// Whether the replica has stopped.
     var isCut: Bool { target.withLock { $0.isCut } }
 
-    /// From its start: one that never starts must not be kept.
+    /// Sets the reference. Call it only when the replica starts, so that a replica that never
+    /// starts is not leaked.
     package func connect(_ host: ReplicaHost<Machine>) { target.withLock { $0.host = host } }
 
     package func cut() { target.withLock { $0 = Target(isCut: true) } }
 }
 
-/// The server's ports: the log's thread, the store's lane, the links to the peers.
+/// The server's implementation of `ReplicaPorts`. It dispatches to the log thread, the store's lane
+/// and the peer links.
 package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
     package typealias Ticket = ReplicaHost<Machine>.Ticket
 
-    /// How long a store whose disk is full waits before it tries again, in milliseconds.
+    /// The delay before the store retries after a full disk.
     static var retryMilliseconds: Int64 { 500 }
 
-    /// Whose ports these are: who hears of receipts and of what was applied.
+    /// The replica that owns these ports. It is notified of receipts and applied entries.
     package let link = ReplicaLink<Machine>()
     private let group: GroupID
     private let node: NodeID
@@ -60,7 +63,8 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
     ) {
         self.group = group
         self.node = node
-        // Every node checks rights by its own replica of the system group: that one is always up to date.
+        // Never defer entries of the system group, because every node checks permissions against
+        // its local replica.
         queue = Mutex(ApplyQueue(isPatient: group != .system, inFlightMax: inFlightMax))
         self.machine = machine
         log = environment.log
@@ -79,7 +83,8 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
 
     private var host: ReplicaHost<Machine>? { link.host }
 
-    /// The store has no room, or its disk hangs: what is committed waits to be applied, and nothing new should be proposed.
+    /// Whether the store's disk is full or stalled. Committed entries then wait to be applied, and
+    /// nothing new should be proposed.
     var isStoreFull: Bool { queue.withLock { $0.isFull } }
 
     // MARK: The log
@@ -89,7 +94,8 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         var job = LogWriter.Job(write: write)
         let host = self.host
         if let snapshot = write.snapshot {
-            // Named by the log, durably: from here on the old store is of no use.
+            // Install the snapshot once the log has durably recorded it. From then on, the old
+            // store is obsolete.
             job.reply = { [self] receipt in
                 lane.submit { [self] in
                     guard install(snapshot) else { return }
@@ -126,7 +132,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         if mustSchedule { scheduleApply() }
     }
 
-    /// What has been put off for so many ticks is put off no longer. Any thread.
+    /// Applies deferred entries now if the oldest has waited at least `ticks` ticks. Thread-safe.
     package func bringStoreUp(olderThan ticks: Int = ApplyQueue<Ticket>.staleTicksMax) {
         let mustSchedule = queue.withLock { queue in
             queue.applyPromptly(olderThan: ticks)
@@ -135,7 +141,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         if mustSchedule { scheduleApply() }
     }
 
-    /// One tick has passed.
+    /// Ages the deferred entries by one tick, and schedules them to be applied if they are due.
     package func tick() {
         let isCommitWanted = machine.isCommitWanted
         let mustSchedule = queue.withLock { queue in
@@ -147,11 +153,13 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
 
     private func scheduleApply() {
         guard !lane.submit({ [self] in applyGathered() }) else { return }
-        // The lane is closed, the node stops: it is committed, and applied by the next start.
+        // The lane is closed because the node is stopping. The entries are committed and will be
+        // applied after a restart.
         answerUnknown(queue.withLock { $0.takeAll() })
     }
 
-    /// On the store's lane: what gathered, into the open transaction, and that to its end where somebody waits.
+    /// Applies queued entries in the open transaction, and commits it if that is due. Runs on the
+    /// store's lane.
     @specialized(where Machine == ShardMachine)
     private func applyGathered() {
         let batch: [DeliveredEntry<Ticket>]? = queue.withLock { queue in
@@ -173,7 +181,8 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         } catch {
             return fail(error)
         }
-        // What came meanwhile, or the rest of a large batch: behind the other shards that share the lane.
+        // Schedule a new task for any remaining entries, so that other shards on the same lane run
+        // first.
         let isCommitWanted = machine.isCommitWanted
         if queue.withLock({ $0.taskEnded(isCommitWanted: isCommitWanted) }) { scheduleApply() }
     }
@@ -187,7 +196,8 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         precondition(answers.count == batch.count, "one answer for each entry")
         meters.apply.observe(nanoseconds: NodeMeters.now() - began)
         meters.applied.add(UInt64(batch.count))
-        // Before anybody is answered: who then asks for it finds it among what is to be committed.
+        // Record the batch before replying, so that a caller that then reads its own write triggers
+        // the commit.
         queue.withLock { $0.applied(batch) }
         for (item, answer) in zip(batch, answers) { Self.answer(item, answer) }
     }
@@ -203,7 +213,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         reportOpen()
     }
 
-    /// What the open transaction held is seen by readers.
+    /// Notifies the replica that the transaction's entries are now visible to readers.
     private func reportOpen() {
         let open = queue.withLock { $0.takeOpen() }
         guard let last = open.entries.last else { return }
@@ -225,8 +235,8 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         }
     }
 
-    /// The open transaction was undone, because the disk is full or hangs: the same entries again, in a while. Until
-    /// then this replica should not lead.
+    /// Schedules a retry after the transaction was rolled back because the disk is full or stalled.
+    /// This replica should not lead until the retry succeeds.
     private func waitForRoom(_ batch: [DeliveredEntry<Ticket>]) {
         let isRetired = queue.withLock { queue in
             queue.putBack(batch)
@@ -241,7 +251,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
 
     private func setFull(_ isFull: Bool) {
         let hasChanged = queue.withLock { queue in
-            // A store that is about to be removed needs no room.
+            // A store that is about to be deleted needs no disk space.
             let isFull = isFull && !queue.isRetired
             defer { queue.isFull = isFull }
             return queue.isFull != isFull
@@ -250,7 +260,8 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         if isFull { log.storeRanFull() } else { log.storeHasRoom() }
     }
 
-    /// Nothing is applied any more; whoever waits learns that it may be done elsewhere.
+    /// Stops applying entries after a fatal error. Waiting callers get `.outcomeUnknown`, because
+    /// other replicas may still apply their commands.
     private func fail(_ error: any Error) {
         let rest = queue.withLock { queue in
             queue.isFailed = true
@@ -260,7 +271,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         answerUnknown(rest)
     }
 
-    /// The node has no part in the group any more: what was not begun is left, for the store will be gone.
+    /// Drops the queued entries, because the node has left the group and the store will be deleted.
     package func retire() {
         let waiting = queue.withLock { queue in
             queue.isRetired = true
@@ -270,16 +281,18 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         answerUnknown(waiting)
     }
 
-    /// What was not applied here is committed, and may be carried out all the same.
+    /// Fails the batch's tickets with `.outcomeUnknown`. The entries were not applied here, but
+    /// they are committed and may still take effect.
     private func answerUnknown(_ batch: [DeliveredEntry<Ticket>]) {
         for item in batch {
             if let ticket = item.ticket { failed(ticket, .outcomeUnknown) }
         }
     }
 
-    /// On the store's lane: puts a received file in the store's place. False if that failed: the node ends.
+    /// Replaces the store with a received snapshot. Runs on the store's lane. Returns false on
+    /// failure, which stops the node.
     private func install(_ snapshot: Snapshot) -> Bool {
-        // What a full disk held up is in the snapshot.
+        // The snapshot already includes any entries that were blocked by a full disk.
         setFull(false)
         let (waiting, open) = queue.withLock { ($0.takeAll(), $0.takeOpen()) }
         answerUnknown(waiting)
@@ -290,7 +303,8 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
             fail(error)
             return false
         }
-        // Not before: whoever waits for these entries reads at once.
+        // Report the entries as applied only after the installation, because waiting readers then
+        // read the store immediately.
         if let last = waiting.last ?? open.entries.last {
             let tickets = open.tickets + waiting.count { $0.ticket != nil }
             host?.applied(through: last.entry.index, tickets: tickets, bytes: 0)

@@ -1,32 +1,34 @@
 import ReplicaDriver
 import ReplicationLog
 
-/// How much of the replication log a node keeps: the one place where the limits stand that have to fit each other.
+/// Determines how much of the replication log a node keeps. The limits depend on each other, so
+/// they are all derived here.
 ///
-/// The log has to keep what a store does not have durably yet. Beyond that it keeps a tail for followers that lag, in
-/// memory and, so that a restart does not lose it, on the disk, as long as there is room: a group that holds more
-/// segments than `segmentsMax` is cut to its checkpoint (`ReplicaHost.releaseLog`).
+/// The log must keep all entries that are not yet durable in a store. It also keeps extra entries
+/// for lagging followers, in memory and on disk, so that they survive a restart. If a group pins
+/// more than `segmentsMax` segments, its on-disk log is compacted up to its checkpoint
+/// (`ReplicaHost.releaseLog`).
 package struct LogRetention: Sendable {
-    /// Bytes of payload applied since a group's last checkpoint that start the next one: so much of the log's tail
-    /// stays in memory. Entries alone would not bound it: one may have megabytes.
+    /// A group starts a checkpoint after applying this many payload bytes, which bounds its
+    /// in-memory log. An entry count alone would not, because one entry can hold megabytes.
     static let checkpointBytes = 32 << 20
-    /// Groups that may be so far behind their checkpoints at a time before the log gets too long: a load is mostly
-    /// spread over more, each of them with less.
+    /// The log is sized for this many groups that each have `checkpointBytes` awaiting a
+    /// checkpoint. Load is usually spread over more groups, each with less data.
     static let groupsBehindMax = 8
-    /// The smallest segments that take the largest contact.
+    /// The minimum segment size at which the log accepts a contact of the maximum size.
     private static let largeSegmentBytes = 32 << 20
 
-    /// What the log itself is told.
+    /// The configuration for `ReplicationLog`.
     package let log: LogConfiguration
     private let retainedBytes: Int
 
     /// - Parameters:
-    ///   - segmentBytes: of one segment.
-    ///   - retainedBytes: kept for followers that lag, of all groups together.
+    ///   - segmentBytes: The size of one segment.
+    ///   - retainedBytes: The total bytes that all groups keep for lagging followers.
     package init(segmentBytes: Int, retainedBytes: Int) {
         self.retainedBytes = retainedBytes
-        // A record must hold the largest command: a raw message of 4 MiB with its text. Small segments, as tests use
-        // them, take smaller ones, and what does not fit is refused.
+        // A record must fit the largest command: a 4 MiB raw message plus its text. The small
+        // segments used in tests have a lower limit and refuse larger commands.
         var log =
             segmentBytes >= Self.largeSegmentBytes
             ? LogConfiguration(
@@ -36,7 +38,8 @@ package struct LogRetention: Sendable {
             )
             : .small(segmentBytes: segmentBytes)
         func segments(_ bytes: Int) -> Int { (bytes + segmentBytes - 1) / segmentBytes }
-        // The open one, and what is kept on purpose; under load also the one before it, and what waits for checkpoints.
+        // An idle log needs the open segment plus the retained bytes. A busy log also needs the
+        // previous segment and the entries that await checkpoints.
         log.segmentsIdleMax = min(max(2, 1 + segments(retainedBytes)), Self.segmentsLimit)
         log.segmentsMax = min(
             1 + log.segmentsIdleMax + segments(Self.groupsBehindMax * Self.checkpointBytes),
@@ -45,16 +48,18 @@ package struct LogRetention: Sendable {
         self.log = log
     }
 
-    /// However small the segments are: each is an open file.
+    /// The cap on the number of segments, regardless of their size, because each uses a file
+    /// descriptor.
     private static let segmentsLimit = 256
 
-    /// What a replica is told, of one of so many groups.
+    /// Returns the driver limits for one replica on a node with `groups` groups.
     package func limits(groups: Int, inFlightMax: Int) -> DriverLimits {
         var limits = DriverLimits()
         limits.proposalsMax = inFlightMax
         limits.payloadBytesMax = log.recordBytesMax
         limits.retainedBytes = min(limits.retainedBytes, retainedBytes / groups)
-        // Four times that at worst, while a follower of every group is there and far behind.
+        // In the worst case, every group has an active follower far behind, and the node keeps four
+        // times `retainedBytes`.
         limits.heldBytesMax = 4 * limits.retainedBytes
         limits.heldForSnapshotBytesMax = max(4 * retainedBytes, limits.heldBytesMax)
         precondition(limits.retainedBytes <= limits.heldBytesMax)

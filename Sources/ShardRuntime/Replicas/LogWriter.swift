@@ -5,42 +5,45 @@ import ReplicaDriver
 import ReplicationLog
 import Synchronization
 
-/// The one thread that writes the node's log: whatever arrived, for all groups, in one write and one sync.
+/// Writes the node's log on a single thread. Pending writes of all groups are combined into one
+/// write and one sync.
 ///
-/// Group commit needs no timer: while a sync runs the next writes gather. What nobody waits for (a commit
-/// index, a compaction) is written along with the next sync, or when the log goes idle.
+/// Group commit needs no timer, because new writes accumulate while a sync runs. Records that no
+/// caller waits for, such as commit indexes and compactions, are flushed with the next sync or when
+/// the log goes idle.
 ///
-/// A full disk is no failure: what could not be taken waits here in order, `isFull` says so, so that nothing
-/// more is proposed, and each tick of the idle timer tries again.
+/// A full disk is not fatal. Refused writes stay queued in order and are retried on each tick.
+/// Meanwhile `isFull` stops new proposals.
 ///
-/// `@unchecked Sendable`: `log`, `stalled`, `unsynced`, `looksQuiet` and `overwriting` are touched on `lane` alone,
-/// everything else is behind the mutex.
+/// `@unchecked Sendable`: `log`, `stalled`, `unsynced`, `looksQuiet` and `overwriting` are accessed
+/// only on `lane`. A mutex protects the other state.
 package final class LogWriter: @unchecked Sendable {
-    /// How long the log must be quiet before it marks its durable end, in milliseconds.
+    /// How long the log must be idle before it records its durable end in the metadata file.
     package static let idleMarkMilliseconds: Int64 = 200
-    /// Looks without anything new after which the log is made small: five seconds.
+    /// The number of idle ticks after which the log is shrunk (five seconds).
     static let quietLooks = 25
-    /// Looks from one overwriting of the log to the next: fifteen seconds. Whatever is erased meanwhile shares it.
+    /// The minimum number of ticks between two purges of erased data from the log (fifteen
+    /// seconds). One purge covers all erasures in that time.
     static let overwritingLooks = 75
-    /// Jobs that may wait, at most: a replica has one write under way and now and then a compaction, so that
-    /// 1,025 groups stay far below it. Reached only by a fault of this program.
+    /// The maximum number of queued jobs. Only a bug can reach it: a replica has one write and an
+    /// occasional compaction in flight, so even 1,025 groups stay far below it.
     static let jobsMax = 1 << 16
 
-    /// One thing to write, and whom to tell.
+    /// One log operation and its completion callback.
     package struct Job: Sendable {
         package var write: ReplicaWrite?
         var compact: (group: GroupID, through: LogIndex)?
-        /// A group that the log forgets, behind everything that was written of it.
+        /// A group to remove from the log after all its earlier writes.
         package var remove: GroupID?
-        /// The membership that the group of `write` begins with.
+        /// The initial membership of `write.group`.
         package var founding: Configuration?
         package var reply: (@Sendable (StorageReceipt) -> Void)?
-        /// Hears of a removal that is durable.
+        /// Called once the group's removal is durable.
         package var removed: (@Sendable () -> Void)?
 
-        /// Somebody waits for it to be durable.
+        /// Whether a callback is waiting for this job to become durable.
         package var isAwaited: Bool { reply != nil || removed != nil }
-        /// The group whose order it has to keep.
+        /// The group whose jobs must stay in order with this one. Nil for a compaction.
         package var group: GroupID? { write?.group ?? remove }
     }
 
@@ -50,7 +53,7 @@ package final class LogWriter: @unchecked Sendable {
         /// Failed or closed: nothing is written any more.
         var isEnded = false
         var isFull = false
-        /// Stores that found no room for what is committed.
+        /// The number of stores that cannot apply entries because the disk is full.
         var fullStores = 0
         /// Something was written since the last mark.
         var isDirty = false
@@ -67,21 +70,22 @@ package final class LogWriter: @unchecked Sendable {
     private let segments: Atomic<Int>
     private let holders = Mutex<Set<GroupID>>([])
     private let isHeldByAny = Atomic(false)
-    /// Refused for want of room, in order.
+    /// Jobs that the log refused because the disk is full, in submission order.
     private var stalled: [Job] = []
-    /// In the log's open batch; their sync was refused for want of room.
+    /// Jobs in the log's open batch. They stay here if a full disk prevents their sync.
     private var unsynced: [Job] = []
-    /// Looks in a row at which nothing was new.
+    /// The number of consecutive ticks without writes.
     private var looksQuiet = 0
-    /// Whether what was erased waits for the log to be overwritten, and how many looks ago that last began.
+    /// Whether a purge of erased data is pending, and the ticks since the last purge began.
     private var overwriting = (isWanted: false, looks: LogWriter.overwritingLooks)
 
     /// - Parameters:
-    ///   - log: opened; this object is its only user from here on.
-    ///   - lane: where it is written.
-    ///   - observer: hears of each sync.
-    ///   - onFailure: called once, on the writer's thread; nothing is written after it.
-    ///   - onFull: called when the disk is found full, and when there is room again.
+    ///   - log: An open log. The writer takes exclusive ownership of it.
+    ///   - lane: The lane on which all log I/O runs.
+    ///   - observer: Notified of each sync.
+    ///   - onFailure: Called once, on the writer's thread, after a fatal error. Nothing is written
+    ///     afterwards.
+    ///   - onFull: Called when the disk becomes full, and when it has space again.
     package init(
         log: ReplicationLog,
         lane: any Lane = SerialThread(name: "log-writer"),
@@ -98,20 +102,22 @@ package final class LogWriter: @unchecked Sendable {
         self.onFull = onFull
     }
 
-    /// The disk has no room for entries: writes wait, and nothing new should be proposed.
+    /// Whether the disk is too full for log entries. Writes then wait, and nothing new should be
+    /// proposed.
     package var isFull: Bool { queue.withLock { $0.isFull } }
 
-    /// The disk has no room for entries, or for a store.
+    /// Whether the log or any store is out of disk space.
     package var lacksRoom: Bool { queue.withLock { $0.lacksRoom } }
 
-    /// A store on the same disk has no room for what is committed. Any thread.
+    /// Reports that a store on the same disk has no space to apply entries. Thread-safe.
     func storeRanFull() { report { $0.fullStores += 1 } }
 
-    /// That store has room again, or needs none any more.
+    /// Reports that a previously full store has space again, or no longer needs any.
     func storeHasRoom() { report { $0.fullStores -= 1 } }
 
-    /// Writes with the next batch. Any thread; the reply comes on the writer's thread. After a failure, and
-    /// after `close`, jobs are dropped without a reply: the node ends.
+    /// Queues a job for the next batch. It can be called from any thread, and the reply runs on the
+    /// writer's thread. After a failure or `close`, jobs are dropped without a reply, because the
+    /// node is stopping.
     package func submit(_ job: Job) {
         let mustSchedule = queue.withLock { queue in
             guard !queue.isEnded else { return false }
@@ -123,8 +129,8 @@ package final class LogWriter: @unchecked Sendable {
         if mustSchedule { lane.submit { [self] in writeBatch() } }
     }
 
-    /// Marks the durable end if anything was written since the last mark; tries again what a full disk has
-    /// refused. Called by a timer.
+    /// Records the log's durable end if it has changed, and retries writes that were refused by a
+    /// full disk. Called by a timer.
     package func tick() {
         lane.submit { [self] in
             let (isDirty, isBusy, isFull) = queue.withLock {
@@ -143,7 +149,8 @@ package final class LogWriter: @unchecked Sendable {
             write {
                 _ = try log.mark()
                 queue.withLock { $0.isDirty = false }
-                // Also where a full disk lets none go: then it is needed most.
+                // Update the groups that pin old segments even if a full disk makes retirement
+                // fail, because compaction is most urgent then.
                 defer { noteHolders(isIdle: true) }
                 try log.retireAll()
                 segments.store(log.segmentCount, ordering: .relaxed)
@@ -151,8 +158,8 @@ package final class LogWriter: @unchecked Sendable {
         }
     }
 
-    /// Has everything that the log holds by now leave the disk: something was erased. Groups are told to let go of it, and
-    /// what they can't is written anew. Any thread.
+    /// Requests a purge of the log's current files because data was erased. Groups are asked to
+    /// compact, and the remaining live records are copied to new segments. Thread-safe.
     func overwrite() { lane.submit { [self] in overwriting.isWanted = true } }
 
     private func goOnOverwriting() {
@@ -171,13 +178,14 @@ package final class LogWriter: @unchecked Sendable {
         }
     }
 
-    /// Segments in use, as of the last write. Asks nobody, so that a stalled disk holds nobody up.
+    /// The number of segments in use after the last write. The value is cached, so a stalled disk
+    /// cannot block the caller.
     package var segmentsKnown: Int { segments.load(ordering: .relaxed) }
 
-    /// Bytes of one segment.
+    /// The size of one segment.
     package let segmentBytesEach: Int
 
-    /// Bytes of the segments in use; 0 once closed.
+    /// Replies with the total size of the segments in use, or 0 if the writer is closed.
     package func segmentBytes(_ reply: @escaping @Sendable (UInt64) -> Void) {
         let isTaken = lane.submit { [self] in
             reply(UInt64(log.segmentCount) * UInt64(log.configuration.segmentBytes))
@@ -185,9 +193,9 @@ package final class LogWriter: @unchecked Sendable {
         if !isTaken { reply(0) }
     }
 
-    /// Runs `body` on the writer's thread and waits for it: for recovery, which reads beside replicas that run
-    /// already. It must not write.
-    /// - Throws: what `body` throws; `LogError.closed` once the writer was closed.
+    /// Runs `body` on the writer's thread and waits for the result. Recovery uses it to read the
+    /// log while other replicas are running. `body` must not write.
+    /// - Throws: Any error from `body`, or `LogError.closed` if the writer is closed.
     func withLog<Value: Sendable>(
         _ body: @escaping @Sendable (ReplicationLog) throws -> Value
     ) throws -> Value {
@@ -196,8 +204,9 @@ package final class LogWriter: @unchecked Sendable {
         return try result.get()
     }
 
-    /// Has the log forget a group, durably, before it returns. For recovery; not on an event loop.
-    /// - Throws: where the disk has no room even for that.
+    /// Durably removes a group from the log during recovery. It blocks, so do not call it on an
+    /// event loop.
+    /// - Throws: `LogError.diskFull` if there is no space to record the removal.
     package func forget(_ group: GroupID) throws {
         let isDone = Mutex(false)
         submit(Job(remove: group) { isDone.withLock { $0 = true } })
@@ -205,7 +214,7 @@ package final class LogWriter: @unchecked Sendable {
         guard done == true else { throw LogError.diskFull(file: "log") }
     }
 
-    /// Writes what was given, marks the end, closes the file. Nothing is taken after it.
+    /// Writes the queued jobs, records the durable end and closes the log. Later jobs are dropped.
     package func close() {
         lane.submit { [self] in
             writeBatch()
@@ -218,7 +227,7 @@ package final class LogWriter: @unchecked Sendable {
 
     // MARK: On the lane
 
-    /// Runs what writes; a full disk is for the next tick to try again, any other error is the end.
+    /// Runs a write operation. After a full disk, the next tick retries. Any other error is fatal.
     private func write(_ body: () throws -> Void) {
         guard !queue.withLock({ $0.isEnded }) else { return }
         do {
@@ -236,7 +245,7 @@ package final class LogWriter: @unchecked Sendable {
 
     private func setFull(_ isFull: Bool) { report { $0.isFull = isFull } }
 
-    /// Tells when the first finds no room, and when the last has found some.
+    /// Applies `change`, and calls `onFull` if `lacksRoom` changed as a result.
     private func report(_ change: (inout Queue) -> Void) {
         let (before, after) = queue.withLock { queue in
             let before = queue.lacksRoom
@@ -257,18 +266,19 @@ package final class LogWriter: @unchecked Sendable {
         queue.withLock { $0.isDirty = true }
         write {
             for job in jobs { try append(job) }
-            // What nobody waits for need not be synced now.
+            // Skip the sync if no caller is waiting for it.
             if unsynced.contains(where: \.isAwaited) || !stalled.isEmpty { try sync() }
             if !unsynced.contains(where: \.isAwaited) { unsynced = [] }
             setFull(!stalled.isEmpty)
         }
-        // A full disk needs each segment that can go.
+        // On a full disk, use the lower idle limit to free as many segments as possible.
         noteHolders(isIdle: isFull)
         segments.store(log.segmentCount, ordering: .relaxed)
     }
 
-    /// Puts a job into the open batch, or behind what waits for room. A compaction overtakes its group's
-    /// entries: it is about older ones, and it is what makes room.
+    /// Appends a job to the open batch, or queues it after the jobs stalled by a full disk. A
+    /// compaction may overtake its group's stalled entries, because it affects only older entries
+    /// and frees space.
     private func append(_ job: Job) throws(LogError) {
         let waits = job.group != nil && stalled.contains { $0.group == job.group }
         guard !waits else { return stalled.append(job) }
@@ -287,13 +297,14 @@ package final class LogWriter: @unchecked Sendable {
             let byGroup = Dictionary(uniqueKeysWithValues: receipts.map { ($0.group, $0) })
             let jobs = unsynced
             unsynced = []
-            // A replica has one write under way at a time, so its group's one receipt is that write's.
+            // A replica has only one write in flight, so its group's receipt belongs to that write.
             for job in jobs {
                 if let group = job.remove { observer?.forgot(group) }
                 job.removed?()
                 guard let reply = job.reply, let group = job.write?.group else { continue }
                 guard let receipt = byGroup[group] else {
-                    // The node gave the shard away while the write waited: its replica has ended.
+                    // There is no receipt if the group was removed while the write was queued. Its
+                    // replica has already stopped.
                     precondition(
                         jobs.contains { $0.remove == group },
                         "a group that was written to gets a receipt"
@@ -307,8 +318,8 @@ package final class LogWriter: @unchecked Sendable {
 
     // MARK: What holds the log
 
-    /// Whether a group keeps the oldest segment, of more than the log should have: its replica then has the store
-    /// made durable, and the log cut there. Any thread.
+    /// Whether the log has too many segments and `group` pins the oldest one. Its replica should
+    /// then checkpoint the store and compact the log. Thread-safe.
     func isHeld(by group: GroupID) -> Bool {
         isHeldByAny.load(ordering: .relaxed) && holders.withLock { $0.contains(group) }
     }
@@ -327,13 +338,15 @@ package final class LogWriter: @unchecked Sendable {
             }
             if let snapshot = write.snapshot {
                 records.append(.snapshot(write.group, snapshot.id))
-                // What the store keeps says it too, unless none was ever changed.
+                // Record the membership in the log too, because the store holds it only after the
+                // first membership change.
                 records.append(
                     .configuration(write.group, snapshot.configuration.encodedBytes)
                 )
             }
             if !write.entries.isEmpty { records.append(.entries(write.group, write.entries)) }
-            // Behind the entries: its commit index may not pass the last one.
+            // Write the hard state after the entries, because its commit index must not exceed the
+            // last entry.
             if let state = write.hardState { records.append(.hardState(write.group, state)) }
         }
         if let group = job.remove { records.append(.removeGroup(group)) }
@@ -345,15 +358,16 @@ package final class LogWriter: @unchecked Sendable {
 }
 
 extension LogWriter.Job {
-    /// Has the log forget a group; `removed` hears when that is durable.
+    /// Creates a job that removes a group from the log. `removed` is called once the removal is
+    /// durable.
     package init(remove group: GroupID, removed: (@Sendable () -> Void)? = nil) {
         self.init()
         remove = group
         self.removed = removed
     }
 
-    /// Puts a group's first membership into the log, in front of everything else of the group. Nobody waits for
-    /// it: the log is durable in order, so whatever of the group is ever found again, this is found before.
+    /// Creates a job that writes a group's initial membership as its first record. It needs no
+    /// receipt: the log persists in order, so this record is durable whenever a later one is.
     package init(founding: Configuration, of group: GroupID) {
         self.init(
             write: ReplicaWrite(group: group, hardState: nil, entries: [], needsReceipt: false),

@@ -1,21 +1,21 @@
 import ClusterPrimitives
 import RaftCore
 
-/// Carries replicas' messages to other nodes.
+/// Carries Raft messages to other nodes.
 ///
-/// May lose, delay and repeat; never blocks, and takes from any thread. What no longer fits is dropped: Raft
-/// sends it again.
+/// It may lose, delay or duplicate messages. It never blocks and can be called from any thread. If
+/// its queue is full, it drops messages, and Raft resends them.
 package protocol PeerTransport: Sendable {
-    /// Hands over messages of one group, each for the node that it names. None of them is a snapshot.
+    /// Sends one group's messages, each to its recipient. Use `sendSnapshot` for snapshots.
     func send(_ messages: [Message], group: GroupID)
 
-    /// Sends a snapshot on a connection of its own: the message, then the file.
+    /// Sends a snapshot message, followed by its file, on a dedicated connection.
     /// - Parameters:
-    ///   - message: of kind `snapshot`; names receiver and snapshot.
-    ///   - group: whose.
-    ///   - path: a closed, complete file that stays as it is until `reply`.
-    ///   - progressed: called about once a second while bytes arrive, on any thread.
-    ///   - reply: called once, on any thread: whether the receiver has taken it.
+    ///   - message: A `snapshot` message, which identifies the receiver and the snapshot.
+    ///   - group: The group that the snapshot belongs to.
+    ///   - path: A complete, closed file that must not change until `reply` is called.
+    ///   - progressed: Called about once a second while the transfer progresses, on any thread.
+    ///   - reply: Called once, on any thread, with true if the receiver accepted the snapshot.
     func sendSnapshot(
         _ message: Message,
         group: GroupID,
@@ -25,23 +25,24 @@ package protocol PeerTransport: Sendable {
     )
 }
 
-/// Takes what came from other nodes for one replica. Any thread.
+/// Receives peer messages and snapshots for one replica. Its methods can be called from any thread.
 package protocol ReplicaReceiver: Sendable {
-    /// Takes a message of this group from a node that proved who it is.
+    /// Receives a message for this group from an authenticated node.
     func receive(_ message: Message)
 
-    /// Where the bytes of a snapshot that is coming in are to be written, or nil if one is coming in already.
-    /// Ended by exactly one of `receivedSnapshot` and `abandonSnapshot`.
+    /// Starts receiving a snapshot and returns the path to write it to, or nil if another snapshot
+    /// is already being received. Finish with exactly one call to `receivedSnapshot` or
+    /// `abandonSnapshot`.
     func beginSnapshot() -> String?
 
-    /// The file is complete.
+    /// Reports that the snapshot file has been fully received.
     func receivedSnapshot(_ message: Message, reply: @escaping @Sendable (Bool) -> Void)
 
-    /// Nothing comes any more.
+    /// Reports that the snapshot transfer was aborted.
     func abandonSnapshot()
 }
 
-/// A node without peers.
+/// The transport for a node without peers. It drops all messages.
 package struct NoPeers: PeerTransport {
     package init() {}
 

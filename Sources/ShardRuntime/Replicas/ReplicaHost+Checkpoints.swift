@@ -4,7 +4,7 @@ import RaftCore
 import ReplicaDriver
 import Synchronization
 
-/// Checkpoints of the store, and the cuts of the log that follow them.
+/// Store checkpoints and the log compaction that follows them.
 extension ReplicaHost {
     func startCheckpointIfDue(_ state: inout LoopState) {
         let isDue =
@@ -23,7 +23,8 @@ extension ReplicaHost {
                 onCheckpoint?(.end)
                 submit(.checkpointed(outcome))
             } catch StoreError.diskFull, StoreError.busy {
-                // Nothing was lost: what is not copied stays in the store's own log until the disk takes it.
+                // No data is lost. Pages that were not copied stay in the store's WAL until a later
+                // checkpoint succeeds.
                 onCheckpoint?(.end)
                 submit(.checkpointed(MachineCheckpoint(isUnfinished: true)))
             } catch {
@@ -32,19 +33,21 @@ extension ReplicaHost {
         }
     }
 
-    /// Something was applied: from now on it waits for a checkpoint, if nothing did before.
+    /// Records the time at which the first entry after the last checkpoint was applied.
     func noteUncovered() {
         uncoveredSince.withLock { since in
             if since == nil { since = monotonic }
         }
     }
 
-    /// The store is durable that far: the log may be cut there, but for what followers may need.
+    /// Handles the result of a checkpoint. Compacts the log up to the store's durable index, except
+    /// for entries that followers may need.
     func finishCheckpoint(_ outcome: MachineCheckpoint, _ state: inout LoopState) {
         state.checkpointRuns = false
         state.isCheckpointPaused = outcome.isUnfinished
         if outcome.isUnfinished {
-            // Also where nothing more is applied, or it would stay so for ever.
+            // Force a retry even if no more entries are applied. Otherwise the checkpoint would
+            // never finish.
             state.sinceCheckpoint = max(1, state.sinceCheckpoint)
             state.ticksSinceCheckpoint = max(0, checkpointTicks - Self.checkpointRetryTicks)
         }
@@ -58,8 +61,8 @@ extension ReplicaHost {
         if end > .zero { log.submit(LogWriter.Job(compact: (group, end))) }
     }
 
-    /// This group holds the log's space, quiet as it is: all that the log has to keep is what the store does not have
-    /// durably. Followers still get from memory what they lack.
+    /// Compacts the on-disk log up to the last checkpoint, because even an idle group can pin old
+    /// segments. Lagging followers are still served from the in-memory log.
     func releaseLog(_ state: inout LoopState) {
         hastenCheckpoint(&state)
         guard state.lastCheckpointIndex > state.releasedIndex else { return }
@@ -67,14 +70,15 @@ extension ReplicaHost {
         log.submit(LogWriter.Job(compact: (group, state.lastCheckpointIndex)))
     }
 
-    /// The next checkpoint is due now, unless the last one could not finish.
+    /// Makes the next checkpoint due now, unless the last one could not finish.
     func hastenCheckpoint(_ state: inout LoopState) {
         guard state.sinceCheckpoint > 0, !state.isCheckpointPaused else { return }
         state.ticksSinceCheckpoint = max(state.ticksSinceCheckpoint, checkpointTicks)
     }
 
-    /// The store is rid of what was erased, its own log too: now the node's log has to follow. A follower that lags gets
-    /// from memory what it lacks, the erasure behind it.
+    /// Purges erased data from the node's log once a checkpoint has removed it from the store and
+    /// its WAL. A lagging follower gets the missing entries, followed by the erasure, from the
+    /// in-memory log.
     func eraseFromLog(_ outcome: MachineCheckpoint, _ state: inout LoopState) {
         let erased = machine.erasedIndex
         guard !outcome.isUnfinished, erased > state.erasedIndex, erased <= state.lastCheckpointIndex

@@ -5,11 +5,12 @@ import RaftCore
 import ReplicaDriver
 import Synchronization
 
-/// What a replica is told, from any thread. Replies come once: from the store's thread, for a failure from the
-/// loop, or from the caller's own when too much waits.
+/// The replica's inputs, which can be called from any thread. Each reply is called once: results on
+/// the store's thread, failures on the event loop, and inbox overload errors on the caller's
+/// thread.
 extension ReplicaHost {
-    /// Proposes a command. Only a leader takes it: `.notLeader` says where to ask instead. What has waited for
-    /// a leader past `deadline` is not proposed any more.
+    /// Proposes a command. A non-leader fails with `.notLeader`, which names the node to try
+    /// instead. A command that is still waiting for a leader at `deadline` is not proposed.
     package func propose(
         _ command: Machine.Command,
         by deadline: NIODeadline? = nil,
@@ -18,69 +19,73 @@ extension ReplicaHost {
         submit(request: .command(command, by: deadline, reply))
     }
 
-    /// Asks for a linearizable read; on nil the store may be read. Only a leader grants it.
+    /// Requests a linearizable read, which only a leader grants. The store may be read once `reply`
+    /// receives nil.
     package func read(reply: @escaping ReadReply) { submit(request: .read(reply)) }
 
-    /// Asks at which index any replica's store may be read linearizably, in a round of this leader's own. A
-    /// follower that was told passes it to its `whenApplied`.
+    /// Requests a read index, which this leader confirms with a quorum round. A follower can pass
+    /// the index to its `whenApplied` and then read linearizably.
     package func readIndex(_ reply: @escaping IndexReply) { submit(request: .readIndex(reply)) }
 
-    /// Waits until this replica's store has applied `index`. Without a limit in time, but the number of those
-    /// who wait is bounded (`DriverLimits.readsMax`), and a stop ends it.
+    /// Replies once this replica's store has applied `index`, or fails when the replica stops.
+    /// There is no timeout, but `DriverLimits.readsMax` limits the number of waiters.
     func whenApplied(_ index: LogIndex, _ reply: @escaping ReadReply) {
         submit(.whenApplied(index, reply))
     }
 
-    /// Proposes a change of the membership, and replies with the configuration that it led to: the joint one
-    /// where it goes through one, which is left without further ado.
+    /// Proposes a membership change and replies with the resulting configuration. For a joint
+    /// change, that is the joint configuration, which the group then leaves automatically.
     package func changeMembership(_ change: ConfigurationChange, reply: @escaping ChangeReply) {
         submit(request: .change(change, reply))
     }
 
-    /// Begins to hand leadership to `node`; nil if it was begun.
+    /// Starts transferring leadership to `node`. `reply` receives nil if the transfer has started.
     package func transferLeadership(to node: NodeID, reply: @escaping ReadReply) {
         submit(.transfer(node, reply))
     }
 
-    /// Begins to hand leadership to whoever is furthest: before a stop, or when this node's clock is wrong.
+    /// Starts transferring leadership to an up-to-date voter. Used before shutdown, or when this
+    /// node's clock is wrong.
     package func handOver() { submit(.handOver) }
 
-    /// Who is to lead, all being well: whoever else leads gives leadership back to it in time.
+    /// Sets the preferred leader. Any other leader eventually transfers leadership to it, provided
+    /// that it is healthy.
     package func prefer(_ node: NodeID?) { submit(.prefer(node)) }
 
-    /// From now on leads no more than it must: hands over, again and again until it comes about, and neither
-    /// stands for election nor lets another node make it.
+    /// Gives up leadership permanently. The replica retries the transfer until it succeeds, and no
+    /// longer campaigns or accepts transfers.
     package func resign() { submit(.resign) }
 
-    /// The node's tick of that number has passed, `ReplicaTicker.milliseconds` long.
+    /// Delivers the node-wide tick with the given number. A tick lasts
+    /// `ReplicaTicker.milliseconds`.
     package func tick(_ number: Int) { submit(.tick(number)) }
 
-    /// A message to that node could not be delivered.
+    /// Reports that a message to `node` could not be delivered.
     func reportUnreachable(_ node: NodeID) { submit(.unreachable(node)) }
 
-    /// What the replica looks like.
+    /// Replies with the replica's current Raft status.
     package func status(_ reply: @escaping @Sendable (RaftStatus) -> Void) {
         submit(.status(reply))
     }
 
-    /// Ends what waits; nothing is proposed after.
+    /// Fails all pending requests and refuses new proposals.
     package func stop() { submit(.stop) }
 
-    /// Ends it for good, because the node has no part in the group any more. After the reply, on the loop,
-    /// nothing more is given to log, store or peers.
+    /// Stops the replica permanently, because the node has left the group. `reply` runs on the
+    /// event loop. After that, the replica sends nothing more to the log, the store or its peers.
     package func retire(_ reply: @escaping @Sendable () -> Void) { submit(.retire(reply)) }
 
     // MARK: From the ports
 
-    /// The log has made a write durable.
+    /// Reports that the log has made a write durable.
     func persisted(_ receipt: StorageReceipt) { submit(.persisted(receipt)) }
 
-    /// The store has applied and answered.
+    /// Reports that the store has applied the entries through `index` and completed their tickets.
     package func applied(through index: LogIndex, tickets: Int, bytes: Int) {
         submit(.applied(through: index, tickets: tickets, bytes: bytes))
     }
 
-    /// A snapshot has taken the store's place.
+    /// Reports that a snapshot has replaced the store.
     package func installed(_ id: SnapshotID, _ receipt: StorageReceipt) {
         submit(.installed(id, receipt))
     }

@@ -5,12 +5,12 @@ import RaftCore
 import ReplicaDriver
 import Synchronization
 
-/// What happens on the event loop.
+/// The parts of the replica that run on its event loop.
 extension ReplicaHost {
     @specialized(where Machine == ShardMachine)
     package func drain() {
         eventLoop.assertInEventLoop()
-        // Not started: everything stays in the inbox, and `start` comes here again.
+        // Before `start`, leave all inputs in the inbox. `start` calls this method again.
         guard let cell = state.value else { return }
         let inputs = inbox.withLock { inbox in
             let inputs = inbox.inputs
@@ -68,7 +68,8 @@ extension ReplicaHost {
         case .tick(let number): tick(number, &state)
         case .status(let reply): reply(state.driver.status)
         case .retire(let reply):
-            // The node goes on: who waited here is asked for elsewhere.
+            // The node keeps running, so fail with `.notLeader` to make callers retry on another
+            // node.
             failWaiting(.notLeader(leader: nil), &state)
             stop(&state)
             ports.retire()
@@ -79,7 +80,8 @@ extension ReplicaHost {
         }
     }
 
-    /// What a replica that is no more says: ask somebody else. Surely not proposed.
+    /// Handles an input after the replica has retired. Requests are never proposed. They fail with
+    /// `.notLeader`, so that callers try another node.
     private func pass(_ input: Input, _ state: LoopState) {
         switch input {
         case .request(let request): request.fail(.notLeader(leader: nil))
@@ -95,7 +97,7 @@ extension ReplicaHost {
         guard !state.isStopped else { return }
         state.ticksSinceCheckpoint += 1
         if log.isHeld(by: group) { releaseLog(&state) }
-        // An erasure does not wait for the next checkpoint that is due.
+        // After an erasure, checkpoint immediately instead of waiting for the regular interval.
         if machine.erasedIndex > state.erasedIndex { hastenCheckpoint(&state) }
         state.driver.holdBack(!clock.mayLead)
         preferLeader(&state)
@@ -106,7 +108,8 @@ extension ReplicaHost {
         giveWayIfFull(&state)
         guard !state.waiting.isEmpty else { return }
         state.waitingTicks += 1
-        // With no other voter there is nobody else to ask.
+        // In a single-voter group, requests keep waiting, because callers have no other node to
+        // try.
         if state.waitingTicks >= Self.waitingTicksMax,
             !state.driver.membership.isSingleVoter
         {
@@ -117,13 +120,14 @@ extension ReplicaHost {
     private func preferLeader(_ state: inout LoopState) {
         let preferred = state.preferred.flatMap { $0 == node ? nil : $0 }
         let isLed = state.driver.currentLeadership.leader == preferred
-        // It may lead already, whatever can be said of it.
+        // Use the preferred node only if it is a valid transfer target or is already the leader.
         state.driver.preferredLeader = preferred.flatMap {
             isLed || transferTargets.contains($0) ? $0 : nil
         }
     }
 
-    /// Time goes on for the store's age. A leader knows what there is, of which its own store may lack some.
+    /// Updates the store's staleness. A leader uses its own commit index, because even its store
+    /// may lag behind that index.
     private func noteTime(_ state: LoopState, isTick: Bool) {
         let now = monotonic
         let leads = state.isReady && state.driver.leads
@@ -135,8 +139,9 @@ extension ReplicaHost {
         }
     }
 
-    /// After a start of all nodes together their patience ends at about the same time, and two that stand at once split
-    /// the vote. So the one that is to lead asks before that, some times, unless somebody was faster.
+    /// After a full cluster restart, all election timers fire at about the same time and may split
+    /// the vote. The preferred leader therefore campaigns early, several times, unless another node
+    /// was faster.
     private func standFirst(_ state: inout LoopState) {
         guard state.ticksAlone < ReplicaTicker.electionTicks, clock.mayLead else { return }
         let now = state.driver.currentLeadership
@@ -148,12 +153,12 @@ extension ReplicaHost {
         }
         state.ticksAlone += 1
         guard state.ticksAlone % ReplicaTicker.firstStandTicks == 0 else { return }
-        // The system group has no leader that it prefers.
+        // The system group has no preferred leader, so use the voter with the lowest ID.
         let first = state.preferred ?? state.driver.membership.voters.voters.min()
         if first == node { state.driver.campaign() }
     }
 
-    /// Without ticks a follower does not stand for election.
+    /// Ticks the driver. A resigning follower gets no ticks, which keeps it from campaigning.
     private func passTick(_ number: Int, _ state: inout LoopState) {
         guard state.isResigning else { return state.driver.tick(number) }
         guard state.driver.leads else { return }
@@ -161,13 +166,14 @@ extension ReplicaHost {
         state.driver.handOver()
     }
 
-    /// A leader whose disk is full refuses every write while another node may have room.
+    /// Transfers leadership if the disk stays full. This leader would refuse every write, while
+    /// another node may have space.
     private func giveWayIfFull(_ state: inout LoopState) {
         guard log.isFull || ports.isStoreFull, state.driver.leads else {
             state.ticksFull = 0
             return
         }
-        // While nobody is there to take over, it is tried with each tick.
+        // If no transfer target is available, hold the counter so that the next tick tries again.
         let isDue = (state.ticksFull + 1) % Self.fullTicks == Self.fullTicksMin
         if !isDue || state.driver.handOver() { state.ticksFull += 1 }
     }
@@ -183,8 +189,9 @@ extension ReplicaHost {
         }
     }
 
-    /// While leadership is handed over nothing is proposed. Whoever takes over says so in a moment, and is told
-    /// then: nobody has to come again. Reads are served as long as it lasts.
+    /// Whether a request must wait for the current leadership transfer. Proposals wait briefly, so
+    /// that callers can be redirected to the new leader instead of retrying here. Reads are still
+    /// served.
     private func mustWait(_ request: Request, _ state: LoopState) -> Bool {
         guard state.driver.isHandingOver else { return false }
         switch request {
@@ -193,7 +200,8 @@ extension ReplicaHost {
         }
     }
 
-    /// Why nothing can be taken now. A replica that is about to lead keeps what comes meanwhile.
+    /// Returns the reason to refuse a request now, or nil if it can be served or queued. Requests
+    /// are queued while this replica may be about to lead.
     private func failure(_ state: LoopState) -> ReplicaFailure? {
         if state.isStopped { return .stopping }
         if state.isReady, !state.driver.isHandingOver { return nil }
@@ -210,7 +218,8 @@ extension ReplicaHost {
             if let deadline, deadline < eventLoop.now {
                 return reply(.failure(.notLeader(leader: nil)))
             }
-            // Refused before anything else waits behind it. Reads go on.
+            // Refuse the command up front, so that it cannot block other work. Reads are still
+            // served.
             if log.isFull || ports.isStoreFull { return fail(request, .diskFull) }
             state.lastStamp = max(state.lastStamp, clock.now(), machine.time)
             let payload = machine.encode(command, at: state.lastStamp)
@@ -229,7 +238,8 @@ extension ReplicaHost {
             return cell
         }
         if now.isReady, !before.isReady {
-            // Its log may hold later times than the clock shows: the clock goes on from there.
+            // The log may contain timestamps later than the local clock, so advance the clock to
+            // the latest one.
             clock.raise(to: machine.time)
         }
         state.isReady = now.isReady && !state.isStopped
@@ -269,7 +279,8 @@ extension ReplicaHost {
         request.fail(failure)
     }
 
-    /// Ends what waited for this replica to lead: it was surely not proposed.
+    /// Fails the requests that were waiting for this replica to lead. They were definitely not
+    /// proposed.
     private func failWaiting(_ failure: ReplicaFailure, _ state: inout LoopState) {
         for request in takeWaiting(&state) { fail(request, failure) }
     }
@@ -277,7 +288,8 @@ extension ReplicaHost {
     // MARK: Peers
 
     private func receive(_ message: Message, _ state: inout LoopState) {
-        // A node that is about to stop must not be handed what it would only hand on.
+        // A node that is shutting down ignores leadership transfers, because it would have to
+        // transfer again immediately.
         if message.kind == .timeoutNow, state.isResigning { return }
         if message.kind == .append || message.kind == .heartbeat {
             hear(message, state)
@@ -288,7 +300,8 @@ extension ReplicaHost {
     private func hear(_ message: Message, _ state: LoopState) {
         let now = monotonic
         heardAt.withLock { $0 = now }
-        // One who leads no more says what was; one who has just begun to knows nothing yet.
+        // Ignore heartbeats from older terms, and from a leader that has not committed in its term
+        // yet (index 0).
         guard message.kind == .heartbeat, message.index > .zero,
             message.term >= state.driver.currentLeadership.term
         else { return }
@@ -304,7 +317,8 @@ extension ReplicaHost {
         heardAt.withLock { $0 = monotonic }
         let isWanted = state.driver.receiveSnapshot(message)
         if !isWanted { ports.snapshots.discard(id) }
-        // It arrived either way; what is held instead, the core has told the leader.
+        // Report success even if the snapshot is not needed. The Raft core has told the leader
+        // which entries this replica has.
         reply(true)
     }
 
@@ -316,12 +330,12 @@ extension ReplicaHost {
         state.driver.persisted(receipt)
         meters.snapshotsInstalled.add()
         age.withLock { $0.applied(through: id.index) }
-        // The file that was installed is durable as a whole.
+        // The installed snapshot file is fully durable, so it counts as a checkpoint.
         state.lastCheckpointIndex = max(state.lastCheckpointIndex, id.index)
         checkpointIndexCell.withLock { $0 = max($0, id.index) }
         state.sinceCheckpoint = 0
         state.bytesSinceCheckpoint = 0
-        // The log may hold what was erased while this node was away.
+        // The log may still hold data that was erased while this node was offline.
         eraseFromLog(MachineCheckpoint(durable: id.index), &state)
     }
 

@@ -6,58 +6,61 @@ import ReplicaDriver
 import ReplicationLog
 import Synchronization
 
-/// One replica on its event loop: gathers what arrives from any thread, stamps time, runs the driver.
+/// Runs one replica on its event loop. It collects inputs from any thread, timestamps commands and
+/// runs the `ReplicaDriver`.
 ///
-/// Inputs gather while the loop is busy and are taken together: one hop, one proposal to the core and one
-/// write for all of them.
+/// Inputs that arrive while the loop is busy are processed as a batch, with one thread hop, one
+/// proposal to the core and one write.
 package final class ReplicaHost<Machine: StateMachine>: Sendable {
-    /// How an awaited command ended.
+    /// The result of a proposed command.
     package typealias Outcome = Result<Machine.Answer, ReplicaFailure>
-    /// Hears how a command ended.
+    /// Receives the result of a command.
     package typealias CommandReply = @Sendable (Outcome) -> Void
-    /// Hears that a store may be read (nil), or why not.
+    /// Receives nil once the store may be read, or otherwise the failure.
     package typealias ReadReply = @Sendable (ReplicaFailure?) -> Void
-    /// Hears at which index a store may be read.
+    /// Receives the read index for a linearizable read.
     package typealias IndexReply = @Sendable (Result<LogIndex, ReplicaFailure>) -> Void
-    /// Hears of the membership that a change led to.
+    /// Receives the membership that results from a change.
     package typealias ChangeReply = @Sendable (Result<Configuration, ReplicaFailure>) -> Void
 
-    /// Commands and reads that wait for a leader that may stamp time, at most.
+    /// The maximum number of commands and reads that may wait for a leader to become ready.
     package static var waitingMax: Int { 4_096 }
-    /// How long they wait where others could lead, in ticks: two seconds, by when most elections are over. The
-    /// caller then asks another node.
+    /// How long requests wait for a leader in a group with several voters. Most elections finish
+    /// within these two seconds. After that, the caller tries another node.
     static var waitingTicksMax: Int { 80 }
-    /// Commands and reads that wait for the event loop, at most: what it takes up in some milliseconds. More
-    /// are refused as overload on the caller's thread, however busy the loop is.
+    /// The maximum number of commands and reads queued for the event loop, which is a few
+    /// milliseconds of work. Further requests are refused as overload on the caller's thread, so a
+    /// busy loop cannot delay the refusal.
     static var inboxMax: Int { 16_384 }
-    /// Messages of peers that wait for the event loop, at most. More are dropped: they are sent again.
+    /// The maximum number of peer messages queued for the event loop. Further messages are dropped,
+    /// and Raft resends them.
     static var messagesMax: Int { 4_096 }
-    /// Until a checkpoint is tried again that left something undone, in ticks: one second.
+    /// The delay before an unfinished checkpoint is retried (one second).
     static var checkpointRetryTicks: Int64 { 40 }
 
-    /// How long a leader's disk may be full before it hands leadership over, in ticks: one second, in which a
-    /// checkpoint often makes room.
+    /// How long a leader's disk may be full before it transfers leadership (one second). A
+    /// checkpoint often frees space within that time.
     package static var fullTicksMin: Int { 40 }
-    /// How often it tries, in ticks: should all disks be full, leadership goes round every ten seconds and no
-    /// faster.
+    /// The interval between transfer attempts while a leader's disk stays full (ten seconds). It
+    /// limits leadership churn if all disks are full.
     package static var fullTicks: Int { 400 }
 
     package enum Ticket: Sendable {
-        /// With the time of its proposal, by the monotonic clock in nanoseconds.
+        /// A proposed command. `at` is the monotonic time of the proposal, in nanoseconds.
         case command(CommandReply, at: UInt64)
         case read(ReadReply)
         case readIndex(IndexReply)
         case change(ChangeReply)
     }
 
-    /// What asks for a leader.
+    /// A request that only a leader can serve.
     package enum Request: Sendable {
         case command(Machine.Command, by: NIODeadline?, CommandReply)
         case read(ReadReply)
         case readIndex(IndexReply)
         case change(ConfigurationChange, ChangeReply)
 
-        /// It was surely not proposed.
+        /// Fails a request that was definitely not proposed.
         package func fail(_ failure: ReplicaFailure) {
             switch self {
             case .command(_, _, let reply): reply(.failure(failure))
@@ -93,51 +96,56 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
 
     package struct Inbox {
         package var inputs: [Input] = []
-        /// Requests among them.
+        /// The number of requests in `inputs`.
         var requests = 0
-        /// Peers' messages among them.
+        /// The number of peer messages in `inputs`.
         package var messages = 0
         var isScheduled = false
     }
 
-    /// Where the state stands, so that it changes in place: taken out and put back it would be copied, each of its
-    /// arrays counted up and down. Never entered twice: whatever comes while it changes waits in the inbox.
+    /// Boxes the loop state so that it is mutated in place. Copying it out and back would retain
+    /// and release each of its arrays. Access is never reentrant, because new inputs wait in the
+    /// inbox.
     package final class LoopCell {
         package var state: LoopState
 
         package init(_ state: LoopState) { self.state = state }
     }
 
-    /// Confined to the event loop.
+    /// State that is confined to the event loop.
     package struct LoopState {
         package var driver: ReplicaDriver<HostPorts<Machine>>
         package var waiting: [Request] = []
         var waitingTicks = 0
         package var ticksFull = 0
-        /// Who is to lead, all being well.
+        /// The group's preferred leader.
         var preferred: NodeID?
-        /// Since the start, without a word from a leader.
+        /// Ticks since startup without a message from a leader.
         var ticksAlone = 0
-        /// In which term that began.
+        /// The term in which `ticksAlone` started counting.
         var termAlone: Term?
         var lastStamp: Timestamp
         package var isReady = false
         package var isStopped = false
-        /// The node is about to stop: this replica hands over what it leads, and does not stand for election.
+        /// True while the node is shutting down. The replica transfers leadership away and does not
+        /// campaign.
         var isResigning = false
-        /// The node has no part in the group any more: nothing is written, sent or applied.
+        /// True once the node has left the group. The replica no longer writes, sends or applies
+        /// anything.
         var isRetired = false
         var sinceCheckpoint: UInt64
         var bytesSinceCheckpoint = 0
         var ticksSinceCheckpoint: Int64 = 0
         var lastCheckpointIndex: LogIndex
-        /// Up to where the log was cut because it held others' space.
+        /// The index up to which `releaseLog` has compacted the on-disk log to free shared
+        /// segments.
         var releasedIndex: LogIndex
-        /// Up to where the log was told to let go of what was erased. Zero at the start: nobody knows how far an earlier
-        /// run came.
+        /// The latest erasure for which a log purge was requested. It starts at zero, because an
+        /// earlier run may not have finished its purge.
         var erasedIndex = LogIndex.zero
         var checkpointRuns = false
-        /// The last one could not finish: the next one waits its time, whoever wants it.
+        /// True if the last checkpoint could not finish. The next one then waits for the retry
+        /// delay, even if it is requested earlier.
         var isCheckpointPaused = false
     }
 
@@ -162,18 +170,19 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
     let leadershipListener = Mutex<(@Sendable (Leadership) -> Void)?>(nil)
     package let onFailure: @Sendable (any Error) -> Void
     let checkpointIndexCell: Mutex<LogIndex>
-    /// When something was first applied that no checkpoint covers; nil while there is nothing.
+    /// The time since which applied entries have been waiting for a checkpoint, or nil if none are
+    /// waiting.
     let uncoveredSince: Mutex<Int64?>
-    /// When the leader was last heard of, by the monotonic clock in milliseconds.
+    /// The monotonic time of the last message from the leader, in milliseconds.
     package let heardAt = Mutex(Int64.min)
-    /// What a read of this store alone may miss.
+    /// Tracks how stale a local read of this store may be.
     package let age: Mutex<Staleness>
-    /// The membership of a group in which none was ever changed.
+    /// The membership to use if the store has never recorded a membership change.
     let foundingConfiguration: Configuration
-    /// Handed over to the loop by `start`.
+    /// The initial state, which `start` moves to the event loop.
     private let starting: Mutex<LoopState?>
 
-    /// What a host runs on.
+    /// The threads, services and settings that a replica host depends on.
     package struct Environment: Sendable {
         package var eventLoop: any EventLoop
         package var clock: SystemClock
@@ -181,13 +190,14 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
         package var log: LogWriter
         package var storeLane: any Lane
         package var checkpointLane: any Lane
-        /// Copies stores for others, and checks what came from them: one at a time for the whole node.
+        /// The lane that creates outgoing snapshots and verifies incoming ones. It runs one job at
+        /// a time for the whole node.
         package var snapshotLane: any Lane
         package var peers: any PeerTransport
         package var checkpointEntries: Int
-        /// Whatever was applied is checkpointed after this time.
+        /// The maximum time between checkpoints while there are newly applied entries.
         package var checkpointMilliseconds: Int
-        /// Hears when a checkpoint begins and ends.
+        /// Called when a checkpoint begins and when it ends.
         package var onCheckpoint: (@Sendable (LogPhaseEdge) -> Void)?
         package var meters: NodeMeters
         package var observer: (any ReplicaObserver)?
@@ -226,9 +236,9 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
         }
     }
 
-    /// Puts a replica together; `start` lets it run. `onLeadership` is called on the event loop whenever who
-    /// leads changes.
-    /// - Throws: when log and store contradict each other; the node must not start.
+    /// Creates a replica. Call `start` to run it. `onLeadership` is called on the event loop
+    /// whenever leadership changes.
+    /// - Throws: An error if the log and the store are inconsistent. The node must not start.
     package init(
         settings: RaftConfiguration,
         limits: DriverLimits,
@@ -282,7 +292,8 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
         let initial = LoopState(
             driver: driver,
             lastStamp: machine.time,
-            // At least one: what was erased before the start may still stand in the store's own log.
+            // Use at least 1 to force a checkpoint, because the store's WAL may still hold data
+            // erased before the restart.
             sinceCheckpoint: max(
                 1,
                 applied.index.rawValue - min(applied.index, recovered.log.base.index).rawValue
@@ -293,8 +304,8 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
         starting = Mutex(initial)
     }
 
-    /// Begins to run; a group whose only voter is here stands for election at once, any other waits for its
-    /// leader's word or the end of its patience.
+    /// Starts the replica. A group's only voter campaigns immediately. Any other replica waits for
+    /// a message from the leader or for its election timeout.
     package func start() {
         ports.link.connect(self)
         eventLoop.execute { [self] in
@@ -308,37 +319,38 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
             }
             initial?.driver.holdBack(!clock.mayLead)
             state.value = initial.map { LoopCell($0) }
-            // What came before stands in the inbox.
+            // Process the inputs that arrived before the start.
             drain()
         }
     }
 
     // MARK: Views, from any thread
 
-    /// What may have something to do with the store's files.
+    /// All lanes that may access the store's files.
     var storeLanes: [any Lane] { [checkpointLane, ports.snapshots.lane, ports.lane] }
 
-    /// The machine's clock that never falls, in milliseconds.
+    /// The machine's monotonic time, in milliseconds.
     var monotonic: Int64 { clock.machine.monotonicMilliseconds() }
 
-    /// Hears on the event loop whenever who leads changes; one at a time.
+    /// Sets the listener that is called on the event loop whenever leadership changes. It replaces
+    /// any previous listener.
     func whenLeadershipChanges(_ listener: @escaping @Sendable (Leadership) -> Void) {
         leadershipListener.withLock { $0 = listener }
     }
 
-    /// Who leads, as of the last change.
+    /// The most recently observed leadership state.
     package var leadership: Leadership { leadershipCell.withLock { $0 } }
 
-    /// Up to where a checkpoint has made the store durable.
+    /// The index up to which a checkpoint has made the store durable.
     package var checkpointIndex: LogIndex { checkpointIndexCell.withLock { $0 } }
 
-    /// For how long, in milliseconds, something applied has been waiting for a checkpoint.
+    /// How long applied entries have been waiting for a checkpoint.
     package var uncoveredMilliseconds: Int64 {
         uncoveredSince.withLock { $0 }.map { max(0, monotonic - $0) } ?? 0
     }
 
-    /// For how long, in milliseconds, nothing was heard of the group's leader; 0 on a leader, nil where none was ever
-    /// heard of.
+    /// The time since the last message from the group's leader. It is 0 on the leader, and nil if
+    /// no such message has ever arrived.
     package var silentMilliseconds: Int64? {
         if leadership.isReady { return 0 }
         let heard = heardAt.withLock { $0 }
@@ -346,11 +358,12 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
         return max(0, monotonic - heard)
     }
 
-    /// The age, in milliseconds, of what a read of this store alone may miss: what the leader has not told, or what is
-    /// not in the store yet, for whatever reason. Nil where the store was never known to be complete.
+    /// How stale a local read may be. The store may lack commits from this period, because the
+    /// leader has not reported them or they are not applied yet. Nil if the store was never known
+    /// to be up to date.
     package var ageMilliseconds: Int64? {
         let age = age.withLock { $0.milliseconds(at: monotonic) }
-        // What was committed while the leader's word was on its way is not in it.
+        // Add one tick to allow for entries committed while the leader's heartbeat was in transit.
         return age.map { $0 + ReplicaTicker.milliseconds }
     }
 }

@@ -2,16 +2,17 @@ import ClusterPrimitives
 import RaftCore
 import ReplicaDriver
 
-/// Hears what a node's replicas do, in its order: for a simulator, which holds it against their promises.
+/// Observes the actions of a node's replicas in order. The simulator uses it to check their
+/// guarantees.
 package protocol ReplicaObserver: Sendable {
-    /// A replica gives something to its log.
+    /// Called when a replica submits a write to the log.
     func wrote(_ write: ReplicaWrite)
-    /// The log is durable that far.
+    /// Called with the receipts of each log sync.
     func synced(_ receipts: [StorageReceipt])
-    /// The log has durably forgotten a group: the node has given it away.
+    /// Called when a group that the node has left is durably removed from the log.
     func forgot(_ group: GroupID)
-    /// A replica gives committed entries to its store.
+    /// Called when a replica passes committed entries to its store.
     func delivered(_ entries: [Entry], of group: GroupID)
-    /// A replica has taken all that had gathered for it.
+    /// Called after a replica has processed a batch of inputs.
     func stepped(_ status: RaftStatus)
 }

@@ -4,18 +4,19 @@ import RaftCore
 import ReplicaDriver
 import ReplicationLog
 
-/// Log and store contradict each other: something that was synced is gone. Never started.
+/// The log and a store are inconsistent, which means that synced data was lost. The node must not
+/// start.
 package enum RecoveryError: Error, Equatable, Sendable, CustomStringConvertible {
-    /// A store holds entries that the log, which every entry passes through first, does not have.
+    /// The store has applied entries that are missing from the log, although every entry is logged
+    /// first.
     case storeAheadOfLog(group: String, applied: UInt64, lastIndex: UInt64)
-    /// The log no longer has what the store has yet to apply.
+    /// The log no longer has entries that the store still has to apply.
     case logStartsAfterStore(group: String, applied: UInt64, firstIndex: UInt64)
 
     private static let advice =
         "The node must not start again: put a new one in its place (casectl node replace), or, where "
         + "it was the only one, restore a backup"
 
-    /// For people.
     package var description: String {
         switch self {
         case .storeAheadOfLog(let group, let applied, let last):
@@ -28,7 +29,8 @@ package enum RecoveryError: Error, Equatable, Sendable, CustomStringConvertible 
     }
 }
 
-/// What replicas start from: the log, the stores, and what a crash interrupted between them.
+/// Recovers the initial state of replicas from the log and the stores, and completes operations
+/// that a crash interrupted.
 package struct ReplicaRecovery: Sendable {
     package let node: NodeID
     package let log: LogWriter
@@ -45,16 +47,17 @@ package struct ReplicaRecovery: Sendable {
         self.files = files
     }
 
-    /// Bytes read from the log at once.
+    /// The maximum bytes per read from the log.
     private static let pageBytes = 4 << 20
 
-    /// What the log has of a group; nil where it knows nothing of it.
+    /// Returns the group's state in the log, or nil if the log has no records for the group.
     package func found(_ group: GroupID) throws -> RecoveredGroup? {
         try log.withLog { $0.state(of: group) }
     }
 
-    /// Finishes or undoes the installation of a snapshot, before the group's store is opened.
-    /// - Returns: whether there was one.
+    /// Completes or rolls back an interrupted snapshot installation. Call it before opening the
+    /// group's store.
+    /// - Returns: Whether an installation was completed.
     @discardableResult
     package func finishInstallation(
         of group: GroupID,
@@ -68,11 +71,11 @@ package struct ReplicaRecovery: Sendable {
             .recover(named: named)
     }
 
-    /// What the log holds behind the store, in memory; checked against the store.
+    /// Loads a group's log into memory and checks that it is consistent with the store.
     ///
-    /// `membership` is what the store keeps with `applied`, empty before the first change. `founding` is the
-    /// membership of a group that neither log nor store know yet. It is put into the log, before anything else
-    /// of the group: whatever a later start is told, it stays.
+    /// `membership` is the store's membership at `applied`, and is empty before the first change.
+    /// `founding` is the initial membership for a new group. It is written as the group's first log
+    /// record, so a different value on a later start has no effect.
     package func start(
         of id: GroupID,
         applied: SnapshotID,
@@ -112,9 +115,9 @@ package struct ReplicaRecovery: Sendable {
         )
     }
 
-    /// The hard state as the log has it, but with a term that is not behind its entries: a crash may have come between
-    /// the entries of a large write and the hard state that belongs to them. No vote of that term was given: it would
-    /// have been durable before it left.
+    /// Returns the stored hard state, with its term raised to the last entry's term if necessary. A
+    /// crash during a large write can persist the entries without their hard state. No vote was
+    /// sent in that term, because a vote is durable before it is sent.
     private func hardState(_ found: RecoveredGroup) -> HardState {
         guard found.last.term > found.hardState.term else { return found.hardState }
         let state = HardState(
@@ -135,8 +138,9 @@ package struct ReplicaRecovery: Sendable {
         return state
     }
 
-    /// The membership in force at the store's applied index: what the store keeps, else what the log was
-    /// founded with. A log of the first format says neither: its node was alone.
+    /// Returns the membership at the store's applied index. Uses the store's membership, or
+    /// otherwise the initial membership in the log. Logs in the first format have neither, and
+    /// always belong to a single-node cluster.
     private func configuration(
         _ found: RecoveredGroup,
         _ membership: [UInt8]
@@ -155,7 +159,7 @@ package struct ReplicaRecovery: Sendable {
         var next = found.base.index.next
         while next <= found.last.index {
             let from = next
-            // On the log's own thread: other groups' replicas may be running already.
+            // Read on the log's thread, because other groups' replicas may already be running.
             let page = try log.withLog { log in
                 try log.entries(
                     group,

@@ -1,29 +1,31 @@
 import NIOCore
 import Synchronization
 
-/// What passes time for replicas: one timer for the whole node.
+/// Ticks all replicas of a node from a single timer.
 ///
-/// Why one: the heartbeats of all groups then leave together, and one frame carries them to each peer.
+/// The heartbeats of all groups are therefore sent together, in one frame per peer.
 package final class ReplicaTicker: Sendable {
-    /// Length of a tick in milliseconds.
+    /// The length of a tick.
     ///
-    /// With `electionTicks` at 16 a follower waits 400 to 800 ms for its leader, so that a group has a new
-    /// one after about half a second, and after one split vote still within 1.6 s. Short ticks because two
-    /// followers that draw the same tick tend to split the vote: of 16 draws one in sixteen is the same.
+    /// With `electionTicks` at 16, the election timeout is 400 to 800 ms. A group thus has a new
+    /// leader after about half a second, or within 1.6 s after one split vote. Ticks are short
+    /// because followers that time out in the same tick tend to split the vote. For two followers,
+    /// that chance is 1 in 16.
     package static let milliseconds: Int64 = 25
     /// Ticks between heartbeats: 100 ms, so that three in a row may be lost or late.
     package static let heartbeatTicks = 4
-    /// Ticks without a word from the leader before an election, at least; less than twice as many at most.
-    /// 400 ms: ten times what a disk or a busy core usually makes a heartbeat wait. A follower that is
-    /// mistaken deposes nobody: with pre-vote it asks first.
+    /// The minimum election timeout (400 ms). The actual timeout is less than twice as long. It is
+    /// ten times the usual heartbeat delay from a disk or a busy CPU. Thanks to pre-vote, a
+    /// follower that times out wrongly does not depose the leader.
     package static let electionTicks = 16
-    /// Ticks after a start, and between tries, until who is to lead a group asks for votes before the others do: 100 ms,
-    /// by when the links are mostly there, and three more times until their patience may end.
+    /// The interval at which the preferred leader campaigns after startup (100 ms). The links are
+    /// usually up by the first attempt, and three more attempts fit before the other replicas can
+    /// time out.
     static let firstStandTicks = 4
 
     private struct Ticked: Sendable {
         let tick: @Sendable (Int) -> Void
-        /// The replica has ended.
+        /// Returns whether the replica has stopped.
         let isOver: @Sendable () -> Bool
         let cut: @Sendable () -> Void
     }
@@ -48,7 +50,7 @@ package final class ReplicaTicker: Sendable {
         state.withLock { $0.task = task }
     }
 
-    /// Ticks for a replica from now on.
+    /// Starts delivering ticks to a replica.
     package func add<Machine: StateMachine>(_ replica: ReplicaHost<Machine>) {
         let link = replica.ports.link
         let ticked = Ticked { number in
@@ -61,14 +63,14 @@ package final class ReplicaTicker: Sendable {
         state.withLock { $0.replicas.append(ticked) }
     }
 
-    /// No tick comes any more, and nothing keeps the replicas: for a node that does not come to run.
+    /// Stops ticking and releases the replicas. Used when the node fails to start.
     package func abandon() {
         let replicas = state.withLock { $0.replicas }
         stop()
         for replica in replicas { replica.cut() }
     }
 
-    /// No tick comes after it, but for one that is under way.
+    /// Stops the timer. A tick that is already in progress may still be delivered.
     package func stop() {
         let task = state.withLock { state in
             state.isStopped = true

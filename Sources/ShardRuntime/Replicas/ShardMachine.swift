@@ -4,22 +4,22 @@ import ClusterPrimitives
 import RaftCore
 import Synchronization
 
-/// A shard's state machine: its SQLite file.
+/// A shard's state machine, backed by its SQLite file.
 package final class ShardMachine: StoredMachine {
     package let shard: ShardID
     package let stores: ReplaceableStore<ShardStore>
     private let listeners: Mutex<[any ShardListener]> = Mutex([])
     private let isClosed = Atomic(false)
-    /// The open transaction changed something that listeners hear of when it is committed.
+    /// True if the open transaction has changes that must be reported to listeners on commit.
     private let hasChanges = Atomic(false)
     private let files: any StoreFiles
     private let onDamage: @Sendable (StoreError) -> Void
 
     /// - Parameters:
-    ///   - store: its file.
-    ///   - files: the file system that it stands in.
-    ///   - onDamage: called by whoever reads, when the file could not be read or contradicts itself: what else
-    ///     stands in it is in doubt, and nothing may be answered from it.
+    ///   - store: The shard's store.
+    ///   - files: The file system that holds the store.
+    ///   - onDamage: Called on the reader's thread if the file is unreadable or corrupt. The whole
+    ///     file is then suspect and must not be used to serve requests.
     package init(
         store: ShardStore,
         files: any StoreFiles = SystemFiles(),
@@ -31,10 +31,10 @@ package final class ShardMachine: StoredMachine {
         self.onDamage = onDamage
     }
 
-    /// The store as of now. It may be closed a moment later, when a snapshot takes its place: see `read`.
+    /// The current store. It may be closed at any moment if a snapshot replaces it. See `read`.
     package var store: ShardStore { stores.now }
 
-    /// Who hears of changes, on the store's lane, after the transaction.
+    /// Adds a listener, which is notified of changes on the store's lane after each transaction.
     package func listen(_ listener: any ShardListener) {
         listeners.withLock { $0.append(listener) }
     }
@@ -48,7 +48,8 @@ package final class ShardMachine: StoredMachine {
 
     package var erasedIndex: LogIndex { store.state.erasedIndex }
 
-    /// Reads on one snapshot of the file; once more where the file was replaced meanwhile.
+    /// Runs `body` on a consistent view of the store. Retries once if the file was replaced during
+    /// the read.
     package func read<Value>(
         _ body: (ShardReader) throws(StoreError) -> Value
     ) throws(StoreError) -> Value {
@@ -66,7 +67,8 @@ package final class ShardMachine: StoredMachine {
         do {
             return try body(store)
         } catch {
-            // Closed under its feet: once more, and what fails then is not told from another replacement.
+            // Retry once if a snapshot replaced the store. A second failure is not reported as
+            // damage, because another replacement may have caused it.
             if let now = stores.successor(of: store) { return try body(now) }
             if error.isDamage, !isClosed.load(ordering: .acquiring) { onDamage(error) }
             throw error
@@ -81,8 +83,8 @@ package final class ShardMachine: StoredMachine {
         answers(try store.extend(entries))
     }
 
-    /// Tells whom it concerns what was applied.
-    /// - Returns: an answer for each entry.
+    /// Notifies listeners of applied changes that concern the coordinator.
+    /// - Returns: One result per entry.
     package func answers(_ results: [AppliedResult]) -> [ShardResult?] {
         var answers: [ShardResult?] = []
         answers.reserveCapacity(results.count)
@@ -101,7 +103,8 @@ package final class ShardMachine: StoredMachine {
         return answers
     }
 
-    /// Before the transaction's end: whoever reads linearizably sees what was applied.
+    /// Notifies listeners before the transaction commits. They must read linearizably to see the
+    /// change.
     private func tell(_ news: ShardNews) {
         for listener in listeners.withLock({ $0 }) { listener.coordinatorNews(shard, news) }
     }
@@ -135,22 +138,25 @@ extension ShardMachine {
 
     package func replace(_ swap: () throws -> Void) throws {
         try stores.replace(swap)
-        // What it brought fell due by commands that were not applied here.
+        // Read the next due time from the snapshot, because the commands that set it were never
+        // applied on this node.
         let due = try store.read { reader throws(StoreError) in try reader.nextDueAt() }
         tell(ShardNews(due: due, movesCases: true))
         for listener in listeners.withLock({ $0 }) { listener.shardChanged(shard) }
     }
 }
 
-/// Hears of a shard's changes on its store's lane; must not block.
+/// Receives a shard's change notifications on the store's lane. Its methods must not block.
 package protocol ShardListener: Sendable {
-    /// Somebody watches the feeds, and wants to hear of everything at once.
+    /// Whether a client is watching the feeds and needs every change without delay.
     var isWatching: Bool { get }
-    /// The feed grew.
+    /// Called when the shard's feed has new items.
     func shardChanged(_ shard: ShardID)
-    /// Items of the feed that were read before name no longer who was erased.
+    /// Called when an erasure has removed a person's identity from existing feed items, so that
+    /// copies read earlier are outdated.
     func feedRewritten(_ shard: ShardID)
-    /// Something was applied that the coordinator has to know of. Not committed yet: ask linearizably.
+    /// Called when an applied change concerns the coordinator. The transaction is not committed
+    /// yet, so read linearizably to see it.
     func coordinatorNews(_ shard: ShardID, _ news: ShardNews)
 }
 
@@ -161,10 +167,11 @@ extension ShardListener {
     package func coordinatorNews(_ shard: ShardID, _ news: ShardNews) {}
 }
 
-/// What the coordinator has to know of a shard's changes.
+/// A summary of a shard's changes for the coordinator.
 package struct ShardNews: Hashable, Sendable {
-    /// The earliest due time that was set: it may have to wake earlier.
+    /// The earliest due time that was set. The coordinator may have to wake up earlier than
+    /// planned.
     package var due: Timestamp?
-    /// Cases began, or changed in what decides who gets them.
+    /// True if cases were created, or changed in a way that affects their assignment.
     var movesCases = false
 }

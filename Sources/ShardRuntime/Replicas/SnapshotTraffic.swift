@@ -4,16 +4,16 @@ import RaftCore
 import ReplicaDriver
 import Synchronization
 
-/// The files of one replica's snapshots: copies made for others, and the one that is coming in.
+/// Manages one replica's outgoing and incoming snapshot files. Thread-safe.
 ///
-/// Copies and checks run on the node's one snapshot thread, so that no more than one disk-long job competes
-/// with the stores at a time. Any thread.
+/// Copying and verification run on the node's single snapshot thread, so that at most one long disk
+/// job competes with the stores.
 package final class SnapshotTraffic: Sendable {
     private struct State {
-        /// Copies made for others, by the entry that they end with.
+        /// The outgoing snapshot files, keyed by their last entry.
         var outgoing: [SnapshotID: StoreLocation] = [:]
         var copies: UInt64 = 0
-        /// A snapshot is coming in, being checked, or being installed.
+        /// True while a snapshot is being received, verified or installed.
         var isReceiving = false
     }
 
@@ -22,7 +22,7 @@ package final class SnapshotTraffic: Sendable {
     private let onFailure: @Sendable (any Error) -> Void
     private let state = Mutex(State())
 
-    /// Without a file nothing is copied and nothing taken.
+    /// If `file` is nil, snapshots are neither created nor accepted.
     package init(
         file: (any MachineFile)?,
         lane: any Lane,
@@ -35,7 +35,8 @@ package final class SnapshotTraffic: Sendable {
 
     // MARK: For others
 
-    /// Copies the store; nil if that did not come about, which is no reason to stop.
+    /// Creates a snapshot by copying the store. Replies with nil if no copy could be made, which by
+    /// itself is not fatal.
     package func make(_ reply: @escaping @Sendable (SnapshotInfo?) -> Void) {
         guard let file else { return reply(nil) }
         let isTaken = lane.submit { [self] in
@@ -74,10 +75,10 @@ package final class SnapshotTraffic: Sendable {
         }
     }
 
-    /// Where a copy stands.
+    /// Returns the path of an outgoing snapshot.
     package func path(of id: SnapshotID) -> String? { state.withLock { $0.outgoing[id]?.path } }
 
-    /// Removes a copy.
+    /// Deletes an outgoing snapshot.
     package func drop(_ id: SnapshotID) {
         guard let file, let place = state.withLock({ $0.outgoing.removeValue(forKey: id) }) else {
             return
@@ -87,7 +88,7 @@ package final class SnapshotTraffic: Sendable {
 
     // MARK: From others
 
-    /// Where to write what comes in; nil if something is coming in already.
+    /// Returns the path for an incoming snapshot, or nil if another one is already being received.
     package func begin() -> String? {
         guard let file else { return nil }
         let isFree = state.withLock { state in
@@ -104,14 +105,16 @@ package final class SnapshotTraffic: Sendable {
         }
     }
 
-    /// Checks what came and makes it durable; false if it is of no use and was removed.
+    /// Verifies a received snapshot and makes it durable. If the file is unusable, deletes it and
+    /// replies with false.
     func prepare(_ snapshot: Snapshot, _ reply: @escaping @Sendable (Bool) -> Void) {
         perform { [self] in
             guard let file else { return reply(false) }
             do {
                 let expected = SnapshotInfo(snapshot)
                 let prepared = try file.installer.prepare(expected, over: file.applied.index)
-                // It came twice, and the store has gone on: the replica says so to the leader.
+                // The snapshot is a duplicate, and the store has moved past it. The replica will
+                // report its position to the leader.
                 guard let found = prepared else { return reply(true) }
                 guard Self.agrees(found, snapshot) else {
                     try file.installer.discard(expected)
@@ -126,7 +129,8 @@ package final class SnapshotTraffic: Sendable {
         }
     }
 
-    /// What stands in the file is what its sender says; nothing stands there before the first change.
+    /// Whether the membership in the file matches the sender's message. The file has no membership
+    /// before the first change.
     private static func agrees(_ found: SnapshotInfo, _ snapshot: Snapshot) -> Bool {
         do {
             let kept = try Configuration(stored: found.configuration)
@@ -136,7 +140,7 @@ package final class SnapshotTraffic: Sendable {
         }
     }
 
-    /// What was prepared is not wanted.
+    /// Deletes a prepared snapshot that the replica does not need.
     func discard(_ id: SnapshotID) {
         perform { [self] in
             try file?.installer.discard(SnapshotInfo(index: id.index, term: id.term))
@@ -144,7 +148,7 @@ package final class SnapshotTraffic: Sendable {
         }
     }
 
-    /// Nothing comes any more.
+    /// Deletes a partly received snapshot after its transfer was aborted.
     package func abandon() {
         perform { [self] in
             try file?.installer.abandon()
@@ -152,7 +156,8 @@ package final class SnapshotTraffic: Sendable {
         }
     }
 
-    /// Puts the prepared file in the store's place. On the store's lane; the log durably names it.
+    /// Replaces the store with the prepared snapshot. Call it on the store's lane, after the log
+    /// has durably recorded the snapshot.
     func install(_ id: SnapshotID) throws {
         guard let file else { preconditionFailure("nothing comes in without a file") }
         let installer = file.installer
@@ -165,7 +170,7 @@ package final class SnapshotTraffic: Sendable {
     private func end() { state.withLock { $0.isReceiving = false } }
 
     private func perform(_ body: @escaping @Sendable () throws -> Void) {
-        // A closed lane means that the node stops: the next start removes what is left.
+        // If the lane is closed, the node is stopping. The next startup deletes any leftover files.
         lane.submit { [self] in
             do {
                 try body()
@@ -183,7 +188,7 @@ extension SnapshotInfo {
 }
 
 extension StoreError {
-    /// The received file is not what was expected: another one may be.
+    /// Whether the error affects only this received file, so that another transfer may succeed.
     fileprivate var isOfTheFileAlone: Bool {
         switch self {
         case .foreignFile, .wrongShard, .otherFormat, .corrupt, .diskFull: true

@@ -1,26 +1,30 @@
 import ClusterPrimitives
 
-/// How old what a store shows may be: since when it may lack something that its group has committed.
+/// Tracks a store's staleness: the time since it was last known to contain everything that its
+/// group had committed.
 ///
-/// The leader says with each heartbeat how far is committed, and knows it itself. When the store shows everything up to
-/// there, it is as good as the leader's was when that was said; before, what counts is the last time of which that can
-/// be said. That a leader speaks is not enough: whoever catches up, or whose log's disk is full or stalled, hears it as
-/// often as anybody, and a leader whose own disk hangs may commit by the others'.
+/// Each heartbeat carries the leader's commit index, and a leader uses its own. Once the store has
+/// applied that index, it is up to date as of that heartbeat. Contact with the leader is not
+/// enough: a replica that is catching up, or has a full or stalled disk, still gets heartbeats.
+/// Even a leader with a stalled disk can commit through its followers.
 ///
-/// A process that stood still finds old words in its sockets, and may take itself for a leader whom its group has left
-/// meanwhile. So nothing is believed for as long as it takes such a leader to notice. Not bounded by the age: a leader
-/// that is cut off, until it notices.
+/// After a process pause, the sockets may hold old heartbeats, and a deposed leader may believe
+/// that it still leads. Commit indexes are therefore ignored until such a leader would have stepped
+/// down. One case is not covered: a partitioned leader underestimates its staleness until it steps
+/// down.
 ///
-/// A pure value; times are milliseconds of the monotonic clock.
+/// This is a pure value. Times are monotonic milliseconds.
 package struct Staleness {
-    /// Words of the leader that are kept while the store is behind them: with this many it may be three seconds
-    /// behind before the age grows by more than it has to.
+    /// The maximum number of commit index samples kept while the store lags. They cover three
+    /// seconds of lag. Beyond that, staleness is overestimated.
     static let marksMax = 128
-    /// Apart at least.
+    /// The minimum interval between samples in `marks`, in milliseconds.
     package static let apart = ReplicaTicker.milliseconds
-    /// Time between two ticks after which the process stood still: as long as others wait for a leader.
+    /// A longer gap between two ticks means that the process was paused. It equals the minimum
+    /// election timeout.
     static let gapMax = Int64(ReplicaTicker.electionTicks) * ReplicaTicker.milliseconds
-    /// For how long nothing is believed then: by the second check a leader has noticed.
+    /// How long commit indexes are ignored after a process pause. A deposed leader steps down by
+    /// its second quorum check.
     static let doubt = 2 * gapMax
 
     private struct Mark {
@@ -28,28 +32,31 @@ package struct Staleness {
         var at: Int64
     }
 
-    /// What the store has yet to show, in the order of time and of indices; each above `applied`.
+    /// The reported commit indexes that the store has not reached yet, ordered by both time and
+    /// index.
     private var marks: [Mark] = []
     private var applied: LogIndex
-    /// When everything that the store shows was all there was.
+    /// The latest time as of which the store is known to contain all committed entries.
     private var completeAt: Int64?
     private var tickedAt: Int64?
     private var doubtedUntil = Int64.min
 
-    /// - Parameter applied: what the store shows at the start.
+    /// - Parameter applied: The store's applied index at startup.
     package init(applied: LogIndex) { self.applied = applied }
 
-    /// One tick has passed.
+    /// Records a tick and detects process pauses.
     mutating func ticked(at now: Int64) {
         if stoodStill(at: now) { doubtedUntil = now + Self.doubt }
         tickedAt = now
     }
 
-    /// The leader has said how far is committed. It is sure where nobody else can have come to lead meanwhile.
+    /// Records the leader's commit index. Set `isSure` if no other node can have become leader in
+    /// the meantime.
     package mutating func heard(_ committed: LogIndex, at now: Int64, isSure: Bool = false) {
         guard isSure || (now >= doubtedUntil && !stoodStill(at: now)) else { return }
         if committed <= applied {
-            // One who knows less than another did says nothing of what that one said.
+            // If a higher commit index is still pending in `marks`, this lower one does not prove
+            // that the store is up to date.
             if marks.isEmpty { completed(at: now) }
             return
         }
@@ -60,7 +67,7 @@ package struct Staleness {
         marks.append(Mark(committed: committed, at: now))
     }
 
-    /// The store shows everything up to `index`.
+    /// Records that all entries through `index` are visible in the store.
     package mutating func applied(through index: LogIndex) {
         applied = max(applied, index)
         let count = marks.prefix { $0.committed <= applied }.count
@@ -78,6 +85,6 @@ package struct Staleness {
 
     private mutating func completed(at time: Int64) { completeAt = max(completeAt ?? time, time) }
 
-    /// Nil where the store was never known to be complete.
+    /// Returns the staleness at `now`, or nil if the store was never known to be up to date.
     package func milliseconds(at now: Int64) -> Int64? { completeAt.map { max(0, now - $0) } }
 }

@@ -3,36 +3,42 @@ import ClusterPrimitives
 import RaftCore
 import ReplicaDriver
 
-/// What a replica applies its entries to. Every call but `encode` and the views runs on the replica's store lane.
+/// The state that a replica applies its entries to. All calls except `encode` and the read-only
+/// properties run on the replica's store lane.
 package protocol StateMachine: Sendable {
     associatedtype Command: Sendable
     associatedtype Answer: Sendable
 
-    /// The last applied entry, and its term: what the store holds when the node starts.
+    /// The index and term of the last applied entry. At startup they come from the store.
     var applied: SnapshotID { get }
-    /// The highest time that was applied. Stamps start there.
+    /// The latest timestamp applied. New commands are stamped with this time or a later one.
     var time: Timestamp { get }
-    /// The last entry that took something erased out of the store: the log has to let go of all up to there.
+    /// The index of the last entry that erased data from the store. The log must be compacted up to
+    /// this index.
     var erasedIndex: LogIndex { get }
-    /// Its file, where it can be copied and replaced; nil for one that can't.
+    /// The machine's file, for taking and installing snapshots. Nil if the machine does not support
+    /// snapshots.
     var file: (any MachineFile)? { get }
 
-    /// The command with its stamp, as the log carries it. On the replica's event loop.
+    /// Encodes the command and its timestamp for the log. Runs on the replica's event loop.
     func encode(_ command: Command, at: Timestamp) -> [UInt8]
 
-    /// Applies, the applied index and the membership with it, and answers for each entry; nil for a leader's empty
-    /// one and for a change of the membership. Readers may not see it before `commit`: until then a failure of
-    /// either undoes everything since the last one.
-    /// An error other than a full disk stops the node: nothing after it may be applied.
+    /// Applies the entries and stores the applied index and the membership with them. Returns one
+    /// result per entry, which is nil for a leader's empty entry and for a membership change.
+    ///
+    /// Readers might not see the changes before `commit`. If `apply` or `commit` fails, all changes
+    /// since the last commit are rolled back. Any error other than a full disk stops the node,
+    /// because no later entry may be applied.
     func apply(_ entries: [Entry]) throws -> [Answer?]
 
-    /// Lets readers see everything that was applied, all of it or nothing.
+    /// Atomically makes all applied entries visible to readers.
     func commit() throws
 
-    /// Whether somebody waits for every change, so that nothing should be put off.
+    /// Whether a listener is waiting for every change. If so, commits should not be deferred.
     var isCommitWanted: Bool { get }
 
-    /// Makes what was applied durable in the store itself. On the checkpoint thread, beside `apply`.
+    /// Makes the applied entries durable in the store itself. Runs on the checkpoint thread,
+    /// concurrently with `apply`.
     func checkpoint() throws -> MachineCheckpoint
 }
 
@@ -40,11 +46,12 @@ extension StateMachine {
     package var erasedIndex: LogIndex { .zero }
 }
 
-/// How a checkpoint ended.
+/// The result of a checkpoint.
 package struct MachineCheckpoint: Sendable {
-    /// What is durable in the store now; nil if nothing new can be said.
+    /// The index up to which the store is now durable. Nil if no new durable index is known.
     package var durable: LogIndex?
-    /// Something is left to do: readers were in the way, or erased text still stands in the store's own log.
+    /// True if another checkpoint is needed: readers blocked this one, or the store's write-ahead
+    /// log still contains erased text.
     var isUnfinished = false
 
     package init(durable: LogIndex? = nil, isUnfinished: Bool = false) {
@@ -55,32 +62,34 @@ package struct MachineCheckpoint: Sendable {
 
 /// A state machine's file.
 package protocol MachineFile: Sendable {
-    /// What puts another file in its place.
+    /// The installer that replaces this file with a snapshot.
     var installer: SnapshotInstaller { get }
 
-    /// The last entry that it has applied.
+    /// The last entry applied to the file.
     var applied: SnapshotID { get }
 
-    /// The membership that it keeps with the applied index, encoded; empty before the first change.
+    /// The encoded membership, which is stored with the applied index. Empty before the first
+    /// membership change.
     var membership: [UInt8] { get }
 
-    /// The checksum over all rows that replicas must share.
+    /// Returns a checksum of all rows that must be identical on every replica.
     func replicaChecksum() throws(StoreError) -> SHA256Digest
 
-    /// Copies it, as one snapshot, to a place where there is none. Beside `apply`, on the snapshot thread.
+    /// Writes a consistent snapshot of the file to `place`, where no file may exist yet. Runs on
+    /// the snapshot thread, concurrently with `apply`.
     func copy(to place: StoreLocation) throws -> SnapshotInfo
 
-    /// Closes it for good. Nothing of it is under way on any lane.
+    /// Closes the file permanently. No operation on it may be in flight on any lane.
     func close() throws
 
-    /// Closes it, lets `swap` put another in its place, and opens that. On the store's lane. Reads that run
-    /// are waited for; they have a maximum age.
+    /// Closes the file, calls `swap` to replace it, and opens the new file. Runs on the store's
+    /// lane. Waits for running reads, which have a time limit.
     func replace(_ swap: () throws -> Void) throws
 }
 
 extension Configuration {
-    /// What a store keeps of a membership; nil for nothing.
-    /// - Throws: `DecodingFault`: the store is damaged.
+    /// Decodes a stored membership. Returns nil if `bytes` is empty.
+    /// - Throws: `DecodingFault` if the store is corrupt.
     package init?(stored bytes: [UInt8]) throws(DecodingFault) {
         guard !bytes.isEmpty else { return nil }
         try self.init(decoding: bytes)

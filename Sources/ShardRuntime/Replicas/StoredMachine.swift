@@ -1,7 +1,7 @@
 import CaseStore
 import Synchronization
 
-/// A store of a shard, or the system group's.
+/// The store of a shard or of the system group.
 package protocol MachineStore: AnyObject, Sendable {
     var location: StoreLocation { get }
     func checkpoint() throws(StoreError) -> CheckpointOutcome
@@ -13,24 +13,26 @@ package protocol MachineStore: AnyObject, Sendable {
 extension ShardStore: MachineStore {}
 extension SystemStore: MachineStore {}
 
-/// A machine's store, which a snapshot may replace while others are at work on it.
+/// Holds a state machine's store, which a snapshot may replace while other threads are using it.
 package final class ReplaceableStore<Store: MachineStore>: Sendable {
     private let current: Mutex<Store>
-    /// Held while the store is replaced.
+    /// This lock is held while the store is being replaced.
     private let replacing = Mutex(())
 
     init(_ store: Store) { current = Mutex(store) }
 
-    /// The store as of now. It may be closed a moment later.
+    /// The current store. Another thread may close it at any time.
     var now: Store { current.withLock { $0 } }
 
-    /// The store that replaced `store`; nil if none did. Waits for a replacement that is under way.
+    /// Returns the store that replaced `store`, or nil if it was not replaced. Waits for any
+    /// replacement in progress.
     func successor(of store: Store) -> Store? {
         let now = replacing.withLock { _ in self.now }
         return now === store ? nil : now
     }
 
-    /// Closes the store, lets `swap` put another file in its place, and opens that; `load` sees it before anybody else.
+    /// Closes the store, calls `swap` to replace its file, and opens the new file. Passes the new
+    /// store to `load` before other threads can see it.
     func replace(_ swap: () throws -> Void, load: (Store) throws -> Void = { _ in }) throws {
         try replacing.withLock { _ in
             let old = now
@@ -43,7 +45,7 @@ package final class ReplaceableStore<Store: MachineStore>: Sendable {
     }
 }
 
-/// A machine whose state stands in a store.
+/// A state machine that keeps its state in a store.
 package protocol StoredMachine: StateMachine, MachineFile {
     associatedtype Store: MachineStore
     var stores: ReplaceableStore<Store> { get }
@@ -52,7 +54,7 @@ package protocol StoredMachine: StateMachine, MachineFile {
 extension StoredMachine {
     package var file: (any MachineFile)? { self }
 
-    /// Where its file stands.
+    /// The path of the store's file.
     package var storePath: String { stores.now.location.path }
 
     package func checkpoint() throws -> MachineCheckpoint {
@@ -64,7 +66,8 @@ extension StoredMachine {
                 isUnfinished: !outcome.isComplete || outcome.leavesErased
             )
         } catch {
-            // Closed under its feet: what took its place is durable already.
+            // A snapshot replaced the store during the checkpoint. The new store is already
+            // durable.
             if stores.successor(of: store) != nil { return MachineCheckpoint() }
             throw error
         }
@@ -75,7 +78,8 @@ extension StoredMachine {
         do {
             return try store.snapshot(to: place)
         } catch {
-            // Replaced meanwhile: another time, of what is there then.
+            // If the store was replaced during the copy, report `busy` so that the caller retries
+            // with the new store.
             throw stores.successor(of: store) == nil ? error : .busy
         }
     }

@@ -4,10 +4,11 @@ import CoordinatorCore
 import RaftCore
 import Synchronization
 
-/// The system group's state machine: a value in memory, its rows in an SQLite file of its own.
+/// The system group's state machine. It keeps its state in memory and persists it in a separate
+/// SQLite file.
 package final class SystemMachine: StoredMachine {
-    /// The state after one batch. An object, since a copy of a state counts some twenty references, and every call
-    /// looks at it several times.
+    /// The state after one batch. This is a class because copying a state retains about twenty
+    /// references, and every RPC reads the state several times.
     package final class Version: Sendable {
         package let state: SystemState
         package let applied: SnapshotID
@@ -23,7 +24,7 @@ package final class SystemMachine: StoredMachine {
     private let cell: Mutex<Version>
     private let listeners: Mutex<[@Sendable (SystemState) -> Void]> = Mutex([])
 
-    /// Loads all rows; `files` is the file system that the store's stand in.
+    /// Loads all rows of the store. `files` is the file system that holds the store's files.
     package init(store: SystemStore, files: any StoreFiles = SystemFiles()) throws {
         self.files = files
         stores = ReplaceableStore(store)
@@ -44,16 +45,17 @@ package final class SystemMachine: StoredMachine {
 
     private var store: SystemStore { stores.now }
 
-    /// The newest cluster version that this node follows.
+    /// The newest cluster version that this node supports.
     package var versionKnown: ClusterVersion { store.versionKnown }
 
-    /// The state as of the last applied command. Any thread; a copy.
+    /// A copy of the state as of the last applied command. Safe to read from any thread.
     package var state: SystemState { version.state }
 
-    /// The state as of the last applied command, to be looked at without a copy: for what runs in every call.
+    /// The state as of the last applied command, without copying it. Use this in code that runs for
+    /// every RPC.
     package var version: Version { cell.withLock { $0 } }
 
-    /// Hears of every applied batch from now on, on the store's lane.
+    /// Registers a listener that is called on the store's lane after each batch is applied.
     package func listen(_ listener: @escaping @Sendable (SystemState) -> Void) {
         listeners.withLock { $0.append(listener) }
     }
@@ -102,7 +104,8 @@ package final class SystemMachine: StoredMachine {
         return answers
     }
 
-    /// Each batch is a transaction: every node checks rights by its own replica of this group.
+    /// Does nothing: `apply` commits each batch immediately, because every node checks permissions
+    /// against its own replica of this group.
     package func commit() {}
 
     package var isCommitWanted: Bool { true }
@@ -117,7 +120,8 @@ extension SystemMachine {
 
     package var membership: [UInt8] { store.state.configuration }
 
-    /// The directory's chain of evidence below a number, the latest change first. Reads the store: for readers' threads.
+    /// Returns the changes in the directory's audit chain that are numbered below `number`, newest
+    /// first. Reads the store, so call it on a reader thread.
     package func changes(below number: UInt64, limit: Int) throws -> [DirectoryChange] {
         try store.records(
             ofKind: DirectoryChange.recordKind,

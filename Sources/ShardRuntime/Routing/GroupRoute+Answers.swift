@@ -4,13 +4,14 @@ import RaftCore
 import ReplicaDriver
 
 extension GroupRoute {
-    /// How this node's replica stands; nil without one.
+    /// Replies with the status of the local replica, or nil if this node has no replica.
     package func status(_ reply: @escaping @Sendable (RaftStatus?) -> Void) {
         guard let local else { return reply(nil) }
         local.status { reply($0) }
     }
 
-    /// Whether this node's replica now shows everything that was acknowledged before the call.
+    /// Returns whether the local replica now contains every write that was acknowledged before this
+    /// call.
     package func isCurrent() async -> Bool {
         await withCheckedContinuation { waiter in
             read { waiter.resume(returning: $0 == nil) }
@@ -18,9 +19,10 @@ extension GroupRoute {
     }
 }
 
-// Answers to other nodes, which ask this node's replica.
+// Handlers for requests that other nodes send to the local replica.
 extension GroupRoute {
-    /// Proposes here, or says that this node does not lead. Never passes on.
+    /// Proposes the command on the local replica, or replies that this node is not the leader.
+    /// Never forwards the command.
     package func answerPropose(
         _ command: [UInt8],
         within time: TimeAmount,
@@ -37,7 +39,7 @@ extension GroupRoute {
         }
     }
 
-    /// Answers with the read index in a round of its own.
+    /// Replies with the read index, which is confirmed in a separate round for this request.
     package func answerReadIndex(
         reply: @escaping @Sendable (Result<LogIndex, ReplicaFailure>) -> Void
     ) {

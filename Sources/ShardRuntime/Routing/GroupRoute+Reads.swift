@@ -4,17 +4,18 @@ import RaftCore
 import ReplicaDriver
 import Synchronization
 
-/// Where a linearizable read finds what it may not miss.
+/// Says where a linearizable read can find all acknowledged writes.
 package enum ReadGrant: Sendable {
-    /// In this node's store.
+    /// The local store is up to date and can serve the read.
     case here
-    /// This replica's store is behind the leader's, and comes no further in time: another one has it.
+    /// The local store did not catch up with the leader in time. Another replica must serve the
+    /// read.
     case behind
     case refused(ReplicaFailure)
 
     package init(_ failure: ReplicaFailure?) { self = failure.map { .refused($0) } ?? .here }
 
-    /// Why this node's store can't be read.
+    /// The reason why the local store can't serve the read, or nil if it can.
     package var failure: ReplicaFailure? {
         switch self {
         case .here: nil
@@ -24,14 +25,15 @@ package enum ReadGrant: Sendable {
     }
 }
 
-/// Reads of a group: at this node's replica, or at a node that has one.
+/// Reads from a group, served by the local replica or by a replica on another node.
 extension GroupRoute {
-    /// Lets a linearizable read look at this node's store: on nil. Without a replica there is none to look at.
+    /// Replies with nil once the local store can serve a linearizable read. Fails if this node has
+    /// no replica.
     package func read(reply: @escaping @Sendable (ReplicaFailure?) -> Void) {
         grantRead { reply($0.failure) }
     }
 
-    /// Says where a linearizable read may look.
+    /// Determines whether the local store or another replica must serve a linearizable read.
     package func grantRead(_ reply: @escaping @Sendable (ReadGrant) -> Void) {
         guard let local else { return reply(.refused(.notLeader(leader: leader))) }
         let deadline = eventLoop.now + .milliseconds(Self.readMilliseconds)
@@ -39,7 +41,8 @@ extension GroupRoute {
             guard case .notLeader(let leader) = failure, leader != node else {
                 return reply(ReadGrant(failure))
             }
-            // Leadership went elsewhere while the read waited, and nobody knows yet where to.
+            // A nil leader means that leadership changed while the read waited, and the new leader
+            // is not known yet.
             guard leader != nil || deadline > eventLoop.now else {
                 return reply(ReadGrant(failure))
             }
@@ -47,7 +50,8 @@ extension GroupRoute {
         }
     }
 
-    /// One question for all reads that wait. A read joins only a question that is sent after it came.
+    /// Batches all waiting reads into one read index request. A read only joins a request that is
+    /// sent after the read arrived.
     private func gather(_ reply: @escaping @Sendable (ReadGrant) -> Void) {
         let (asks, isFull) = reads.withLock { reads -> (Bool, Bool) in
             guard reads.waiting.count < Self.readsMax else { return (false, true) }
@@ -74,7 +78,8 @@ extension GroupRoute {
         }
     }
 
-    /// Asks whoever leads, again and again while there is nobody to ask.
+    /// Requests the read index from the leader. Retries until the deadline while no leader is
+    /// available.
     private func question(
         by deadline: NIODeadline,
         _ reply: @escaping @Sendable (ReadGrant) -> Void
@@ -105,8 +110,9 @@ extension GroupRoute {
         }
     }
 
-    /// Asks a node that has a replica, again and again while nobody can answer; this one has none, or an old one. Prefers
-    /// who leads: anybody else would have to ask that one first.
+    /// Sends the query to another replica because the local replica is missing or stale. Retries
+    /// until the deadline. Prefers the leader, since a follower would have to contact the leader
+    /// first.
     package func ask(
         _ question: [UInt8],
         by deadline: NIODeadline,
@@ -127,7 +133,7 @@ extension GroupRoute {
         guard let node = leader ?? stranger() else {
             return askLater(question, by: deadline, reply: reply)
         }
-        // One that stands still must not take the time that another could answer in.
+        // Limit each attempt, so that a stalled node leaves time to try another node.
         let time = min(rest, .milliseconds(Self.askMilliseconds))
         peers.read(question, group: group, at: node, within: time) { [self] result in
             switch result {
@@ -149,7 +155,7 @@ extension GroupRoute {
         }
     }
 
-    /// Waits until this node's replica has applied `index`, for a time.
+    /// Waits until the local replica has applied `index`, for at most `catchUpTime`.
     package func catchUp(
         to index: LogIndex,
         _ reply: @escaping @Sendable (ReadGrant) -> Void
@@ -162,19 +168,21 @@ extension GroupRoute {
             switch failure {
             case nil: once.answer(.here)
             case .stopping?: once.answer(.refused(.stopping))
-            // Too many wait, or it is no replica any more: another one can answer.
+            // Too many reads are waiting, or the local replica was removed. Another replica can
+            // serve the read.
             default: once.answer(.behind)
             }
         }
     }
 
-    /// A shard's reads are asked elsewhere then; of the system group every node reads its own store.
+    /// How long a read waits for the local replica to catch up. A shard read can then go to another
+    /// node, so it waits less. The system group is always read locally.
     private var catchUpTime: TimeAmount {
         .milliseconds(group == .system ? Self.readMilliseconds : Self.catchUpMilliseconds)
     }
 }
 
-/// Lets the first of several answers through.
+/// Delivers the first reply and drops all later ones.
 private final class AnswerOnce: Sendable {
     private let reply: Mutex<(@Sendable (ReadGrant) -> Void)?>
 

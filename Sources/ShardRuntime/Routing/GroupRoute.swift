@@ -4,33 +4,40 @@ import RaftCore
 import ReplicaDriver
 import Synchronization
 
-/// The way to one group from this node: its own replica if that leads, else one hop to the one that does.
+/// Routes this node's requests to one group: to the local replica if it is the leader, otherwise in
+/// one hop to the leader.
 ///
-/// Promises: a command is proposed at most once by one call; a failure that does not leave the outcome open
-/// means that it was surely not proposed. A read that is granted sees everything acknowledged before it came.
+/// One call proposes a command at most once. Unless a failure reports an unknown outcome, the
+/// command was definitely not proposed. A granted read sees every write that was acknowledged
+/// before the read arrived.
 package final class GroupRoute<Machine: RoutedMachine>: Sendable {
     package typealias Outcome = Result<Machine.Answer, ReplicaFailure>
 
-    /// Time for a command at another node, in milliseconds: what an election takes, and a client's patience.
+    /// The timeout for a forwarded command, in milliseconds. It covers an election and is about as
+    /// long as a client waits.
     static var proposeMilliseconds: Int64 { 3_000 }
-    /// Time for a read index, and then for the system group's replica to come that far, in milliseconds each.
+    /// The timeout for getting a read index, in milliseconds. The system group's replica then gets
+    /// the same time again to apply that index.
     static var readMilliseconds: Int64 { 2_000 }
-    /// Time for a shard's replica to come that far, in milliseconds: several transactions of a follower's. One that takes
-    /// longer has a disk that hangs, or has slept, and comes after what the others did meanwhile.
+    /// The time that a shard's replica gets to apply the read index, in milliseconds. It covers
+    /// several follower transactions. A slower replica has a stalled disk, or was paused and is
+    /// still catching up.
     static var catchUpMilliseconds: Int64 { 300 }
-    /// Time for one node to answer a question about a shard, in milliseconds, before another one is asked.
+    /// The time that one node gets to answer a shard query before another node is tried, in
+    /// milliseconds.
     package static var askMilliseconds: Int64 { 1_000 }
-    /// Reads that wait for one question to the leader; more are refused as overload.
+    /// The maximum number of reads that wait for one read index request. Further reads are refused
+    /// as overload.
     static var readsMax: Int { 8_192 }
 
-    /// How long a command waits before it is tried again while there is no leader to reach, in milliseconds: a
-    /// twentieth of what an election takes.
+    /// The delay before a command is retried while no leader is reachable, in milliseconds. It is a
+    /// twentieth of an election's duration.
     static var parkMilliseconds: Int64 { 50 }
-    /// Commands that wait so, at most.
+    /// The maximum number of commands that wait for a retry.
     static var parkedMax: Int { 4_096 }
 
-    /// How long a node that leads no more may take to answer what it was sent before, in milliseconds: a few
-    /// round trips and syncs.
+    /// The time that a former leader gets to answer commands already sent to it, in milliseconds.
+    /// It covers a few round trips and disk syncs.
     static var graceMilliseconds: Int64 { 200 }
 
     package struct Reads {
@@ -42,7 +49,7 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
     package let node: NodeID
     package let eventLoop: any EventLoop
     package let peers: any PeerClient
-    /// The nodes that vote in the group, as far as this one knows.
+    /// Returns the group's voters, as far as this node knows them.
     private let voters: @Sendable () -> [NodeID]
     private let held: Mutex<ReplicaHost<Machine>?>
     private let guesses = Mutex(LeaderGuess())
@@ -50,7 +57,7 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
     private let parked = Atomic(0)
     private let sent = Mutex(SentTrips<Outcome>())
 
-    /// `replica` is this node's own, if it has one now.
+    /// Creates a route. `replica` is the local replica, or nil if this node has none at present.
     package init(
         _ group: GroupID,
         replica: ReplicaHost<Machine>?,
@@ -71,7 +78,7 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
     /// This node's replica; nil while it has none.
     package var local: ReplicaHost<Machine>? { held.withLock { $0 } }
 
-    /// The node has a replica from now on.
+    /// Attaches a local replica to the route.
     package func open(_ replica: ReplicaHost<Machine>) {
         held.withLock { $0 = replica }
         listen(to: replica)
@@ -84,8 +91,8 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
         }
     }
 
-    /// The node has none any more.
-    /// - Returns: the one that it had.
+    /// Detaches the local replica.
+    /// - Returns: the detached replica, if there was one.
     package func close() -> ReplicaHost<Machine>? {
         held.withLock { replica in
             defer { replica = nil }
@@ -93,32 +100,35 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
         }
     }
 
-    /// Who leads, as far as this node knows.
+    /// The group's leader, as far as this node knows.
     package var leader: NodeID? {
         guard let local else { return guesses.withLock { $0.leader } }
         return local.leadership.leader
     }
 
-    /// This node leads the group and may answer for it.
+    /// Whether this node is the group's leader and is ready to serve requests.
     package var isLeader: Bool {
         guard let leadership = local?.leadership else { return false }
         return leadership.isReady && leadership.leader == node
     }
 
-    /// Another node to ask, where this one's replica can't say who leads; nil if there is nobody.
+    /// Picks another voter to contact when the leader is not known locally. Returns nil if there is
+    /// no other voter.
     func stranger() -> NodeID? {
         let others = voters().filter { $0 != node }
         return guesses.withLock { $0.next(of: others) }
     }
 
-    /// Another node's word, or silence, about who leads.
+    /// Records the leader that another node reported. Nil means that the node named no leader or
+    /// did not respond.
     package func heard(_ leader: NodeID?) { guesses.withLock { $0.heard(leader) } }
 
-    /// This node's replica votes, as far as the node knows: then reads are answered here. One that follows without
-    /// a vote may have to be brought everything first.
+    /// Whether reads are served locally, which requires that the local replica is known to be a
+    /// voter. A learner may still have to receive all of its data.
     package var readsHere: Bool { local != nil && voters().contains(node) }
 
-    /// Whether this node's replica knows who leads, or is one of those that will: then it is asked first.
+    /// Whether commands go to the local replica first. True if the replica knows the leader, or is
+    /// a voter and will therefore learn of the leader.
     private var asksItself: Bool {
         guard let local else { return false }
         return local.leadership.leader != nil || voters().contains(node)
@@ -126,7 +136,8 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
 
     // MARK: Commands
 
-    /// Proposes a command wherever the leader is, within `time` or not at all.
+    /// Proposes a command on the leader, whether local or remote. The command is not proposed after
+    /// `time` has passed.
     package func propose(
         _ command: Machine.Command,
         within time: TimeAmount? = nil,
@@ -141,7 +152,7 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
         )
     }
 
-    /// A command on its way: surely not proposed yet.
+    /// A command that is being routed and has definitely not been proposed yet.
     private struct Trip: Sendable {
         let command: Machine.Command
         let deadline: NIODeadline
@@ -167,7 +178,7 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
         let bytes = Machine.encode(unstamped: trip.command)
         let number = sent.withLock { $0.add(to: leader, trip.reply) }
         peers.propose(bytes, group: group, at: leader, within: rest) { [self] result in
-            // Given up meanwhile, and answered.
+            // Stop if `giveUpOthers` has already abandoned this command and replied to the caller.
             guard sent.withLock({ $0.take(number) }) != nil else { return }
             switch result {
             case .success(let answer):
@@ -184,8 +195,9 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
         }
     }
 
-    /// Another node leads from now on. What was sent to the one before is answered in a moment, or stands there with
-    /// it: the caller had better repeat it than wait for a deadline.
+    /// Handles a leader change. Commands sent to an earlier leader fail with `outcomeUnknown` after
+    /// a short grace period. That node may be stalled, so callers should retry instead of waiting
+    /// for their deadline.
     private func giveUpOthers(than leader: NodeID) {
         let numbers = sent.withLock { $0.numbers(besides: leader) }
         guard !numbers.isEmpty else { return }
@@ -197,8 +209,9 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
         }
     }
 
-    /// It was surely not proposed, and nobody knows a leader that can be reached: an election is under way, or
-    /// will be. The caller need not know; within the deadline it is tried again.
+    /// Retries a command after a short delay, if its deadline allows. The command was definitely
+    /// not proposed, and no leader is reachable, so an election is running or about to start. The
+    /// retry hides the election from the caller.
     private func park(_ trip: Trip) {
         guard trip.deadline - eventLoop.now > .milliseconds(Self.parkMilliseconds) else {
             return trip.reply(.failure(.notLeader(leader: nil)))
@@ -217,16 +230,18 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
         do {
             let decoded = try Machine.Answer(decoding: answer.bytes, unknownFields: .skip)
             guard group == .system else { return reply(.success(decoded)) }
-            // What a caller has changed in the directory, this node must know when it calls again.
+            // Apply the directory change locally before replying, so that the caller's next call to
+            // this node sees it.
             catchUp(to: answer.applied) { _ in reply(.success(decoded)) }
         } catch {
-            // Carried out, and answered in a form of a newer program.
+            // The command was executed, but its result is in the format of a newer version.
             reply(.failure(.outcomeUnknown))
         }
     }
 }
 
-/// Commands that were sent to other nodes and have no answer. A value; bounded by what callers have in flight.
+/// Tracks forwarded commands that have no response yet. Its size is bounded by the number of
+/// commands that callers have in flight.
 private struct SentTrips<Outcome: Sendable>: Sendable {
     typealias Reply = @Sendable (Outcome) -> Void
 
@@ -239,22 +254,23 @@ private struct SentTrips<Outcome: Sendable>: Sendable {
         return last
     }
 
-    /// Whoever takes it out answers; nil if somebody has.
+    /// Removes a command and returns its reply callback. The caller is then responsible for
+    /// replying. Returns nil if the command was already removed.
     mutating func take(_ number: UInt64) -> Reply? { trips.removeValue(forKey: number)?.reply }
 
-    /// In the order in which they were sent.
+    /// Returns the numbers of the commands sent to nodes other than `leader`, oldest first.
     func numbers(besides leader: NodeID) -> [UInt64] {
         trips.filter { $0.value.leader != leader }.keys.sorted()
     }
 }
 
-/// Who may lead a group that this node has no word of itself.
+/// Guesses a group's leader when no local replica knows it.
 private struct LeaderGuess {
-    /// Led when it was last asked.
+    /// The last known leader.
     private(set) var leader: NodeID?
     private var turn = 0
 
-    /// Whom to ask: who led last, else one of the others after the other.
+    /// Returns the node to contact next: the last known leader, otherwise each of `others` in turn.
     mutating func next(of others: [NodeID]) -> NodeID? {
         if let leader, others.contains(leader) { return leader }
         guard !others.isEmpty else { return nil }
@@ -266,7 +282,7 @@ private struct LeaderGuess {
 }
 
 extension GroupRoute where Machine == SystemMachine {
-    /// Every node holds the system group.
+    /// The local replica of the system group. Every node has one.
     package var replica: ReplicaHost<SystemMachine> {
         guard let local else { preconditionFailure("a node without a replica of the system group") }
         return local

@@ -3,15 +3,15 @@ import NIOCore
 import RaftCore
 import ReplicaDriver
 
-/// Calls from one node to another. Each reply comes once, on any thread.
+/// Makes calls to other nodes. Each `reply` is called exactly once, on any thread.
 package protocol PeerClient: Sendable {
-    /// The other nodes that this one knows.
+    /// The other nodes that this node knows.
     var peers: [NodeID] { get }
 
-    /// Those that were heard from lately, ascending.
+    /// The peers that this node has heard from recently, in ascending order.
     var alive: [NodeID] { get }
 
-    /// Asks a node to propose.
+    /// Forwards a command for `node` to propose.
     func propose(
         _ command: [UInt8],
         group: GroupID,
@@ -20,7 +20,7 @@ package protocol PeerClient: Sendable {
         reply: @escaping @Sendable (Result<RemoteAnswer, ReplicaFailure>) -> Void
     )
 
-    /// Asks a node for the read index.
+    /// Requests the read index from `node`.
     func readIndex(
         group: GroupID,
         at node: NodeID,
@@ -28,7 +28,8 @@ package protocol PeerClient: Sendable {
         reply: @escaping @Sendable (Result<LogIndex, ReplicaFailure>) -> Void
     )
 
-    /// Asks a node that has a replica what stands in its store; of the system group, asks whoever coordinates.
+    /// Queries the store of a replica on another node. For the system group, the query goes to the
+    /// coordinator.
     func read(
         _ question: [UInt8],
         group: GroupID,
@@ -37,37 +38,39 @@ package protocol PeerClient: Sendable {
         reply: @escaping @Sendable (Result<[UInt8], ReplicaFailure>) -> Void
     )
 
-    /// Looks at another node; nil where it does not answer.
+    /// Probes another node's status. Replies with nil if the node does not respond.
     func look(
         at node: NodeID,
         within time: TimeAmount,
         reply: @escaping @Sendable (PeerLook?) -> Void
     )
 
-    /// Tells another node what changed in a shard. Nobody waits for it.
+    /// Notifies another node of changes in a shard, without waiting for a response.
     func announce(_ news: ShardNews, of group: GroupID, to node: NodeID, within time: TimeAmount)
 }
 
 /// The result of a command that another node has proposed.
 package struct RemoteAnswer: Sendable, Equatable {
-    /// In its canonical form.
+    /// The result in its canonical encoding.
     package let bytes: [UInt8]
-    /// The leader's applied index behind it, where its store puts nothing off.
+    /// The leader's applied index after the command. It includes the command only if the leader's
+    /// store does not defer commits.
     package let applied: LogIndex
 }
 
-/// The answer of a node that was asked how it is.
+/// A peer's response to a status probe.
 package struct PeerLook: Sendable {
-    /// The time that its clock shows.
+    /// The peer's wall-clock time.
     package let wall: Timestamp
-    /// By this node's monotonic clock in milliseconds: when it was asked, and when it had answered.
+    /// When the probe was sent and when the response arrived, in milliseconds on this node's
+    /// monotonic clock.
     package let sentAt: Int64
     package let receivedAt: Int64
-    /// The one that asks has taken part in the cluster before.
+    /// Whether the peer knows that the calling node has participated in the cluster before.
     package let knowsCaller: Bool
-    /// It may be given leadership.
+    /// Whether the peer accepts leadership transfers.
     package let takesLeadership: Bool
-    /// The nodes that it has heard from lately.
+    /// The nodes that the peer has heard from recently.
     package let hears: [NodeID]
 
     package init(
@@ -87,7 +90,7 @@ package struct PeerLook: Sendable {
     }
 }
 
-/// A node that has nobody to ask.
+/// The client of a node without peers. Every request fails.
 extension NoPeers: PeerClient {
     package var peers: [NodeID] { [] }
     package var alive: [NodeID] { [] }

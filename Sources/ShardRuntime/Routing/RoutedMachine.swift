@@ -2,13 +2,13 @@ import CaseModel
 import ClusterPrimitives
 import CoordinatorCore
 
-/// A state machine whose commands and answers travel between nodes. A command travels in the log's form with
-/// no time in it: the leader stamps it.
+/// A state machine whose commands and results can be sent between nodes. A command is sent in the
+/// log's encoding without a timestamp, which the leader adds.
 package protocol RoutedMachine: StateMachine where Answer: ProtoMessage {
-    /// Reads what `encode` wrote, without its stamp.
+    /// Decodes a command written by `encode` and discards its timestamp.
     static func decode(_ bytes: [UInt8]) throws(DecodingFault) -> Command
 
-    /// What `decode` reads.
+    /// Encodes a command without a timestamp, in the format that `decode` reads.
     static func encode(unstamped command: Command) -> [UInt8]
 }
 

@@ -17,7 +17,7 @@ struct BoardCommand: AsyncParsableCommand {
             """
     )
 
-    /// Between two looks: nobody waits longer for a free agent.
+    /// The refresh interval. No case waits longer than this when an agent is free.
     private static let interval = Duration.seconds(1)
 
     @Flag(help: "Refresh every second, until q or Ctrl-C.")
@@ -92,7 +92,8 @@ extension Board {
 }
 
 extension BoardObstacle {
-    /// Why nobody gets the cases; empty where somebody does.
+    /// The reason why the waiting cases are not being assigned. Empty if nothing prevents
+    /// assignment.
     fileprivate var words: String {
         switch self {
         case .unspecified: ""

@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// Everything about cases.
+/// The parent of all `case` subcommands.
 struct CaseCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "case",

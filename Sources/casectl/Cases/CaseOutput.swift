@@ -1,9 +1,9 @@
 import CaseClient
 
-// How cases, entries and receipts look.
+// Output formats for cases, entries and receipts.
 
 extension Session {
-    /// A command's receipt: one line.
+    /// Prints a command's receipt on one line.
     func show(_ receipt: CommandReceipt) throws {
         let owner = receipt.owner.isEmpty ? "nobody" : receipt.owner
         let line =
@@ -12,7 +12,7 @@ extension Session {
         try show(receipt.json, printable(line, keepLines: true))
     }
 
-    /// One case in full, a line a field; unset ones are left out.
+    /// Formats a whole case with one field per line. Unset fields are omitted.
     func text(_ record: CaseDetails) -> String {
         var lines = FieldLines()
         lines.add("id", record.id)
@@ -92,7 +92,7 @@ struct FieldLines {
 }
 
 extension CaseEscalationTarget {
-    /// `queue support`, `team second-line`, `supervisor`.
+    /// The target as text, such as `queue support`, `team second-line` or `supervisor`.
     var text: String {
         switch target {
         case .queue(let name): "queue \(name)"
@@ -104,7 +104,7 @@ extension CaseEscalationTarget {
 }
 
 extension PendingDelivery: ListRow {
-    /// `entry 4 by mail; tried 2 times, again at …: 451 try later`.
+    /// The delivery as text, such as `entry 4 by mail; tried 2 times, again at …: 451 try later`.
     var text: String {
         var text = "entry \(number) by mail\(copy > 0 ? ", copy \(copy)" : "")"
         if tries > 0 { text += "; tried \(tries) times, again at \(Times.text(nextAt))" }
@@ -155,10 +155,10 @@ extension CommandReceipt {
 }
 
 extension CaseDetails {
-    /// When the first promise is broken; 0 without one.
+    /// The earlier of the promised reply and solution deadlines, or 0 if the case has neither.
     var promisedAt: Int64 { [answerDue, solutionDue].filter { $0 > 0 }.min() ?? 0 }
 
-    /// The fields that are known of another team's case.
+    /// The fields that the caller may see of another team's case.
     private var outline: JSONValue {
         .object([
             .init("id", .string(id)), .init("is_outline", .bool(true)),
@@ -279,7 +279,8 @@ extension CaseSurvey {
 }
 
 extension NamedValues {
-    /// Pairs in the order given; names may repeat, as the recipients of a mail do.
+    /// Returns an array of name-value pairs in the given order. Names may repeat, for example for
+    /// the recipients of a mail.
     static func pairs(_ values: [CaseNamedValue]) -> JSONValue {
         .array(
             values.map {
@@ -288,7 +289,8 @@ extension NamedValues {
         )
     }
 
-    /// An object, in the order given: the custom fields of one case don't repeat.
+    /// Returns a JSON object with members in the given order. Used for a case's custom fields,
+    /// whose names are unique.
     static func json(_ values: [CaseNamedValue]) -> JSONValue {
         .object(values.map { .init($0.name, .string($0.value)) })
     }

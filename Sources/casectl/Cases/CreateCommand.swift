@@ -1,7 +1,6 @@
 import ArgumentParser
 import CaseClient
 
-/// `case create`.
 struct CreateCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "create",
@@ -99,7 +98,7 @@ struct CreateCommand: AsyncParsableCommand {
     }
 }
 
-/// `name=value` options.
+/// Parses `name=value` options.
 enum NamedValues {
     static func read(_ text: String, option: String) throws -> CaseNamedValue {
         let pair = try Texts.pair(text, option: option)

@@ -1,6 +1,6 @@
 import CaseClient
 
-// How a history looks.
+// Output formats for history entries.
 
 extension CaseEntry {
     var json: JSONValue {
@@ -24,12 +24,13 @@ extension CaseEntry {
         ])
     }
 
-    /// The action that moved the case, or else what kind of entry it is.
+    /// The name of the entry's action, or the entry's kind if it has no action.
     var title: String {
         (action.isEmpty ? kind.label : action) + (staffOnly ? " (staff)" : "")
     }
 
-    /// What was said, as a letter reads; empty for an entry in which nobody says anything.
+    /// The entry's message, formatted with its time and sender. Empty if the entry is not a
+    /// message.
     var conversation: String {
         guard [.created, .comment, .note, .draft, .interaction].contains(kind) else { return "" }
         let writer = linkSentTo.isEmpty ? actor : "by the link sent to \(linkSentTo)"
@@ -46,7 +47,7 @@ extension CaseEntry {
         return printable(text, keepLines: true)
     }
 
-    /// Reasons to doubt that the sender of a mail is who it says.
+    /// Reasons to doubt that a mail comes from its claimed sender.
     private var doubts: [String] {
         interaction.compactMap { fact -> String? in
             switch (fact.name, fact.value) {
@@ -59,7 +60,7 @@ extension CaseEntry {
         }
     }
 
-    /// What happened, in a line.
+    /// A one-line summary of the entry.
     var summary: String {
         var parts: [String] = []
         if !field.isEmpty { parts.append(field) }
@@ -89,7 +90,7 @@ extension CaseAttachment {
     }
 }
 
-/// Bytes as digits.
+/// Formats bytes as hexadecimal digits.
 enum Hexadecimal {
     static func text(_ bytes: some Sequence<UInt8>) -> String {
         bytes.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()

@@ -49,7 +49,7 @@ struct ExportCommand: AsyncParsableCommand {
                     try await write(found.id, session.client)
                     done += 1
                 } catch let error as CaseClientError where error.code == .notFound {
-                    continue  // It has just gone where this caller does not see it.
+                    continue  // The case is no longer visible to this caller.
                 }
                 meter.show("\(done) cases")
             }
@@ -61,7 +61,7 @@ struct ExportCommand: AsyncParsableCommand {
         let record = try await client.get(id)
         try Terminal.write(record.json.text + "\n")
         for try await entry in client.entries(of: id, wholeTexts: true) {
-            // What came in the meantime belongs to a later state of the case.
+            // Skip entries that were added after the case was read. They belong to a later version.
             guard entry.version <= record.version else { break }
             try Terminal.write(entry.json.of(id).text + "\n")
         }
@@ -69,7 +69,7 @@ struct ExportCommand: AsyncParsableCommand {
 }
 
 extension JSONValue {
-    /// With the case that it belongs to.
+    /// Returns this object with a `case_id` member added.
     fileprivate func of(_ caseID: String) -> JSONValue {
         guard case .object(let members) = self else { return self }
         return .object([Member("case_id", .string(caseID))] + members)

@@ -2,7 +2,6 @@ import ArgumentParser
 import CaseClient
 import Foundation
 
-/// `case show`.
 struct ShowCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
@@ -39,7 +38,7 @@ struct ShowCommand: AsyncParsableCommand {
     }
 }
 
-/// Which cases.
+/// The options that select cases.
 struct FilterOptions: ParsableArguments {
     @Option(help: "Only in this status. Repeatable.", transform: CaseState.parse)
     var status: [CaseState] = []
@@ -75,7 +74,6 @@ struct FilterOptions: ParsableArguments {
     }
 }
 
-/// `case list`.
 struct ListCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
@@ -184,7 +182,7 @@ struct ListCommand: AsyncParsableCommand {
                     try show(record, age, session, &table)
                 }
                 left -= page.cases.count
-                // A token that stands still would walk in a circle.
+                // Stop if the page token did not advance, to avoid an endless loop.
                 if page.nextPageToken == query.pageToken { break }
                 query.pageToken = page.nextPageToken
                 reach = page.hasReach ? page.reach : nil
@@ -214,12 +212,13 @@ struct ListCommand: AsyncParsableCommand {
         )
     }
 
-    /// Looks for something, whenever that was.
+    /// Whether the table shows when cases were closed. True for searches, because they find cases
+    /// of any age.
     private var showsEnds: Bool { !(find + filter.requester).isEmpty }
 }
 
 extension CaseListReach {
-    /// Says how far a list has come that was cut short.
+    /// A note that says how far a truncated list reaches.
     fileprivate var text: String {
         let day = Times.text(since).prefix(10)
         return ended
@@ -227,7 +226,6 @@ extension CaseListReach {
     }
 }
 
-/// `case history`.
 struct HistoryCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "history",
@@ -280,16 +278,17 @@ struct HistoryCommand: AsyncParsableCommand {
     }
 }
 
-/// A history, page by page.
+/// Reads a case's history page by page.
 struct HistoryPages {
-    /// Rows asked for at a time: the most that a server gives.
+    /// The page size. It is the maximum that the server allows.
     private static let rows: UInt32 = 500
 
     let caseID: String
     let wholeTexts: Bool
     let staleness: StaleOptions
 
-    /// Hands on each entry above `number`, with its age for a stale read; returns the greatest one.
+    /// Calls `show` for each entry after `number`. For a stale read, also passes the age of the
+    /// data and returns the greatest age.
     func read(
         _ session: Session,
         after number: UInt64 = 0,
@@ -322,7 +321,6 @@ struct HistoryPages {
     }
 }
 
-/// `case verify`.
 struct VerifyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "verify",
@@ -358,7 +356,6 @@ struct VerifyCommand: AsyncParsableCommand {
     }
 }
 
-/// `case raw`.
 struct RawCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "raw",

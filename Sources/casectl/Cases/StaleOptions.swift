@@ -2,7 +2,7 @@ import ArgumentParser
 import CaseClient
 import ClusterPrimitives
 
-/// Reads that do with an older state, and what their answers say of its age.
+/// The options for stale reads, which may return older data and report its age.
 struct StaleOptions: ParsableArguments {
     @Flag(
         help:
@@ -26,7 +26,7 @@ struct StaleOptions: ParsableArguments {
         _ = try limit()
     }
 
-    /// The greatest age that is taken; nil for any.
+    /// Returns the maximum acceptable age of the data, or nil if there is no limit.
     func limit() throws -> Duration? {
         guard let maxAge else { return nil }
         guard let span = TimeSpan(maxAge), span.milliseconds >= 0 else {
@@ -35,7 +35,8 @@ struct StaleOptions: ParsableArguments {
         return .milliseconds(span.milliseconds)
     }
 
-    /// One read, stale or not. `age` is nil for one that is linearizable because it was asked to be.
+    /// Performs a stale read if `--stale` is set. Otherwise performs a linearizable read and
+    /// returns a nil `age`.
     func read<Value>(
         stale older: (Duration?) async throws -> Aged<Value>,
         _ linearizable: () async throws -> Value
@@ -47,14 +48,13 @@ struct StaleOptions: ParsableArguments {
 }
 
 extension Duration {
-    /// Whole milliseconds.
     var wholeMilliseconds: Int64 {
         components.seconds * 1_000 + components.attoseconds / 1_000_000_000_000_000
     }
 }
 
 extension JSONValue {
-    /// With the age of the state that it shows, where one was asked for.
+    /// Returns this object with an `age_ms` member added, if `age` is not nil.
     func aged(_ age: Duration?) -> JSONValue {
         guard let age, case .object(let members) = self else { return self }
         return .object(members + [Member("age_ms", .number(age.wholeMilliseconds))])
@@ -62,7 +62,8 @@ extension JSONValue {
 }
 
 extension Session {
-    /// Says how old a table or a text may be. In JSON each object has its `age_ms`.
+    /// Prints how stale the table or text output may be. JSON output has `age_ms` in each object
+    /// instead.
     func noteAge(_ age: Duration?) {
         guard let age, format == .table else { return }
         Terminal.note(

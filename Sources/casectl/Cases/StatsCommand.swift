@@ -61,7 +61,7 @@ struct StatsCommand: AsyncParsableCommand {
         }
     }
 
-    /// One bar a day, as high as its share of the highest.
+    /// Draws one bar per day, scaled to the highest value.
     private static func sparkline(_ values: [UInt64]) -> String {
         let bars = Array("▁▂▃▄▅▆▇█")
         let highest = max(1, values.max() ?? 1)
@@ -77,7 +77,7 @@ extension FigurePart: Labelled {
         self = found
     }
 
-    /// Empty for what can't be asked for.
+    /// The name on the command line. Empty for values that the user can't select.
     var label: String {
         switch self {
         case .queue: "queue"
@@ -136,7 +136,8 @@ extension Figures {
         )
     }
 
-    /// A header and a line a row. Names are quoted: they may have commas (RFC 4180).
+    /// Formats the rows as CSV with a header line. Names are quoted because they may contain commas
+    /// (RFC 4180).
     fileprivate static func csv(_ rows: [Figures], _ parts: [FigurePart]) -> String {
         let header = ["day"] + parts.map(\.label) + Figures().numbers.map(\.name)
         let lines = rows.map { row in
@@ -148,7 +149,7 @@ extension Figures {
 }
 
 extension FigureDurations {
-    /// Median and nine of ten, in whole units.
+    /// The median and the 90th percentile, in whole time units.
     fileprivate var words: String {
         count == 0 ? "" : "\(Times.length(medianMs)), 90 % \(Times.length(p90Ms))"
     }

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CaseClient
 
-/// The clock of a node that is alone.
+/// Commands that accept or refuse a clock jump in a single-node cluster.
 struct ClockCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "clock",
@@ -16,7 +16,6 @@ struct ClockCommand: AsyncParsableCommand {
         subcommands: [Accept.self, Refuse.self]
     )
 
-    /// `clock accept`.
     struct Accept: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "accept",
@@ -37,7 +36,6 @@ struct ClockCommand: AsyncParsableCommand {
         func run() async throws { try await ClockCommand.judge(isRight: true, global) }
     }
 
-    /// `clock refuse`.
     struct Refuse: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "refuse",
@@ -77,9 +75,9 @@ struct ClockCommand: AsyncParsableCommand {
 }
 
 extension ClockStep {
-    /// A line of `cluster status`.
+    /// The description of the clock jump in the output of `cluster status`.
     var text: String {
-        // Two clocks that are read one after the other: to the minute.
+        // Round to the nearest minute, because the two clocks are not read at the same instant.
         let ahead = Times.length(UInt64(max(0, aheadMs + 30_000)))
         let shown = Times.text(time + aheadMs)
         return

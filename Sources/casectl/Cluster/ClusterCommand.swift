@@ -2,7 +2,7 @@ import ArgumentParser
 import CaseClient
 import ClusterPrimitives
 
-/// The cluster itself.
+/// The parent of all `cluster` subcommands.
 struct ClusterCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cluster",
@@ -10,7 +10,6 @@ struct ClusterCommand: AsyncParsableCommand {
         subcommands: [Status.self, TopCommand.self, Nights.self, UpgradeCommand.self]
     )
 
-    /// `cluster status`.
     struct Status: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "status",
@@ -37,11 +36,11 @@ struct ClusterCommand: AsyncParsableCommand {
             return .milliseconds(span.milliseconds)
         }
 
-        /// Between two looks at a cluster that is starting.
+        /// The polling interval while waiting for the cluster to start.
         private static let pause = Duration.milliseconds(100)
 
-        /// A node that starts for the first time writes its certificate, then its token, and then it listens: each
-        /// try reads them anew.
+        /// Waits until the cluster responds. Each attempt reads the certificate and token files
+        /// again, because a new node writes its certificate, then its token, and only then listens.
         private func awaitAnswer() async throws {
             let end = ContinuousClock.now + (try patience())
             while ContinuousClock.now < end {
@@ -52,13 +51,14 @@ struct ClusterCommand: AsyncParsableCommand {
                         return await client.shutdown()
                     } catch {
                         await client.shutdown()
-                        // What it says of a bad request it says at once, too.
+                        // Waiting does not fix other errors, such as a bad request, so stop
+                        // retrying.
                         guard
                             [.unavailable, .unauthenticated, .deadlineExceeded].contains(error.code)
                         else { return }
                     }
                 } catch {
-                    // A file that is not there yet, or half of it.
+                    // The certificate or token file is still missing or only partly written.
                 }
                 try await Task.sleep(for: Self.pause)
             }
@@ -73,7 +73,6 @@ struct ClusterCommand: AsyncParsableCommand {
         }
     }
 
-    /// `cluster nights`.
     struct Nights: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "nights",
@@ -158,7 +157,8 @@ extension ClusterStatus {
             "NEXT DUE"
         )
         for group in groups {
-            // What is elsewhere is known by its members alone.
+            // Leave these columns empty if the responding node has no replica of the group. Only
+            // members know the values.
             let own: (UInt64) -> String = { group.held ? "\($0)" : "" }
             replicas.add(
                 group.group == 0 ? "system" : "shard \(group.group - 1)",

@@ -2,7 +2,7 @@ import ArgumentParser
 import CaseClient
 import Foundation
 
-/// Nodes that come and go.
+/// Commands that add, correct, remove and replace nodes.
 struct NodeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "node",
@@ -10,7 +10,6 @@ struct NodeCommand: AsyncParsableCommand {
         subcommands: [Join.self, Correct.self, Remove.self, Replace.self]
     )
 
-    /// `node join`.
     struct Join: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "join",
@@ -71,15 +70,16 @@ struct NodeCommand: AsyncParsableCommand {
                     try NodeFolder(path: to, id: id)
                         .write(added, join: entry.join, address: address, authority: authority)
                 }
-                // A node that runs needs no word on how to start it.
+                // Skip the startup instructions if the node is already running.
                 let runs = added.nodes.contains { $0.nodeID == id && $0.alive }
                 if !runs || session.format == .json { try await entry.show(session) }
                 if !noWait { try await NodeFollower(session: session, node: id).run() }
             }
         }
 
-        /// The directory of the authority that nodes trust, found before the cluster is told anything: a node's own where
-        /// one has made itself a certificate for other nodes here (`peer.pem`), whatever its clients trust.
+        /// Returns the directory of the CA that the nodes trust. Called before the cluster is
+        /// changed. If a local node has created its own peer certificate (`peer.pem`), that node's
+        /// CA is used, regardless of which CA its clients trust.
         private func signingDirectory() throws -> String {
             let own = GlobalOptions.dataDirectory + "/tls"
             let files = FileManager.default
@@ -100,7 +100,6 @@ struct NodeCommand: AsyncParsableCommand {
         }
     }
 
-    /// `node replace`.
     struct Replace: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "replace",
@@ -158,7 +157,7 @@ struct NodeCommand: AsyncParsableCommand {
     }
 }
 
-/// What the operator of the new node needs to know.
+/// The instructions that an operator needs to start the new node.
 private struct NodeEntry {
     let id: UInt64
     let lost: UInt64?
@@ -196,9 +195,9 @@ private struct NodeEntry {
     }
 }
 
-/// Shows how a node gets on until it is what it should be.
+/// Prints a joining node's progress until it holds all of its replicas.
 private struct NodeFollower {
-    /// Between two looks, in milliseconds.
+    /// The polling interval, in milliseconds.
     static let milliseconds: Int64 = 500
 
     let session: Session
@@ -217,7 +216,8 @@ private struct NodeFollower {
         }
     }
 
-    /// Nil where nobody can answer just now: a leader may be changing.
+    /// Fetches the node's progress. Returns nil if the cluster is temporarily unavailable, for
+    /// example during a leader change.
     private func look() async throws -> NodeProgress? {
         do throws(CaseClientError) {
             return try await session.client.nodeProgress(node)
@@ -233,7 +233,7 @@ private struct NodeFollower {
 }
 
 extension NodeProgress {
-    /// In a line, as it changes.
+    /// Describes the node's current progress in one line.
     fileprivate func text(_ node: UInt64) -> String {
         guard alive else { return "node \(node) is not there yet" }
         let there = groups.filter(\.isThere)
@@ -250,7 +250,7 @@ extension NodeProgress {
         return "node \(node): " + parts.joined(separator: "; ")
     }
 
-    /// Groups named in a line, at most: what fits a terminal.
+    /// The maximum number of groups named in a line, so that the line fits a terminal.
     private static let groupsShown = 4
 
     fileprivate func json(_ node: UInt64) -> JSONValue {

@@ -2,7 +2,7 @@ import ArgumentParser
 import CaseClient
 
 extension NodeCommand {
-    /// `node set`.
+    /// Implements `casectl node set`.
     struct Correct: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "set",
@@ -44,7 +44,6 @@ extension NodeCommand {
         }
     }
 
-    /// `node remove`.
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "remove",

@@ -2,27 +2,28 @@ import CaseClient
 import Foundation
 import HTTP2Transport
 
-/// A folder with all that a new node is started with: its options, its certificate and key, and the authority's
-/// certificate.
+/// A folder with everything that a new node needs to start: its options, its certificate and key,
+/// and the CA certificate.
 struct NodeFolder {
-    /// Where a node listens for others if its clients' port is the usual one.
+    /// The peer port of a node that uses the default client port.
     static let peerPortDefault = CaseEndpoint.portDefault + peerOffset
-    /// How far that port is above the clients'.
+    /// The offset from a node's client port to its peer port.
     private static let peerOffset = 10
-    /// As long as `tls node` makes certificates for.
+    /// The certificate's validity in days, the same as for `tls node`.
     private static let certificateDays = 825
 
     let path: String
     let id: UInt64
 
-    /// `host:port`, with the usual port where none is given.
+    /// Returns `host:port`, adding the default peer port if `text` has no port.
     static func address(_ text: String) -> String {
         let isWhole = text.contains(":") && !text.hasSuffix("]")
         return isWhole ? text : "\(text):\(peerPortDefault)"
     }
 
-    /// Makes the folder, for a node that the others reach at `address`; `authority` is the directory that has `ca.pem` and
-    /// `ca.key`. A folder that is there stays as it is, since the node may run by it.
+    /// Creates the folder for a node whose peer address is `address`. `authority` is the directory
+    /// with `ca.pem` and `ca.key`. An existing folder is left unchanged, because a running node may
+    /// be using it.
     func write(
         _ added: AddedNode,
         join: String,

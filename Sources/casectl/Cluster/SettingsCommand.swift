@@ -1,7 +1,7 @@
 import ArgumentParser
 import CaseClient
 
-/// Cluster settings.
+/// Commands that list and change cluster settings.
 struct SettingsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "settings",
@@ -14,7 +14,6 @@ struct SettingsCommand: AsyncParsableCommand {
         subcommands: [List.self, Set.self]
     )
 
-    /// `settings list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
@@ -36,7 +35,6 @@ struct SettingsCommand: AsyncParsableCommand {
         }
     }
 
-    /// `settings set`.
     struct Set: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "set",

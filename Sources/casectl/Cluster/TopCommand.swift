@@ -4,7 +4,6 @@ import ClusterPrimitives
 import Foundation
 import Synchronization
 
-/// `cluster top`.
 struct TopCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "top",
@@ -22,7 +21,7 @@ struct TopCommand: AsyncParsableCommand {
             """
     )
 
-    /// The shortest time between two samples: asking oftener shows the asking.
+    /// The minimum interval between samples. Faster polling would show up as load in the metrics.
     private static let intervalMin = Duration.milliseconds(100)
 
     @Option(help: "The time between samples, such as 2s or 500ms.")
@@ -67,7 +66,8 @@ struct TopCommand: AsyncParsableCommand {
         }
     }
 
-    /// Each sample is preceded by an interval, so that it has rates.
+    /// Prints samples one after another. Waits one interval before each sample, so that its rates
+    /// can be computed.
     private func printSamples(_ watcher: TopWatcher, _ session: Session) async throws {
         let samples = once ? 1 : count ?? 1
         var before = try await watcher.look()

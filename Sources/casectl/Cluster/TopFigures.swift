@@ -1,26 +1,27 @@
 import CaseClient
 
-/// What two samples say together: rates, and the state as of the later one.
+/// The metrics derived from two samples: the rates between them and the state in the later sample.
 struct TopFigures: Sendable {
     struct Node: Sendable {
         let id: UInt64
         let address: String
-        /// Nil where it did not answer.
+        /// The node's counters, or nil if the node did not respond.
         let load: NodeLoad?
-        /// Since the sample before; nil without one, or where the node has started anew since.
+        /// The rates since the previous sample. Nil if there is no previous sample or the node has
+        /// restarted since.
         let rates: Rates?
-        /// Groups that it leads.
+        /// The number of groups that the node leads.
         let leads: Int
     }
 
-    /// What a node did in a second, and how long it took on average.
+    /// A node's per-second rates and mean latencies.
     struct Rates: Sendable {
         let calls: Double
         let commands: Double
         let commitMilliseconds: Double?
         let syncs: Double
         let syncMilliseconds: Double?
-        /// Of one processor, in percent.
+        /// CPU usage as a percentage of one core.
         let processorPercent: Double
 
         init?(_ old: NodeLoad, _ new: NodeLoad) {
@@ -40,18 +41,18 @@ struct TopFigures: Sendable {
         }
     }
 
-    /// One replication group, by the word of its leader where that answers.
+    /// The state of one replication group. The values come from its leader if the leader responded.
     struct Group: Sendable {
         let group: UInt32
         let leader: UInt64
         let term: UInt64
         let commitIndex: UInt64
-        /// Entries that whoever is furthest behind lacks; nil while no leader answers.
+        /// The number of entries by which the slowest replica lags. Nil if no leader responded.
         let lag: UInt64?
-        /// Who that is; 0 while nobody lacks anything.
+        /// The node ID of the slowest replica, or 0 if no replica lags.
         let laggard: UInt64
         let commitsPerSecond: Double?
-        /// Bytes of the largest replica.
+        /// The size of the largest replica's store, in bytes.
         let storeBytes: UInt64
 
         var name: String { group == 0 ? "system" : "shard \(group - 1)" }
@@ -83,7 +84,7 @@ struct TopFigures: Sendable {
         }
     }
 
-    /// Commits of a group in a second, by a node that was asked both times.
+    /// Returns a group's commits per second, computed from two samples of the same node.
     private static func pace(_ group: UInt32, _ new: NodeLoad, _ old: NodeLoad) -> Double? {
         guard let before = old.groups.first(where: { $0.group == group }),
             let now = new.groups.first(where: { $0.group == group }),
@@ -110,7 +111,7 @@ extension TopFigures.Group {
         let leading = replicas.filter(\.leads).max { $0.term < $1.term }
         let newest = leading ?? replicas.max { $0.term < $1.term }
         group = known.group
-        // Who answers for the group says so itself; else what the others believe.
+        // Prefer the leader's own report. Otherwise use the view of the other replicas.
         leader = newest?.leader ?? known.leader
         term = newest?.term ?? known.term
         commitIndex = newest?.commitIndex ?? known.commitIndex

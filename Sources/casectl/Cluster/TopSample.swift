@@ -1,29 +1,31 @@
 import CaseClient
 import Foundation
 
-/// One look at the whole cluster: what some node knows of it, and what each node says of itself.
+/// One sample of the whole cluster: the cluster status from any one node, and each node's own load
+/// counters.
 struct TopSample: Sendable {
     let status: ClusterStatus
-    /// By node id; nil where the node did not answer.
+    /// The load counters by node ID. Nodes that did not respond are absent.
     let loads: [UInt64: NodeLoad]
 
-    /// Time for each node's answer, at most: one that stands still must not hold up the view of the others.
+    /// The timeout for each node's response, so that a stalled node does not block the display.
     static let answerMax = Duration.seconds(1)
 }
 
-/// Looks at a cluster again and again, over one connection to each node.
+/// Samples a cluster repeatedly, using one connection per node.
 actor TopWatcher {
     private let configuration: CaseClientConfiguration
     private let client: CaseClient
     private var clients: [String: CaseClient] = [:]
 
-    /// `client` asks any node; `configuration` is what connections to the others are made with.
+    /// `client` fetches the cluster status from any node. Its configuration is reused for the
+    /// per-node connections.
     init(_ client: CaseClient) {
         self.client = client
         configuration = client.configuration
     }
 
-    /// Looks once.
+    /// Takes one sample.
     func look() async throws -> TopSample {
         let status = try await client.clusterStatus()
         var asked: [(UInt64, CaseClient)] = []
@@ -39,7 +41,8 @@ actor TopWatcher {
         return TopSample(status: status, loads: loads)
     }
 
-    /// Nil where the node gives no answer; a missing right is the caller's to know.
+    /// Returns the node's load, or nil if the node does not respond. Throws authentication and
+    /// permission errors, because the user must see them.
     private static func load(_ client: CaseClient) async throws -> NodeLoad? {
         do {
             return try await client.nodeLoad(
@@ -61,7 +64,7 @@ actor TopWatcher {
         return new
     }
 
-    /// Closes what was opened.
+    /// Closes the per-node connections.
     func shutdown() async {
         for client in clients.values { await client.shutdown() }
         clients = [:]

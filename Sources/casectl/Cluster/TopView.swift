@@ -1,9 +1,9 @@
 import CaseClient
 import Foundation
 
-/// What `cluster top` shows, for people and for programs.
+/// The text and JSON output of `cluster top`.
 extension TopFigures {
-    /// The page, a newline after each line.
+    /// The whole screen as text. Each line ends with a newline.
     var text: String {
         let silent = nodes.count { $0.load == nil }
         let behind = groups.reduce(0) { $0 + ($1.lag ?? 0) }
@@ -113,7 +113,7 @@ extension TopFigures {
         return table
     }
 
-    /// One sample on one line.
+    /// The sample as a JSON object, which is printed on one line.
     var json: JSONValue {
         .object([
             .init("cluster_id", .string(status.clusterID)),

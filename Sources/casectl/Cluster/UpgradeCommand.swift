@@ -1,7 +1,6 @@
 import ArgumentParser
 import CaseClient
 
-/// `cluster upgrade`.
 struct UpgradeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "upgrade",

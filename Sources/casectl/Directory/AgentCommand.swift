@@ -1,7 +1,7 @@
 import ArgumentParser
 import CaseClient
 
-/// Those who work on cases, and those who run the cluster.
+/// Commands that manage staff, such as agents, supervisors and admins.
 struct AgentCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "agent",
@@ -20,7 +20,6 @@ struct AgentCommand: AsyncParsableCommand {
         ]
     )
 
-    /// `agent relieve`.
     struct Relieve: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "relieve",
@@ -54,7 +53,7 @@ struct AgentCommand: AsyncParsableCommand {
                         receipts.append($0)
                     }
                 } catch { failure = error }
-                // What was moved until then stays moved.
+                // Cases that were moved before a failure stay moved, so print their receipts.
                 for receipt in receipts { try session.show(receipt) }
                 if let failure { throw failure }
             }

@@ -1,7 +1,8 @@
 import ArgumentParser
 import CaseClient
 
-/// Changes of the directory and the settings, with their authors.
+/// Commands for the audit log, which records each change to the directory or the settings and its
+/// author.
 struct AuditCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "audit",
@@ -20,7 +21,6 @@ struct AuditCommand: AsyncParsableCommand {
         defaultSubcommand: List.self
     )
 
-    /// `audit list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
@@ -54,7 +54,6 @@ struct AuditCommand: AsyncParsableCommand {
         }
     }
 
-    /// `audit verify`.
     struct Verify: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "verify",
@@ -126,9 +125,9 @@ extension DirectoryChange {
     }
 }
 
-/// A kind of entry that can be brought back.
+/// A kind of directory entry that can be restored after removal.
 protocol RestorableEntry {
-    /// As the protocol names it.
+    /// The protocol's name for this kind of entry.
     static var subject: String { get }
 }
 
@@ -136,7 +135,7 @@ extension TeamCommand: RestorableEntry { static let subject = "team" }
 extension QueueCommand: RestorableEntry { static let subject = "queue" }
 extension AgentCommand: RestorableEntry { static let subject = "principal" }
 
-/// `team restore`, `queue restore`, `agent restore`.
+/// Implements `team restore`, `queue restore` and `agent restore`.
 struct BringBackCommand<Entry: RestorableEntry>: AsyncParsableCommand {
     static var configuration: CommandConfiguration {
         CommandConfiguration(

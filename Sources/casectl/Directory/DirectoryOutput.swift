@@ -1,7 +1,7 @@
 import ArgumentParser
 import CaseClient
 
-/// What a command on one name takes.
+/// The options of a command that acts on one named directory entry.
 struct NameOptions: ParsableArguments {
     @Argument(help: "The name.")
     var name: String
@@ -9,7 +9,7 @@ struct NameOptions: ParsableArguments {
     @OptionGroup var keyOption: KeyOption
     @OptionGroup var global: GlobalOptions
 
-    /// Runs a change of the directory and says what it did.
+    /// Runs a directory change and prints the result.
     func change(
         _ done: String,
         _ body: (Session, String) async throws -> UInt64
@@ -22,11 +22,12 @@ struct NameOptions: ParsableArguments {
 }
 
 extension Session {
-    /// Tries to change an entry that others change at the same time, at most.
+    /// The maximum number of attempts to change an entry while other users are changing the
+    /// directory.
     private static let changesMax = 10
 
-    /// Changes an entry of the directory: reads it, lets `edit` change what was asked for, and puts it back if nothing
-    /// came between. Prints each field that changed.
+    /// Updates a directory entry: reads it, applies `edit`, and writes it back if the directory has
+    /// not changed meanwhile. Prints each field that changed.
     func change<Entry: ListRow & Equatable & Sendable>(
         _ name: String,
         read: () async throws -> Entry?,
@@ -77,7 +78,7 @@ extension Session {
         )
     }
 
-    /// What a change of the directory answers.
+    /// Prints the result of a directory change.
     func show(directoryVersion version: UInt64, _ text: String) throws {
         try show(
             .object([.init("directory_version", .unsigned(version))]),
@@ -85,7 +86,7 @@ extension Session {
         )
     }
 
-    /// A list: a table, or one JSON object a line.
+    /// Prints a list as a table, or as one JSON object per line.
     func show(rows: [JSONValue], _ table: Table) throws {
         switch format {
         case .table: try Terminal.write(table.text)
@@ -93,7 +94,7 @@ extension Session {
         }
     }
 
-    /// A list whose table has these fields of each row.
+    /// Prints a list. `columns` names the fields that appear in table output.
     func show(_ list: [some ListRow], columns: String...) throws {
         let rows = list.map(\.json)
         var table = Table(columns.map { JSONValue.Member($0, .null).title.uppercased() })
@@ -108,19 +109,20 @@ extension Session {
     }
 }
 
-/// A row of a list. `set` prints which of its fields changed.
+/// A value that can be printed as a row of a list. The `set` commands also use its JSON to print
+/// the fields that changed.
 protocol ListRow {
     var json: JSONValue { get }
 }
 
 extension JSONValue {
-    /// An object's; otherwise none.
+    /// The members of an object. Empty for any other JSON value.
     fileprivate var members: [Member] {
         guard case .object(let members) = self else { return [] }
         return members
     }
 
-    /// As people read it in a table.
+    /// The value formatted as a table cell.
     fileprivate var cell: String {
         switch self {
         case .null: ""
@@ -133,12 +135,13 @@ extension JSONValue {
 }
 
 extension JSONValue.Member {
-    /// The name as people read it.
+    /// The member's name for display, with spaces instead of underscores.
     fileprivate var title: String { name.replacing("_", with: " ") }
 }
 
 extension [String] {
-    /// A repeated option of `set`: what was given replaces all, and one empty value clears it.
+    /// The non-empty values of a repeatable `set` option. They replace the whole list, so a single
+    /// empty value clears the list.
     var given: [String] { filter { !$0.isEmpty } }
 }
 

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CaseClient
 
-/// `agent presence`: the switch that has cases come by themselves.
+/// `agent presence`: turns the automatic assignment of cases to an agent on or off.
 struct PresenceCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "presence",
@@ -52,7 +52,7 @@ extension PrincipalPresence: Labelled {
         self = found
     }
 
-    /// Empty for what can't be set.
+    /// The name on the command line. Empty for values that can't be set.
     var label: String {
         switch self {
         case .available: "available"

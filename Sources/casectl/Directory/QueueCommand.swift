@@ -1,7 +1,6 @@
 import ArgumentParser
 import CaseClient
 
-/// Queues.
 struct QueueCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "queue",

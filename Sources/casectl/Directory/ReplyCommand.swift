@@ -1,7 +1,7 @@
 import ArgumentParser
 import CaseClient
 
-/// Canned replies.
+/// Commands that manage canned replies.
 struct ReplyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reply",
@@ -16,7 +16,6 @@ struct ReplyCommand: AsyncParsableCommand {
         subcommands: [Set.self, List.self, Remove.self]
     )
 
-    /// `reply set`.
     struct Set: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "set",
@@ -41,7 +40,6 @@ struct ReplyCommand: AsyncParsableCommand {
         }
     }
 
-    /// `reply list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
@@ -57,7 +55,6 @@ struct ReplyCommand: AsyncParsableCommand {
         }
     }
 
-    /// `reply remove`.
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "remove",

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CaseClient
 
-/// Customers with verified addresses.
+/// Commands that manage customers and their verified addresses.
 struct RequesterCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "requester",

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CaseClient
 
-/// Access tokens.
+/// Commands that issue, list and revoke access tokens.
 struct TokenCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "token",
@@ -20,7 +20,6 @@ struct TokenCommand: AsyncParsableCommand {
         subcommands: [Issue.self, List.self, Revoke.self]
     )
 
-    /// `token issue`.
     struct Issue: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "issue",
@@ -52,7 +51,7 @@ struct TokenCommand: AsyncParsableCommand {
 
         func run() async throws {
             try await Session.run(global, key: keyOption.key) { session in
-                // Before a token is made that nobody would ever see.
+                // Check the path first, to avoid issuing a token whose secret can't be saved.
                 if let to { try Files.requireAbsent(to) }
                 let token = try await session.client.issueToken(
                     for: principal,
@@ -89,7 +88,6 @@ struct TokenCommand: AsyncParsableCommand {
         }
     }
 
-    /// `token list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
@@ -113,7 +111,6 @@ struct TokenCommand: AsyncParsableCommand {
         }
     }
 
-    /// `token revoke`.
     struct Revoke: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "revoke",

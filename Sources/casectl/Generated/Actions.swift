@@ -70,7 +70,7 @@ struct RequestInfoVerb: CaseVerb {
     )
     @Option(name: .customLong("text"), help: .init("The question. Use - for standard input.", valueName: "text"))
     var text: String
-    @Flag(name: .customLong("keep-open"), help: .init("Where the queue says that silence solves a case: not this one.", valueName: "keep_open"))
+    @Flag(name: .customLong("keep-open"), help: .init("Exempts this case from the queue's rule that resolves cases whose customer does not reply.", valueName: "keep_open"))
     var keepOpen: Bool = false
     @OptionGroup var copies: CopyOptions
     @OptionGroup var target: VerbOptions
@@ -85,9 +85,9 @@ struct SubmitSurveyVerb: CaseVerb {
         abstract: "As the customer, rate a case that has ended. Works once.",
         aliases: ["submit-survey"]
     )
-    @Option(name: .customLong("rating"), help: .init("1 to 5.", valueName: "rating"))
+    @Option(name: .customLong("rating"), help: .init("The rating, from 1 to 5.", valueName: "rating"))
     var rating: UInt32
-    @Option(name: .customLong("text"), help: .init("May be empty. Use - for standard input.", valueName: "text"))
+    @Option(name: .customLong("text"), help: .init("An optional comment. Use - for standard input.", valueName: "text"))
     var text: String = ""
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
@@ -102,7 +102,7 @@ struct AssignVerb: CaseVerb {
     )
     @Option(name: .customLong("to"), help: .init("The agent's name in the directory.", valueName: "agent"))
     var agent: String
-    @Option(name: .customLong("reason"), help: .init("Why; may be empty. Use - for standard input.", valueName: "reason"))
+    @Option(name: .customLong("reason"), help: .init("The reason. May be empty. Use - for standard input.", valueName: "reason"))
     var reason: String = ""
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
@@ -160,7 +160,7 @@ struct TransferToQueueVerb: CaseVerb {
     )
     @Option(name: .customLong("to"), help: .init("The queue's name in the directory.", valueName: "queue"))
     var queue: String
-    @Option(name: .customLong("reason"), help: .init("Why; may be empty. Use - for standard input.", valueName: "reason"))
+    @Option(name: .customLong("reason"), help: .init("The reason. May be empty. Use - for standard input.", valueName: "reason"))
     var reason: String = ""
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
@@ -176,7 +176,7 @@ struct TransferToAgentVerb: CaseVerb {
     )
     @Option(name: .customLong("to"), help: .init("The agent's name in the directory.", valueName: "agent"))
     var agent: String
-    @Option(name: .customLong("reason"), help: .init("Why; may be empty. Use - for standard input.", valueName: "reason"))
+    @Option(name: .customLong("reason"), help: .init("The reason. May be empty. Use - for standard input.", valueName: "reason"))
     var reason: String = ""
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
@@ -191,7 +191,7 @@ struct ReassignVerb: CaseVerb {
     )
     @Option(name: .customLong("to"), help: .init("The agent's name in the directory.", valueName: "agent"))
     var agent: String
-    @Option(name: .customLong("reason"), help: .init("Why; may be empty. Use - for standard input.", valueName: "reason"))
+    @Option(name: .customLong("reason"), help: .init("The reason. May be empty. Use - for standard input.", valueName: "reason"))
     var reason: String = ""
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
@@ -228,7 +228,7 @@ struct ParkVerb: CaseVerb {
         abstract: "Put a case on hold for an internal reason.",
         discussion: "EXAMPLES\n  casectl case park 0H5K2N8QT40V7 --reason \"Asked the lab\" --until 2h"
     )
-    @Option(name: .customLong("reason"), help: .init("Why. Use - for standard input.", valueName: "reason"))
+    @Option(name: .customLong("reason"), help: .init("The reason. Use - for standard input.", valueName: "reason"))
     var reason: String
     @Option(name: .customLong("until"), help: .init("The time at which the case resumes by itself. Write 2025-01-31T08:00:00Z, or a span such as 2h.", valueName: "until"))
     var until: String?
@@ -244,9 +244,9 @@ struct WaitForExternalVerb: CaseVerb {
         abstract: "Wait for a third party.",
         aliases: ["wait-for-external"]
     )
-    @Option(name: .customLong("party"), help: .init("Who, as an address where known.", valueName: "party"))
+    @Option(name: .customLong("party"), help: .init("The party, as an address if one is known.", valueName: "party"))
     var party: String
-    @Option(name: .customLong("reason"), help: .init("Why. Shown to staff only. Use - for standard input.", valueName: "reason"))
+    @Option(name: .customLong("reason"), help: .init("The reason for waiting. Shown to staff only. Use - for standard input.", valueName: "reason"))
     var reason: String
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
@@ -272,7 +272,7 @@ struct ProposeSolutionVerb: CaseVerb {
     )
     @Option(name: .customLong("note"), help: .init("The resolution note, for staff. Use - for standard input.", valueName: "note"))
     var note: String
-    @Option(name: .customLong("message"), help: .init("The message to the customer. Required, unless they have had an answer before, in text or in a call, and their last word was not that a solution does not help. Use - for standard input.", valueName: "message"))
+    @Option(name: .customLong("message"), help: .init("The message to the customer. It is optional only if the customer has already had a reply, in writing or by phone, and their last message did not reject a solution. Use - for standard input.", valueName: "message"))
     var message: String = ""
     @OptionGroup var copies: CopyOptions
     @OptionGroup var target: VerbOptions
@@ -408,7 +408,7 @@ extension UpdateVerb {
 struct AddTagVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "tag",
-        abstract: "Add a tag.",
+        abstract: "Adds a tag.",
         aliases: ["add-tag"]
     )
     @Option(name: .customLong("tag"), help: .init("The text.", valueName: "text"))
@@ -422,7 +422,7 @@ struct AddTagVerb: CaseVerb {
 struct RemoveTagVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "untag",
-        abstract: "Remove a tag.",
+        abstract: "Removes a tag.",
         aliases: ["remove-tag"]
     )
     @Option(name: .customLong("tag"), help: .init("The text.", valueName: "text"))
@@ -446,9 +446,9 @@ struct MarkSenderVerb: CaseVerb {
         abstract: "Set the role of another sender in a case.",
         discussion: "Mail from a `customer` (the customer at another address) or a `participant` moves the case, and participants get answers in copy. Mail from a `machine` is kept as notes. `other` removes the mark. A mark holds for the case and its follow-ups, and gives no access."
     )
-    @Option(name: .customLong("address"), help: .init("The bare address.", valueName: "address"))
+    @Option(name: .customLong("address"), help: .init("The address, without a display name.", valueName: "address"))
     var address: String
-    @Option(name: .customLong("as"), help: .init("Its part. One of: \(PBSenderKind.choices).", valueName: "kind"), transform: PBSenderKind.parse)
+    @Option(name: .customLong("as"), help: .init("The sender's role in the case. One of: \(PBSenderKind.choices).", valueName: "kind"), transform: PBSenderKind.parse)
     var kind: PBSenderKind
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {

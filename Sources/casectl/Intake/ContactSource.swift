@@ -1,17 +1,18 @@
 import CaseClient
 import Foundation
 
-/// One contact on its way in: what a person would call it, and its bytes or why there are none.
+/// A contact to be submitted: its display name, and either its bytes or the error from reading it.
 struct PendingContact: Sendable {
     /// A path, or `inbox.mbox message 17`.
     let name: String
     let content: Result<[UInt8], Failure>
 }
 
-/// Walks files, directories, mbox files and standard input; holds one contact at a time.
+/// Reads contacts from files, directories, mbox files and standard input, with one contact in
+/// memory at a time.
 ///
-/// Directories are walked in the order of their names, sub-directories too, without hidden files:
-/// the same directory gives the same order each time.
+/// Directories are read recursively in name order, so the order is repeatable. Hidden files are
+/// skipped.
 struct ContactSource {
     private var paths: [String]
     private let isMbox: Bool
@@ -26,7 +27,7 @@ struct ContactSource {
         var isAtEnd = false
     }
 
-    /// Paths in the order to be taken.
+    /// Creates a source that reads `paths` in the given order.
     init(_ paths: [String], isMbox: Bool) throws(Failure) {
         self.isMbox = isMbox
         var all: [String] = []

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CaseClient
 
-/// Contacts from channels.
+/// Commands that submit mails, chats and call records to the cluster.
 struct IntakeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "intake",
@@ -26,7 +26,6 @@ struct IntakeCommand: AsyncParsableCommand {
         subcommands: [Mail.self, Chat.self, Call.self, Refused.self]
     )
 
-    /// `intake refused`.
     struct Refused: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "refused",
@@ -51,7 +50,6 @@ struct IntakeCommand: AsyncParsableCommand {
         }
     }
 
-    /// `intake mail`.
     struct Mail: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "mail",
@@ -68,7 +66,6 @@ struct IntakeCommand: AsyncParsableCommand {
         }
     }
 
-    /// `intake chat`.
     struct Chat: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "chat",
@@ -80,7 +77,6 @@ struct IntakeCommand: AsyncParsableCommand {
         func run() async throws { try await options.run(isMbox: false) { .chat($0) } }
     }
 
-    /// `intake call`.
     struct Call: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "call",
@@ -93,7 +89,7 @@ struct IntakeCommand: AsyncParsableCommand {
     }
 }
 
-/// What every intake takes.
+/// The options shared by the commands that submit contacts.
 struct IntakeOptions: ParsableArguments {
     @Argument(
         help: "Files and directories, or - for standard input.",
@@ -115,11 +111,12 @@ struct IntakeOptions: ParsableArguments {
         }
     }
 
-    /// So many contacts in a row without an answer end a run. One alone may be the contact's own doing,
-    /// and must not hold up those behind it.
+    /// A run stops after this many consecutive contacts get no response. A single failure may be
+    /// caused by the contact itself and must not block later contacts.
     private static let silencesMax = 3
 
-    /// A mail server pipes a contact in. It sends back what fails for good, and tries again only after EX_TEMPFAIL.
+    /// Whether a contact comes from standard input, as when a mail server pipes it in. A mail
+    /// server retries only after EX_TEMPFAIL and bounces the mail on other failures.
     private var isPiped: Bool { paths.contains("-") }
 
     func run(
@@ -135,7 +132,8 @@ struct IntakeOptions: ParsableArguments {
         }
     }
 
-    /// Hands all in, one after the other: an answer must not overtake what it answers.
+    /// Submits the contacts sequentially, so that a reply can't overtake the message that it
+    /// replies to.
     private func handIn(
         isMbox: Bool,
         _ contact: @escaping @Sendable ([UInt8]) -> RawContact
@@ -180,10 +178,11 @@ struct IntakeOptions: ParsableArguments {
 }
 
 extension CaseClientError {
-    /// Every contact would fail in the same way: the token is not good for this.
+    /// Whether every contact would fail in the same way, because the token is invalid or lacks
+    /// permission.
     var isForAll: Bool { code == .unauthenticated || code == .permissionDenied }
 
-    /// Nobody answered, or had no room.
+    /// Whether the cluster did not respond or had no capacity.
     var isSilence: Bool {
         switch code {
         case .unavailable, .deadlineExceeded, .cancelled: true

@@ -1,6 +1,6 @@
 import CaseClient
 
-/// What became of the contacts of one run.
+/// Counts the outcomes of the contacts submitted in one run.
 struct IntakeTally {
     private(set) var created = 0
     private(set) var commented = 0
@@ -9,13 +9,13 @@ struct IntakeTally {
     private(set) var refused = 0
     private(set) var duplicates = 0
     private(set) var failed = 0
-    /// The first failures, in words: more of them than anybody reads are only counted.
+    /// Descriptions of the first `failuresMax` failures. Further failures are only counted.
     private(set) var failures: [String] = []
 
-    /// Failures kept in words.
+    /// The maximum number of failure descriptions kept.
     static let failuresMax = 1_000
 
-    /// A contact was taken, now or earlier.
+    /// Records a contact that the cluster received, including a duplicate of an earlier one.
     mutating func take(_ name: String, _ receipt: IntakeReceipt, _ session: Session) throws {
         if receipt.duplicate {
             duplicates += 1
@@ -32,7 +32,7 @@ struct IntakeTally {
         if session.format == .json { try Terminal.write(receipt.json(name).text + "\n") }
     }
 
-    /// A contact could not be taken.
+    /// Records a contact that could not be submitted.
     mutating func fail(_ name: String, _ reason: String, _ session: Session) throws {
         failed += 1
         if failures.count < Self.failuresMax {
@@ -43,7 +43,7 @@ struct IntakeTally {
         try Terminal.write(json.text + "\n")
     }
 
-    /// All of it in a line.
+    /// A one-line summary of all counts.
     var line: String {
         let total = created + commented + attached + followUps + duplicates + refused
         return "\(total) taken (\(created) created, \(commented) commented, \(attached) attached, "
@@ -65,15 +65,16 @@ extension IntakeReceipt {
     }
 }
 
-/// A line that moves on standard error while long work runs; at most ten times a second.
+/// Shows a progress line on standard error during long work. It is updated at most ten times a
+/// second.
 struct ProgressMeter {
     private let isShown: Bool
     private let isTerminal = Terminal.isWatched
     private var lastShown: ContinuousClock.Instant?
 
-    /// The shortest time between two lines: faster than this nobody reads.
+    /// The minimum interval between updates on a terminal. Faster updates would be unreadable.
     private static let pause: Duration = .milliseconds(100)
-    /// The same where each line stays, in a file.
+    /// The minimum interval between updates when writing to a file, where each update adds a line.
     private static let pauseInFile: Duration = .seconds(1)
 
     init(isShown: Bool) { self.isShown = isShown }
@@ -87,7 +88,7 @@ struct ProgressMeter {
         if isTerminal { Terminal.overwrite(line) } else { Terminal.note(line) }
     }
 
-    /// Clears the moving line: the summary follows on standard output.
+    /// Clears the progress line before the summary is printed to standard output.
     mutating func end(_ line: String) {
         guard isShown, lastShown != nil else { return }
         if isTerminal { Terminal.overwrite("") } else { Terminal.note(line) }

@@ -1,19 +1,20 @@
-/// Cuts an mbox file into its messages while it is read; never holds more than one of them.
+/// Splits an mbox file into messages as it is read, buffering at most one message.
 ///
-/// As Protocol/intake.md has it: a line `From …` with a time of day and a year of four digits, at
-/// the beginning or below an empty line, begins a message; that empty line belongs to the cut, so
-/// that a message has the same bytes by whichever way it comes in. In a text each `>From …`,
-/// `>>From …` loses one `>`. A message above the limit is passed over to its end and reported with
-/// its size, and so is what stands before the first separator: the rest of the file must not suffer
-/// from it.
+/// The rules are in Protocol/intake.md. A separator is a `From …` line with a time of day and a
+/// four-digit year, at the start of the file or after an empty line. That empty line belongs to the
+/// separator, so a message has the same bytes however it is submitted. Inside a message, one `>` is
+/// removed from lines such as `>From …` and `>>From …`.
+///
+/// An oversized message is skipped and reported with its size. Text before the first separator is
+/// also skipped and reported. Neither affects the rest of the file.
 struct MboxSplitter {
-    /// What was found, in the order of the file.
+    /// A message or a problem found in the file. Items are returned in file order.
     enum Item: Equatable {
         /// A message's bytes.
         case message([UInt8])
-        /// A message of more bytes than the limit.
+        /// A message that exceeds the size limit.
         case tooLong(bytes: Int)
-        /// Something before the first separator: no message, or a damaged file.
+        /// Text before the first separator. It is not a message, or the file is damaged.
         case noSeparator
     }
 
@@ -26,24 +27,25 @@ struct MboxSplitter {
     private var isInMessage = false
     private var isJunkNamed = false
 
-    /// - Parameter bytesMax: the most bytes of one message.
+    /// - Parameter bytesMax: the maximum size of one message, in bytes.
     init(bytesMax: Int) {
         precondition(bytesMax > 0)
         self.bytesMax = bytesMax
     }
 
-    /// Takes the next piece of the file.
+    /// Consumes the next chunk of the file and returns the items that it completes.
     mutating func take(_ piece: some Sequence<UInt8>) -> [Item] {
         var found: [Item] = []
         for byte in piece {
-            // One byte past the limit is enough to know; the rest of such a line is only counted.
+            // One byte past the limit proves that the line is too long. The remaining bytes are
+            // only counted.
             if line.count <= bytesMax { line.append(byte) } else { messageBytes += 1 }
             if byte == UInt8(ascii: "\n") { endLine(&found) }
         }
         return found
     }
 
-    /// The end of the file.
+    /// Signals the end of the file and returns the remaining items.
     mutating func finish() -> [Item] {
         var found: [Item] = []
         if !line.isEmpty { endLine(&found) }
@@ -74,7 +76,7 @@ struct MboxSplitter {
         pendingBlank = []
         afterBlank = isBlank
         if isBlank {
-            // Belongs to the cut if a separator follows, to the message if not.
+            // Hold back the empty line. It is part of the message only if no separator follows.
             pendingBlank = line
         } else {
             append(isQuoted ? Array(line.dropFirst()) : line)
@@ -102,7 +104,8 @@ struct MboxSplitter {
         return rest.count < line.count && rest.starts(with: Self.from)
     }
 
-    /// Writers exist that don't quote `From ` in texts, and none that leave out the date.
+    /// Whether the current line is a separator. A date is required, because some mbox writers don't
+    /// escape `From ` in message bodies, but all of them put a date in the separator.
     private var isSeparator: Bool {
         guard line.starts(with: Self.from), line.count <= Self.separatorBytesMax else {
             return false
@@ -119,6 +122,7 @@ struct MboxSplitter {
     private static func isDigit(_ byte: UInt8) -> Bool { (0x30...0x39).contains(byte) }
 
     private static let from = Array("From ".utf8)
-    /// A longer line is a text: a separator has an address of at most 320 bytes and a date.
+    /// The maximum length of a separator line, which holds only an address of up to 320 bytes and a
+    /// date.
     private static let separatorBytesMax = 1_024
 }

@@ -1,16 +1,17 @@
 import Foundation
 import HTTP2Transport
 
-/// The six files that a small cluster of one's own needs.
+/// Generates the six certificate and key files that a small cluster with its own CA needs.
 struct CertificateKit {
     let directory: String
 
-    /// In the order written: the authority's first.
+    /// The file names in the order in which they are written, starting with the CA's files.
     static let fileNames = [
         "ca.pem", "ca.key", "node.pem", "node.key", "client.pem", "client.key",
     ]
 
-    /// Makes all, then writes all; checks before it begins that nothing is there.
+    /// Generates all certificates and keys, then writes them. Fails without writing if any of the
+    /// files exists.
     func write(hosts: [String], days: Int, authority name: String) throws {
         for file in Self.fileNames where FileManager.default.fileExists(atPath: path(file)) {
             throw Failure(
@@ -45,8 +46,9 @@ struct CertificateKit {
         }
     }
 
-    /// Makes one node's certificate with the authority in the directory.
-    /// - Returns: the files written.
+    /// Issues one node's certificate with the CA in the directory, and writes the certificate and
+    /// its key.
+    /// - Returns: the names of the files written.
     func writeNode(id: UInt64, cluster: String, hosts: [String], days: Int) throws -> [String] {
         let files = ["node-\(id).pem", "node-\(id).key"]
         for file in files where FileManager.default.fileExists(atPath: path(file)) {
@@ -62,7 +64,8 @@ struct CertificateKit {
         }
     }
 
-    /// One node's certificate, signed by the authority in the directory; that one's own stands before it.
+    /// Issues one node's certificate with the CA in the directory. Returns the CA's certificate and
+    /// the node's certificate.
     func issue(
         id: UInt64,
         cluster: String,
@@ -75,7 +78,7 @@ struct CertificateKit {
                 keyPEM: try Files.read(path("ca.key"), bytesMax: Self.fileBytesMax)
             )
             var request = Self.nodeRequest(hosts, days)
-            // What other nodes verify; the hosts are for clients.
+            // Other nodes verify this name. Clients verify the names in `hosts`.
             request.dnsNames.append("node-\(id).\(cluster)")
             return (authority.certificatePEM, try authority.issue(request))
         } catch let error as TransportError {
@@ -83,7 +86,8 @@ struct CertificateKit {
         }
     }
 
-    /// A PEM file of one certificate or key has some hundred bytes; anything above is some other file.
+    /// The size limit for a PEM file. One certificate or key takes a few hundred bytes, so a file
+    /// above the limit is the wrong file.
     private static let fileBytesMax = 1 << 16
 
     private func path(_ file: String) -> String { "\(directory)/\(file)" }

@@ -1,17 +1,17 @@
 import Foundation
 import HTTP2Transport
 
-/// Puts certificates that are valid for longer in the place of those that a directory has.
+/// Replaces the certificates in a directory with ones that expire later.
 struct CertificateRenewal {
     let directory: String
     let days: Int
 
-    /// A file that was renewed, and until when it is valid in milliseconds since 1970.
+    /// A renewed file and its new expiry time, in milliseconds since 1970.
     typealias Renewed = (file: String, until: Int64)
 
     private static let authorityFile = "ca.pem"
 
-    /// The certificates in the directory but the authority's own, in the order of their names.
+    /// Returns the directory's certificate files except the CA's, sorted by name.
     func certificates() throws -> [String] {
         do {
             let names = try FileManager.default.contentsOfDirectory(atPath: directory).sorted()
@@ -25,7 +25,7 @@ struct CertificateRenewal {
         }
     }
 
-    /// Signs all, then writes all.
+    /// Renews the given certificates. Signs all of them before writing any.
     func renew(_ files: [String]) throws -> [Renewed] {
         let authority = try authority()
         let own = try CertificateSummary.read(path(Self.authorityFile))
@@ -49,7 +49,7 @@ struct CertificateRenewal {
         return try renewed.map { try replace($0.0, $0.1) }
     }
 
-    /// The authority's own certificate; its key stays.
+    /// Renews the CA's own certificate and keeps its key.
     func renewAuthority() throws -> [Renewed] {
         do {
             let renewed = try authority().renewed(days: days)

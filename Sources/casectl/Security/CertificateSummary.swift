@@ -1,7 +1,8 @@
 import COpenSSL
 import Foundation
 
-/// What people want to know of a certificate. For looking only: nothing is trusted because of it.
+/// The main fields of a certificate. They are for display only and are never used for trust
+/// decisions.
 struct CertificateSummary {
     let subject: String
     let issuer: String
@@ -11,10 +12,10 @@ struct CertificateSummary {
     let isAuthority: Bool
     let fingerprint: String
 
-    /// A PEM file is shorter than this, in bytes.
+    /// The maximum size of a PEM file, in bytes.
     static let fileBytesMax = 1 << 20
 
-    /// Every certificate of a PEM file, at least one.
+    /// Reads all certificates in a PEM file. Throws if there are none.
     static func read(_ path: String) throws(Failure) -> [CertificateSummary] {
         let text = try Files.read(path, bytesMax: fileBytesMax)
         ERR_clear_error()
@@ -82,7 +83,7 @@ struct CertificateSummary {
         return String(decoding: UnsafeBufferPointer(start: text, count: Int(count)), as: UTF8.self)
     }
 
-    /// Milliseconds since 1970; 0 for what is no time.
+    /// Converts `time` to milliseconds since 1970. Returns 0 if it is invalid.
     private static func instant(_ time: UnsafePointer<ASN1_TIME>?) -> Int64 {
         var broken = tm()
         guard ASN1_TIME_to_tm(time, &broken) == 1 else { return 0 }

@@ -2,7 +2,7 @@ import ArgumentParser
 import Foundation
 import HTTP2Transport
 
-/// Certificates for a cluster of one's own.
+/// Commands that manage the certificates of a cluster with its own CA.
 struct TLSCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "tls",
@@ -10,7 +10,6 @@ struct TLSCommand: AsyncParsableCommand {
         subcommands: [Init.self, Node.self, Renew.self, Show.self]
     )
 
-    /// `tls init`.
     struct Init: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "init",
@@ -61,7 +60,6 @@ struct TLSCommand: AsyncParsableCommand {
         }
     }
 
-    /// `tls node`.
     struct Node: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "node",
@@ -110,7 +108,6 @@ struct TLSCommand: AsyncParsableCommand {
         }
     }
 
-    /// `tls renew`.
     struct Renew: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "renew",
@@ -164,7 +161,6 @@ struct TLSCommand: AsyncParsableCommand {
         }
     }
 
-    /// `tls show`.
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "show",

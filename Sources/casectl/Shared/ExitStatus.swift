@@ -1,7 +1,7 @@
 import ArgumentParser
 import CaseClient
 
-/// How casectl ends, after sysexits where that has a number for it.
+/// The exit codes of casectl. They follow sysexits(3) where it defines a suitable code.
 enum ExitStatus: Int32 {
     case ok = 0
     case internalError = 1
@@ -15,7 +15,7 @@ enum ExitStatus: Int32 {
     case notPermitted = 77
     case outputClosed = 141
 
-    /// EX_TEMPFAIL: what a mail server knows it by.
+    /// EX_TEMPFAIL, which tells a mail server to retry later.
     static let tryAgain = ExitStatus.conflict
 
     static let help = """
@@ -36,7 +36,7 @@ enum ExitStatus: Int32 {
 }
 
 extension CaseClientError {
-    /// The exit status that goes with an error of the cluster.
+    /// The exit status for this error.
     var exitStatus: ExitStatus {
         if outcomeUnknown { return .unavailable }
         switch code {
@@ -50,7 +50,7 @@ extension CaseClientError {
         }
     }
 
-    /// What to do now, in a line; nil where the message says it.
+    /// Returns a one-line hint on how to fix the error, or nil if the error message is enough.
     func advice(_ servers: String, lacksRoots: Bool) -> String? {
         switch code {
         case .unauthenticated:
@@ -77,7 +77,7 @@ extension CaseClientError {
     }
 }
 
-/// A failure of casectl's own, with what to do in its message.
+/// An error raised by casectl itself. Its message tells the user what to do.
 struct Failure: Error, CustomStringConvertible {
     let status: ExitStatus
     let description: String

@@ -1,11 +1,11 @@
 import Foundation
 
-/// Reading of files and standard input, never more than stated.
+/// Helpers that read files and standard input with a size limit.
 enum Files {
     /// Bytes read at a time.
     static let chunkBytes = 64 * 1_024
 
-    /// The whole file, or standard input for `-`.
+    /// Reads a whole file, or standard input if `path` is `-`.
     static func read(_ path: String, bytesMax: Int) throws(Failure) -> [UInt8] {
         var bytes: [UInt8] = []
         try chunks(path) { (chunk) throws(Failure) in
@@ -17,7 +17,7 @@ enum Files {
         return bytes
     }
 
-    /// Hands a file out in pieces.
+    /// Reads a file and passes each chunk to `take`.
     static func chunks(
         _ path: String,
         _ take: ([UInt8]) throws(Failure) -> Void
@@ -47,7 +47,7 @@ enum Files {
         return handle
     }
 
-    /// The next piece; empty at the end.
+    /// Reads the next chunk. Returns an empty array at the end of the file.
     static func next(_ handle: FileHandle, _ path: String) throws(Failure) -> [UInt8] {
         do {
             return Array(try handle.read(upToCount: chunkBytes) ?? Data())
@@ -56,13 +56,14 @@ enum Files {
         }
     }
 
-    /// Closes what `open` opened. A file that was only read loses nothing if that fails.
+    /// Closes a handle returned by `open`. A failure is only reported, because a read-only file
+    /// can't lose data.
     static func close(_ handle: FileHandle, _ path: String) {
         guard path != "-" else { return }
         do { try handle.close() } catch { Terminal.note("\(path): \(error.localizedDescription)") }
     }
 
-    /// As messages name it.
+    /// Returns the name to use for `path` in messages.
     static func name(_ path: String) -> String { path == "-" ? "standard input" : path }
 
     /// Fails if there is a file already: secrets are never overwritten.
@@ -72,7 +73,7 @@ enum Files {
         }
     }
 
-    /// Makes a new file that only its owner reads. Never overwrites.
+    /// Writes `text` to a new file that only its owner can read. Never overwrites a file.
     static func writeSecret(_ text: String, to path: String) throws(Failure) {
         let descriptor = path.withCString {
             Foundation.open($0, O_WRONLY | O_CREAT | O_EXCL, 0o600)

@@ -3,7 +3,8 @@ import CaseClient
 import ClusterPrimitives
 import Foundation
 
-/// What every command takes: where the cluster is, who asks, how answers look.
+/// The options shared by all commands: the cluster's address, the credentials and the output
+/// format.
 struct GlobalOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
@@ -83,19 +84,18 @@ struct GlobalOptions: ParsableArguments {
     }
 }
 
-/// How answers are written.
 enum OutputFormat: String, ExpressibleByArgument, CaseIterable {
     case table
     case json
 }
 
-/// Which words tables use.
+/// The language of the labels in table output.
 enum Language: String, ExpressibleByArgument, CaseIterable {
     case en
     case sv
 }
 
-/// The idempotency key that commands take.
+/// The `--key` option, which sets a command's idempotency key.
 struct KeyOption: ParsableArguments {
     @Option(
         help: """
@@ -107,7 +107,7 @@ struct KeyOption: ParsableArguments {
 }
 
 extension GlobalOptions {
-    /// Where a node that was started without flags puts its data.
+    /// The default data directory of a node.
     static let dataDirectory = "casenode-data"
 
     func deadline() throws -> Duration {
@@ -117,7 +117,8 @@ extension GlobalOptions {
         return .milliseconds(span.milliseconds)
     }
 
-    /// The client's configuration from options, environment and files, in this order.
+    /// Builds the client configuration. Options take precedence over environment variables, and
+    /// those over default files.
     func clientConfiguration(
         _ environment: [String: String] = ProcessInfo.processInfo.environment
     ) throws -> CaseClientConfiguration {
@@ -128,7 +129,8 @@ extension GlobalOptions {
         return configuration
     }
 
-    /// How long a node may be out of reach before a command says so: somebody waits at a prompt.
+    /// How long a node may be unreachable before a command fails. It is short because a user is
+    /// waiting at the prompt.
     static let unreachableDeadline = Duration.milliseconds(800)
     private static let standardRoots = "\(dataDirectory)/tls/ca.pem"
 
@@ -142,7 +144,8 @@ extension GlobalOptions {
         }
     }
 
-    /// The certificates to trust; nil where nobody named any and none are in their usual place.
+    /// Returns the path of the trusted CA certificates. Nil if none is configured and the default
+    /// file does not exist.
     func trustedRoots(
         _ environment: [String: String] = ProcessInfo.processInfo.environment
     ) -> String? {
@@ -161,7 +164,7 @@ extension GlobalOptions {
         )
     }
 
-    /// Whether the connection is tried without TLS because nobody named certificates to trust.
+    /// Whether the client falls back to plain text because no trusted certificates are configured.
     func lacksRoots(_ environment: [String: String] = ProcessInfo.processInfo.environment) -> Bool {
         if case .plaintext = security(environment) { true } else { false }
     }
@@ -176,7 +179,8 @@ extension GlobalOptions {
         return FileManager.default.fileExists(atPath: standard) ? try Self.read(standard) : nil
     }
 
-    /// A token file has one line; anything above this many bytes is some other file.
+    /// The size limit for a token file, in bytes. A token is one line, so a larger file is the
+    /// wrong file.
     private static let tokenBytesMax = 4_096
 
     static func read(_ path: String) throws -> String {

@@ -1,8 +1,8 @@
 /// A JSON document with its keys in a fixed order, so that outputs can be compared as text.
 ///
-/// Why not the protocol's own JSON mapping: it drops empty fields, writes 64-bit numbers as strings
-/// and spells enumerations as `CASE_STATUS_NEW`; a script wants every key each time, numbers, and
-/// `new`.
+/// Protobuf's JSON mapping is not used because it drops empty fields, writes 64-bit numbers as
+/// strings and spells enum values like `CASE_STATUS_NEW`. Scripts need every key to be present,
+/// real numbers, and labels like `new`.
 indirect enum JSONValue: Hashable, Sendable {
     case null
     case bool(Bool)
@@ -23,10 +23,11 @@ indirect enum JSONValue: Hashable, Sendable {
         }
     }
 
-    /// A string, or null where the protocol says "none" with an empty one.
+    /// Returns a JSON string, or null if `text` is empty. The protocol uses an empty string for
+    /// "not set".
     static func optional(_ text: String) -> JSONValue { text.isEmpty ? .null : .string(text) }
 
-    /// On one line.
+    /// The value serialized on a single line.
     var text: String {
         var out = ""
         write(into: &out)

@@ -1,8 +1,8 @@
 import ArgumentParser
 import CaseClient
 
-// Labels in the language that was asked for. JSON always has the English ones: programs compare
-// them.
+// Labels in the requested language. JSON output always uses the English labels, because programs
+// compare them.
 
 extension Session {
     func label(_ status: CaseState) -> String {
@@ -22,7 +22,7 @@ extension Session {
     }
 }
 
-/// An option whose values are a protocol enumeration's labels.
+/// A protocol enum whose labels can be used as the values of a command-line option.
 protocol Labelled: CaseIterable {
     init?(label: String)
     var label: String { get }

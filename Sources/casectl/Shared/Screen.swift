@@ -3,20 +3,20 @@ import Dispatch
 import Foundation
 import Synchronization
 
-/// The whole terminal as a page that is drawn anew: a second screen, no cursor, keys as they are pressed. What was
-/// there before comes back with `restore`, however the program ends short of being killed.
+/// A full-screen terminal display. It uses the alternate screen, hides the cursor and reads keys
+/// unbuffered. `restore` resets the terminal on every exit, unless the process is killed.
 final class Screen: Sendable {
-    /// Bytes read from the keyboard at once: an escape sequence at most.
+    /// The number of bytes per keyboard read, which is enough for one escape sequence.
     private static let keyBytesMax = 16
 
     private let before: termios
     private let isRestored = Mutex(false)
 
-    /// Both ends are a terminal.
+    /// Whether standard input and standard output are both terminals.
     static var isPossible: Bool { isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1 }
 
-    /// Takes the terminal over.
-    /// - Throws: where it can't be set up.
+    /// Switches the terminal to full-screen mode.
+    /// - Throws: if the terminal can't be configured.
     init() throws(Failure) {
         var settings = termios()
         guard tcgetattr(STDIN_FILENO, &settings) == 0 else {
@@ -26,7 +26,7 @@ final class Screen: Sendable {
             )
         }
         before = settings
-        // Keys come one by one and are not shown; an interrupt is a key like any other.
+        // Turn off line buffering and echo, and deliver Ctrl-C as a key instead of a signal.
         settings.c_lflag &= ~tcflag_t(ICANON | ECHO | ISIG)
         guard tcsetattr(STDIN_FILENO, TCSANOW, &settings) == 0 else {
             throw Failure(
@@ -37,7 +37,7 @@ final class Screen: Sendable {
         try Terminal.write("\u{1B}[?1049h\u{1B}[?25l")
     }
 
-    /// Puts everything back; the second time does nothing.
+    /// Restores the terminal's previous state. Later calls do nothing.
     func restore() {
         let isFirst = isRestored.withLock { restored in
             defer { restored = true }
@@ -47,22 +47,22 @@ final class Screen: Sendable {
         do {
             try Terminal.write("\u{1B}[?25h\u{1B}[?1049l")
         } catch {
-            // Nobody looks any more.
+            // The output is closed, so there is no screen to restore.
         }
         var settings = before
         tcsetattr(STDIN_FILENO, TCSANOW, &settings)
     }
 
-    /// Draws a page: as much as there is room for, each line cut at the right edge.
+    /// Draws a page, truncated to the terminal's height and width.
     func draw(_ page: String) throws(Failure) {
         let (rows, columns) = Self.size
         let lines = page.split(separator: "\n", omittingEmptySubsequences: false).prefix(rows)
-        // Over the old page and not after wiping it: nothing flickers.
+        // Overwrite the old page instead of clearing it first, to avoid flicker.
         let text = lines.map { String($0.prefix(columns)) + "\u{1B}[K" }.joined(separator: "\r\n")
         try Terminal.write("\u{1B}[H" + text + "\u{1B}[J")
     }
 
-    /// Draws a page again and again, until somebody leaves or it was drawn `count` times.
+    /// Redraws a page periodically, until the user quits or the page has been drawn `count` times.
     static func follow(
         every pause: Duration,
         count: Int? = nil,
@@ -76,7 +76,8 @@ final class Screen: Sendable {
                 do {
                     try screen.draw(try await page())
                 } catch let error as CaseClientError where error.code == .unavailable {
-                    // The cluster may be back in a moment: that is what one looks for.
+                    // Show the error and keep polling. The user may be waiting for the cluster to
+                    // recover.
                     try screen.draw("! \(error)\n")
                 }
                 drawn += 1
@@ -88,9 +89,9 @@ final class Screen: Sendable {
         do {
             try await drawing.value
         } catch is CancellationError {
-            // Left as asked.
+            // The user quit.
         } catch let error as CaseClientError where error.code == .cancelled && drawing.isCancelled {
-            // Left in the middle of a question.
+            // The user quit while a request was in flight.
         }
     }
 
@@ -101,7 +102,8 @@ final class Screen: Sendable {
         return (Int(size.ws_row), Int(size.ws_col))
     }
 
-    /// Calls `action` when somebody presses q or Ctrl-C, closes the terminal, or asks the program to end.
+    /// Calls `action` when the user presses q or Ctrl-C, the terminal closes, or a termination
+    /// signal arrives.
     func whenLeft(_ action: @escaping @Sendable () -> Void) -> [any DispatchSourceSignal] {
         Thread.detachNewThread {
             var keys = [UInt8](repeating: 0, count: Self.keyBytesMax)

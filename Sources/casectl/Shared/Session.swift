@@ -2,7 +2,7 @@ import ArgumentParser
 import CaseClient
 import Foundation
 
-/// One run of a command: its client, and where answers go.
+/// The client and the output settings for one run of a command.
 struct Session: Sendable {
     let client: CaseClient
     let format: OutputFormat
@@ -10,12 +10,13 @@ struct Session: Sendable {
     let deadline: Duration
     let key: String?
 
-    /// For a command that stands for one call.
+    /// Call options with the user's idempotency key. Use them for commands that make a single call.
     var call: CaseCallOptions { CaseCallOptions(idempotencyKey: key) }
 
-    /// Runs `body` with a client, and turns what goes wrong into a message and an exit status.
+    /// Runs `body` with a client, and converts any error into a message and an exit status.
     ///
-    /// `isPatient` waits for a node out of reach as long as `--timeout` says: for what a program hands in.
+    /// If `isPatient` is true, the client waits the full `--timeout` for an unreachable node. This
+    /// is meant for input submitted by programs.
     static func run(
         _ options: GlobalOptions,
         key: String? = nil,
@@ -45,12 +46,12 @@ struct Session: Sendable {
         }
     }
 
-    /// Runs what needs no cluster.
+    /// Runs a command that needs no cluster, and reports its errors.
     static func local(_ body: () throws -> Void) throws {
         do { try body() } catch { throw report(error, servers: "") }
     }
 
-    /// Says what went wrong and what to do, and gives the exit status.
+    /// Prints the error and a hint on how to fix it. Returns an error that sets the exit status.
     static func report(
         _ error: any Error,
         servers: String,
@@ -76,7 +77,7 @@ struct Session: Sendable {
         }
     }
 
-    /// One answer: JSON on one line, or the text for people.
+    /// Prints one result, either as a line of JSON or as human-readable text.
     func show(_ json: @autoclosure () -> JSONValue, _ text: @autoclosure () -> String) throws {
         switch format {
         case .json: try Terminal.write(json().text + "\n")

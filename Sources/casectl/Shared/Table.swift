@@ -1,11 +1,13 @@
-/// Rows for people, in columns as wide as their widest cell.
+/// A text table in which each column is as wide as its widest cell.
 struct Table {
     private let header: [String]
     private var rows: [[String]] = []
 
-    /// The widest a cell gets, in characters: a long name must not push the rest away.
+    /// The maximum width of a cell in characters, so that a long name does not push other columns
+    /// off the screen.
     static let cellWidthMax = 60
-    /// The same for the last column, which pushes nothing away: some lines of a terminal.
+    /// The maximum width of a cell in the last column. No column follows it, so it may fill a few
+    /// terminal lines.
     static let lastCellWidthMax = 240
 
     init(_ header: String...) { self.header = header }
@@ -13,13 +15,13 @@ struct Table {
 
     mutating func add(_ cells: String...) { add(cells) }
 
-    /// - Precondition: as many cells as the header has.
+    /// - Precondition: `cells` has one element per header column.
     mutating func add(_ cells: [String]) {
         precondition(cells.count == header.count, "a row has a cell for each column")
         rows.append(cells)
     }
 
-    /// The table with a header; each line ends with a newline. No rows: the header alone.
+    /// The rendered table. Each line ends with a newline. An empty table shows only its header.
     var text: String {
         let shown = ([header] + rows).map { row in
             row.enumerated().map { column, text in
@@ -49,8 +51,8 @@ struct Table {
     }
 }
 
-/// What a terminal may be given: texts come from strangers, and an escape sequence in a title must
-/// not move the cursor or rename the window.
+/// Makes untrusted text safe to print on a terminal. For example, an escape sequence in a title
+/// must not move the cursor or rename the window.
 func printable(_ text: String, keepLines: Bool) -> String {
     var out = String.UnicodeScalarView()
     for scalar in text.unicodeScalars {
@@ -65,7 +67,8 @@ func printable(_ text: String, keepLines: Bool) -> String {
     return String(out)
 }
 
-/// Marks that turn the direction of writing: they can make a line read as something else.
+/// Returns whether `scalar` controls the text direction. Such characters can disguise the content
+/// of a line.
 private func isBidirectional(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.value {
     case 0x200E, 0x200F, 0x202A...0x202E, 0x2066...0x2069: true

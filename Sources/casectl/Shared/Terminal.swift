@@ -1,7 +1,7 @@
 import Foundation
 
-/// Standard output and error. Lines leave whole, and at once: a program that reads a watch must not
-/// wait for a buffer to fill.
+/// Writes whole lines to standard output and standard error without buffering, so that a program
+/// that reads `casectl watch` gets each line immediately.
 enum Terminal {
     /// Writes text to standard output.
     static func write(_ text: String) throws(Failure) { try write(Data(text.utf8)) }
@@ -11,12 +11,12 @@ enum Terminal {
         do {
             try FileHandle.standardOutput.write(contentsOf: bytes)
         } catch {
-            // The reader went away, as `head` does: nobody is left to be told.
+            // The reader closed the pipe, as `head` does. Exit without a message.
             throw Failure(.outputClosed, "")
         }
     }
 
-    /// Writes a line to standard error. Nothing is left to do if that is closed too.
+    /// Writes a line to standard error. Write errors are ignored.
     static func note(_ line: String) {
         complain(printable(line, keepLines: true) + "\n")
     }
@@ -30,23 +30,23 @@ enum Terminal {
         do {
             try FileHandle.standardError.write(contentsOf: Data(text.utf8))
         } catch {
-            // Closed, and there is no third place to say so.
+            // Standard error is closed, so the failure can't be reported.
         }
     }
 
-    /// Calls `action` when the reader of standard output goes away, as `head` does after its lines. For
-    /// commands that may have nothing to write for a long time, and would not notice before.
+    /// Calls `action` when the reader closes standard output, as `head` does. A command that rarely
+    /// writes would otherwise not notice until its next write.
     static func whenOutputCloses(_ action: @escaping @Sendable () -> Void) {
         Thread.detachNewThread {
-            // No event is asked for: only an error or a hang-up of the pipe ends the wait.
+            // No events are requested, so `poll` returns only on an error or a hang-up of the pipe.
             var output = pollfd(fd: STDOUT_FILENO, events: 0, revents: 0)
             while poll(&output, 1, -1) < 0 && errno == EINTR {}
             if output.revents & Int16(POLLERR) != 0 { action() }
         }
     }
 
-    /// Asks whoever sits at the terminal; without one nobody is asked.
-    /// - Throws: unless the answer is yes.
+    /// Asks the user for confirmation. Does nothing if standard input is not a terminal.
+    /// - Throws: unless the user types "yes".
     static func confirm(_ question: String) throws(Failure) {
         guard isatty(STDIN_FILENO) == 1 else { return }
         complain(printable(question, keepLines: false) + " Type yes: ")
@@ -55,6 +55,6 @@ enum Terminal {
         }
     }
 
-    /// Somebody is looking at standard error.
+    /// Whether standard error is a terminal.
     static var isWatched: Bool { isatty(STDERR_FILENO) == 1 }
 }

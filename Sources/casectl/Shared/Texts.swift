@@ -1,12 +1,13 @@
 import ArgumentParser
 import Foundation
 
-/// Texts given as an option, or on standard input where the option is `-`.
+/// Reads texts from an option's value, or from standard input if the value is `-`.
 enum Texts {
-    /// The most bytes of a comment, note, reason or message that the protocol takes.
+    /// The protocol's size limit for a comment, note, reason or message, in bytes.
     static let textBytesMax = 262_144
 
-    /// The text itself; one final newline of standard input is the editor's, not the writer's.
+    /// Returns the option's text. Removes one trailing newline from standard input, because editors
+    /// add it automatically.
     static func read(_ option: String) throws(Failure) -> String {
         guard option == "-" else { return option }
         let bytes = try Files.read("-", bytesMax: textBytesMax + 2)

@@ -2,18 +2,19 @@ import CaseClient
 import ClusterPrimitives
 import Foundation
 
-/// Instants as people and programs read them: UTC, ISO 8601.
+/// Formats and parses timestamps. The output is ISO 8601 in UTC.
 enum Times {
-    /// `2025-01-31T12:00:00.000Z`; empty for "not set".
+    /// Formats a timestamp like `2025-01-31T12:00:00.000Z`. Returns an empty string for 0, which
+    /// means "not set".
     static func text(_ milliseconds: Int64) -> String {
         milliseconds == 0 ? "" : Timestamp(millisecondsSince1970: milliseconds).description
     }
 
-    /// The same in JSON, null for "not set".
+    /// Formats a timestamp as a JSON string. Returns null for 0, which means "not set".
     static func json(_ milliseconds: Int64) -> JSONValue { .optional(text(milliseconds)) }
 
-    /// Reads an instant (`2025-01-31T12:00Z` and finer, always with its zone), or a span (`2h`): from
-    /// now on, or up to now.
+    /// Parses a timestamp with a time zone (`2025-01-31T12:00Z` or more precise), or a duration
+    /// such as `2h`. A duration is added to `now`, or subtracted if `isPast` is true.
     static func instant(
         _ text: String,
         now: Timestamp,
@@ -27,7 +28,7 @@ enum Times {
                 let date = try style.parse(text)
                 return Int64((date.timeIntervalSince1970 * 1_000).rounded())
             } catch {
-                continue  // Another spelling.
+                continue  // Try the next format.
             }
         }
         throw Failure(
@@ -45,7 +46,7 @@ enum Times {
         return try instant(text, now: now)
     }
 
-    /// A length of time in whole units, as people say it: `12 s`, `3 min`, `5 h`, `2 d`.
+    /// Formats a duration in whole units, such as `12 s`, `3 min`, `5 h` or `2 d`.
     static func length(_ milliseconds: UInt64) -> String {
         let minutes = milliseconds / 60_000
         switch minutes {
@@ -56,14 +57,15 @@ enum Times {
         }
     }
 
-    /// How far away an instant is: `in 3 h`, `5 min late`; empty for "not set".
+    /// Formats a deadline relative to now, such as `in 3 h` or `5 min late`. Returns an empty
+    /// string for 0, which means "not set".
     static func distance(to milliseconds: Int64) -> String {
         guard milliseconds != 0 else { return "" }
         let left = milliseconds - now.rawValue
         return left < 0 ? "\(length(left.magnitude)) late" : "in \(length(left.magnitude))"
     }
 
-    /// The wall clock.
+    /// The current wall-clock time.
     static var now: Timestamp {
         Timestamp(millisecondsSince1970: Int64(Date().timeIntervalSince1970 * 1_000))
     }

@@ -5,11 +5,11 @@ import CaseClient
 protocol CaseVerb: AsyncParsableCommand {
     var target: VerbOptions { get }
 
-    /// Reads texts and puts the action together.
+    /// Builds the operation from the options, reading standard input if needed.
     func action() throws -> CaseOperation
 }
 
-/// What every verb takes.
+/// The options shared by all commands that act on one case.
 struct VerbOptions: ParsableArguments {
     @Argument(help: "The case's id; lower case, hyphens and spaces are fine.")
     var caseID: String
@@ -21,7 +21,7 @@ struct VerbOptions: ParsableArguments {
     @OptionGroup var global: GlobalOptions
 }
 
-/// People who get a text beside the customer, for verbs that write to them.
+/// The options that add or remove Cc recipients, for commands that write to the customer.
 struct CopyOptions: ParsableArguments {
     @Option(help: "Send it to this mail address in copy as well. May be repeated.")
     var cc: [String] = []
@@ -41,7 +41,7 @@ extension CaseVerb {
 }
 
 extension VerbOptions {
-    /// Does what `action` says, and shows what came of it.
+    /// Executes the operation returned by `action` and prints the receipt.
     func perform(_ action: (Session) async throws -> CaseOperation) async throws {
         try await Session.run(global, key: keyOption.key) { session in
             let receipt = try await session.client.execute(

@@ -77,7 +77,8 @@ struct DeleteVerb: CaseVerb {
     @Option(help: "The reason. Use - for standard input.")
     var reason: String
 
-    /// Scripts gave it when this erased at once. The bin asks nothing.
+    /// Ignored. Scripts still pass this flag from when `delete` erased immediately. Moving a case
+    /// to the bin needs no confirmation.
     @Flag(help: .hidden)
     var yes = false
 

@@ -1,16 +1,18 @@
-/// What was appended to one case, and what was read of it.
+/// The appends to one case and the reads of that case.
 ///
-/// Each append that was carried out has a version of its own, which is its place. So the history is
-/// linearizable exactly if the final order holds each acknowledged append once, at its place; if an append
-/// that ended before another began stands before it; and if each read shows the final order's beginning, with
-/// all that was acknowledged before it began and nothing that was only asked for after it ended.
+/// Each executed append has a unique version, which gives its position. The history is therefore
+/// linearizable if and only if:
+/// - The final order contains each acknowledged append once, at its version.
+/// - An append that ended before another began comes first.
+/// - Each read returns a prefix of the final order. The prefix includes every append acknowledged
+///   before the read began, and none that started after the read ended.
 struct AppendHistory: Sendable {
     struct Append: Sendable {
         var text: String
         var from: Int64
-        /// Nil without an answer.
+        /// When the response arrived, or nil if there was no response.
         var to: Int64?
-        /// The version that it was acknowledged with.
+        /// The case version in the append's acknowledgement.
         var version: UInt64?
     }
 
@@ -23,7 +25,8 @@ struct AppendHistory: Sendable {
     var appends: [Append] = []
     var reads: [Read] = []
 
-    /// What is wrong with it, held against the final content: texts with their versions, in order.
+    /// Checks the history against `final`, which holds the case's final texts and their versions in
+    /// order.
     func violations(of id: String, final: [(text: String, version: UInt64)]) -> [Violation] {
         var found = counts(final) + order(final)
         let texts = final.map(\.text)
@@ -68,13 +71,14 @@ struct AppendHistory: Sendable {
         return found
     }
 
-    /// In real time: what ended before another began has the lower version.
+    /// Checks real-time order: an append that ended before another began must have the lower
+    /// version.
     private func order(_ final: [(text: String, version: UInt64)]) -> [Finding] {
         let versions = Dictionary(final.map { ($0.text, $0.version) }) { first, _ in first }
         var earliestEnd = Int64.max
         var earliest: Append?
-        // From the last version down: nobody may have ended before somebody of a lower version began... so
-        // the earliest end of all higher versions must not lie before the beginning of this one.
+        // Walk from the highest version down and track the earliest end time so far. No append with
+        // a higher version may have ended before the current one began.
         let placed = appends.filter { versions[$0.text] != nil }
             .sorted { versions[$0.text] ?? 0 > versions[$1.text] ?? 0 }
         var found: [Finding] = []

@@ -1,15 +1,15 @@
-/// What one follower of the feed saw.
+/// The events that one watcher of the feed received.
 struct FeedHistory: Sendable {
     struct Event: Hashable, Sendable {
         var caseID: String
         var version: UInt64
     }
 
-    /// In the order in which they came.
+    /// The events in order of arrival.
     var events: [Event] = []
 
-    /// Each version of each case once and in order: nothing missed, nothing twice.
-    /// `final` has the versions of all cases, in the end.
+    /// Checks that each version of each case arrived exactly once and in order. `final` holds every
+    /// case's final version.
     func violations(of follower: String, final: [String: UInt64]) -> [Violation] {
         var last: [String: UInt64] = [:]
         var found: [Violation] = []

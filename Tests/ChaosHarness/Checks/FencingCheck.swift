@@ -3,13 +3,14 @@ import CaseStore
 import ClusterPrimitives
 import Foundation
 
-/// What shards remember of coordinators, in the files of nodes that were stopped.
+/// Checks the coordinator epochs stored in the shard files of stopped nodes.
 ///
-/// A shard obeys no coordinator older than one that it has obeyed. Every coordinator speaks to every shard, at
-/// each night at the latest; so each shard must have kept the epoch of one that is no older than whoever led the
-/// system group a few nights before the end. A shard that remembers less would obey whom it must not.
+/// A shard rejects any coordinator older than one that it has already obeyed. Every coordinator
+/// contacts every shard at least once per nightly run. Each stored epoch must therefore be at least
+/// the system group's term from a few nightly runs before the end. A shard with an older epoch
+/// would obey a stale coordinator.
 struct FencingCheck: Sendable {
-    /// The system group's term after healing, nights before the nodes were stopped.
+    /// The system group's term after healing, several nightly runs before the nodes were stopped.
     let term: Term
 
     func violations(node: UInt64, epochs: [ShardID: Epoch]) -> [Violation] {
@@ -37,7 +38,7 @@ struct FencingCheck: Sendable {
                 directory: dataDirectory + "/store",
                 name: "shard-\(digits)"
             )
-            // Not every node has every shard; to open one that is not there would make it.
+            // Not every node has every shard, and opening a missing store would create it.
             guard FileManager.default.fileExists(atPath: location.path) else { continue }
             found[shard] = try ShardStore(at: location, shard: shard).state.epoch
         }

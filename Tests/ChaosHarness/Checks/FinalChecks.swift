@@ -1,7 +1,7 @@
 import CaseClient
 import Foundation
 
-/// What is asked of the healed cluster as a whole, whatever the workloads were.
+/// The checks that run on the whole healed cluster, regardless of the workloads.
 struct FinalChecks: Sendable {
     let stage: Stage
 
@@ -11,10 +11,11 @@ struct FinalChecks: Sendable {
         try await replicas() + chains()
     }
 
-    /// How long replicas may take to apply the same, once everything is healed.
+    /// How long replicas may take to reach the same applied index after all faults are healed.
     static let levelLimit = Duration.seconds(60)
 
-    /// Rows of all replicas of each shard are the same, once they have applied the same.
+    /// Checks that all replicas of each shard have the same rows once they have applied the same
+    /// index.
     private func replicas() async throws -> [Violation] {
         let clock = ContinuousClock()
         let end = clock.now + Self.levelLimit
@@ -59,7 +60,7 @@ struct FinalChecks: Sendable {
         }
     }
 
-    /// Every case's audit chain is whole.
+    /// Checks that every case's audit chain is intact.
     private func chains() async throws -> [Violation] {
         let client = try stage.client(People.supervisor)
         var query = CaseFilter()

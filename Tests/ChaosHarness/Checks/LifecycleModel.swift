@@ -3,14 +3,14 @@ import CaseProtocol
 import ClusterPrimitives
 import HistoryChecker
 
-/// One case as clients see it: the rules are `CaseHistoryModel`'s, and a refusal is known by its word alone,
-/// as the protocol spells it.
+/// Models one case as clients see it, using the rules of `CaseHistoryModel`. Refusals are compared
+/// only by their error kind in the protocol.
 struct LifecycleModel: SequentialModel {
     typealias Step = Operation<CaseInput, Output>
 
     enum Output: Hashable, Sendable {
         case accepted(version: UInt64, status: CaseStatus, owner: PrincipalID?)
-        /// `wrong-status`, `not-owner` and the like.
+        /// A refusal with its error kind, such as `wrong-status` or `not-owner`.
         case refused(String)
         case seen(CaseView)
     }
@@ -46,10 +46,11 @@ struct LifecycleModel: SequentialModel {
         if case .accepted = output { false } else { true }
     }
 
-    /// Orders that are tried before a history counts as undecided, which is as bad as wrong.
+    /// The maximum number of search steps. A history that is still undecided after that counts as a
+    /// violation.
     static let stepsMax = 1_000_000
 
-    /// Nil if some order explains the history.
+    /// Returns a violation, or nil if the history is linearizable.
     static func violation(of id: CaseID, _ history: [Step]) -> Violation? {
         let checker = LinearizabilityChecker(LifecycleModel(id), stepsMax: stepsMax)
         return Violation(
@@ -60,7 +61,7 @@ struct LifecycleModel: SequentialModel {
         ) { describe($0) }
     }
 
-    /// A command is long: who and what is enough.
+    /// Describes a step briefly. A command is shortened to its action, actor and expected version.
     static func describe(_ step: Step) -> String {
         let input: String
         switch step.input {

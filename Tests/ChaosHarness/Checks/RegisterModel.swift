@@ -1,6 +1,7 @@
 import HistoryChecker
 
-/// A case that only has a title and a version: it is written if its version is the expected one.
+/// Models a case as a compare-and-set register: a write to its title succeeds only if the expected
+/// version matches.
 struct RegisterModel: SequentialModel {
     typealias Step = Operation<Input, Output>
 
@@ -15,15 +16,15 @@ struct RegisterModel: SequentialModel {
     }
 
     enum Output: Hashable, Sendable {
-        /// The version after it.
+        /// The write succeeded and produced this version.
         case written(UInt64)
         case stale(current: UInt64)
         case seen(version: UInt64, value: String)
-        /// A refusal that nothing here explains.
+        /// A refusal that the model does not expect.
         case other(String)
     }
 
-    /// As it was made.
+    /// The state of the case when it was created.
     let initial: State
 
     func next(_ state: State, _ input: Input, _ output: Output?) -> State? {
@@ -47,10 +48,11 @@ struct RegisterModel: SequentialModel {
         if case .written = output { false } else { true }
     }
 
-    /// Orders that are tried before a history counts as undecided, which is as bad as wrong.
+    /// The maximum number of search steps. A history that is still undecided after that counts as a
+    /// violation.
     static let stepsMax = 2_000_000
 
-    /// Nil if some order explains the history.
+    /// Returns a violation, or nil if the history is linearizable.
     static func violation(
         of id: String,
         _ history: [Step],

@@ -1,6 +1,7 @@
-/// What requesters are shown, searched for what only staff may read.
+/// Checks that responses to requesters contain no staff-only text.
 enum Secrecy {
-    /// Which of `texts`, all that a requester got as JSON, has the mark in it.
+    /// Returns a violation for each text that contains `mark`. `texts` holds all responses to a
+    /// requester, as JSON.
     static func violations(of id: String, _ texts: [String], mark: String) -> [Violation] {
         texts.filter { $0.contains(mark) }.map {
             Violation(

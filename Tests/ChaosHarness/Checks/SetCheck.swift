@@ -1,16 +1,18 @@
-/// What was created, and what is there in the end.
+/// Records case creations, to compare them with the cases that exist at the end.
 struct SetHistory: Sendable {
     struct Creation: Sendable {
-        /// Unlike all others.
+        /// A name that is unique to this creation.
         var name: String
         var from: Int64
-        /// What was answered, first of all and whenever it was told again; empty if nothing ever was.
+        /// The case IDs returned by the first request and its repetitions. Empty if no response
+        /// arrived.
         var answers: [String] = []
     }
 
     var creations: [Creation] = []
 
-    /// What is wrong with it, held against `final`: names with the ids of the cases that bear them.
+    /// Checks the history against `final`, which maps each name to the IDs of the cases with that
+    /// name.
     func violations(final: [String: [String]]) -> [Violation] {
         var rest = final
         var found: [Violation] = []

@@ -1,23 +1,25 @@
-/// What the coordinator did with one case that was resolved and left alone.
+/// The data needed to check the coordinator's timers on one case that was resolved and then left
+/// alone.
 struct TimerHistory: Sendable {
-    /// One entry of the case's history that moved it, by the shard's time in milliseconds.
+    /// A history entry that changed the case's status. `at` is the shard's time in milliseconds.
     struct Move: Hashable, Sendable {
         var action: String
         var at: Int64
         var isSystem: Bool
     }
 
-    /// When its last resolve was acknowledged as stamped, in the shard's milliseconds.
+    /// The timestamp in the receipt of the case's last resolve, in milliseconds of shard time.
     var resolvedAt: Int64
-    /// When the call of that resolve began, in microseconds of the harness' own clock.
+    /// When the last resolve call began, in microseconds on the harness's clock.
     var resolveBegan: Int64
-    /// When the harness first saw it closed, by its own clock; nil if it did not look.
+    /// When the harness first saw the case closed, on the harness's clock. Nil if it did not check.
     var seenClosed: Int64?
-    /// The window that held at the resolve, in milliseconds.
+    /// The reopen window at the time of the resolve, in milliseconds.
     var window: Int64
 
-    /// By how much the cluster's time may run ahead of the harness' in a window: nodes agree on the median of
-    /// their clocks, of which at most one is wrong, and it may be reached at the drift that they allow.
+    /// How far the cluster's time may get ahead of the harness's clock during one reopen window.
+    /// Nodes follow the median of their clocks, of which at most one is wrong, and they tolerate
+    /// some drift.
     static let aheadMillisecondsMax: Int64 = 1_000
 
     func violations(of id: String, moves: [Move]) -> [Violation] {

@@ -3,8 +3,8 @@ import CaseModel
 import ClusterPrimitives
 import HistoryChecker
 
-/// What the coordinator did to a case, as operations of its history: the case's entries say what and at which
-/// version, nobody says when in the harness' time.
+/// Converts the coordinator's actions on a case into operations for the linearizability check. The
+/// case's entries give each action and version, but not its time on the harness's clock.
 enum TimerSteps {
     static func steps(_ entries: [ClientEntry], from: Int64) -> [LifecycleModel.Step] {
         var owner: PrincipalID?

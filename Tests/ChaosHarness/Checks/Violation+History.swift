@@ -1,10 +1,10 @@
 import HistoryChecker
 
 extension Violation {
-    /// Operations that are shown around what can't be explained.
+    /// The number of operations shown around the first one that can't be linearized.
     static let shownMax = 8
 
-    /// What a checker said of a history; nil if nothing is wrong.
+    /// Creates a violation from a checker's verdict. Returns nil if the history is linearizable.
     init?<Input, Output>(
         _ verdict: Verdict,
         check: String,
@@ -38,7 +38,8 @@ extension Violation {
         }
     }
 
-    /// The first operation that nothing explains, marked, between those that overlap it or end just before it.
+    /// Formats the first operation that can't be linearized, marked with `>`, and the operations
+    /// that started just before and after it.
     private static func around<Input, Output>(
         _ place: Int?,
         _ history: [Operation<Input, Output>],
@@ -57,13 +58,13 @@ extension Violation {
         }
     }
 
-    /// Microseconds as seconds with six digits.
+    /// Formats microseconds as seconds with six decimal places.
     static func seconds(_ microseconds: Int64) -> String {
         let digits = String(microseconds % 1_000_000 + 1_000_000).dropFirst()
         return "\(microseconds / 1_000_000).\(digits)"
     }
 
-    /// The harness itself could not go on.
+    /// Returns a violation for a failure of the harness itself.
     static func harness(_ subject: String, _ error: any Error) -> Violation {
         Violation(check: "the harness", subject: subject, message: "\(error)")
     }

@@ -1,9 +1,9 @@
 import Foundation
 import ProcessSupport
 
-/// An authority of a run's own, with a certificate for each node.
+/// A CA created for one run, with a certificate for each node.
 struct Certificates: Sendable {
-    /// `casectl` could not make them.
+    /// `casectl` failed to create the certificates.
     struct Failure: Error, CustomStringConvertible {
         let arguments: [String]
         var description: String { "casectl \(arguments.joined(separator: " ")) failed" }
@@ -18,7 +18,8 @@ struct Certificates: Sendable {
 
     var roots: String { directory + "/ca.pem" }
 
-    /// What a node has to be told, that clients reach at `hosts`.
+    /// Returns the TLS arguments for a node that clients reach at `hosts`. Issues its certificate
+    /// if needed.
     func arguments(node: UInt64, hosts: [String]) throws -> [String] {
         let (certificate, key) = ("\(directory)/node-\(node).pem", "\(directory)/node-\(node).key")
         if !FileManager.default.fileExists(atPath: certificate) {

@@ -1,7 +1,7 @@
 import Glibc
 
 extension ChaosCluster {
-    /// Undoes whatever is left of any fault, and has all nodes run.
+    /// Undoes all remaining faults and starts any node that is down.
     func heal() async {
         for link in fabric.all { link.heal() }
         for slot in slots {
@@ -15,17 +15,17 @@ extension ChaosCluster {
         }
     }
 
-    /// Far above what a clean stop takes.
+    /// The timeout for a graceful shutdown. It is far longer than a shutdown normally takes.
     static let stopLimit = Duration.seconds(60)
 
-    /// A clean end has exit code 0, unless the disk is spoiled at the same time.
+    /// Stops a node gracefully. The exit code must be 0, unless the node had a disk fault.
     func stop(_ slot: Slot) async {
         let process = slot.state.withLock { state in
             state.mayEnd = true
             return state.process
         }
         guard let process else { return }
-        // It may hang: then it is killed, and its end is not a clean one.
+        // Kill the node if it hangs. That counts as a failed shutdown.
         let watch = Task {
             do { try await Task.sleep(for: Self.stopLimit) } catch { return }
             process.signal(SIGKILL)
@@ -46,7 +46,7 @@ extension ChaosCluster {
         )
     }
 
-    /// Ends all nodes in peace.
+    /// Stops all nodes gracefully.
     func stopAll() async {
         await withTaskGroup(of: Void.self) { group in
             for slot in slots { group.addTask { await self.stop(slot) } }

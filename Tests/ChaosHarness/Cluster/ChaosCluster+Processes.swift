@@ -2,10 +2,10 @@ import Foundation
 import Glibc
 import ProcessSupport
 
-/// Processes that start, end and come back.
+/// Starting, stopping and restarting node processes.
 extension ChaosCluster {
-    /// Starts a node's process, and watches over its end.
-    /// `time`, in milliseconds since faults began, tells the plan whether its disk has to forget.
+    /// Starts a node's process and monitors its exit. `time` is in milliseconds since faults began.
+    /// It is used to look up in the plan whether this process must lose its unsynced writes.
     func begin(_ slot: Slot, after time: Int) throws {
         let id = slot.nodeID
         let forgets = plan.losesUnsynced(slot: slot.index, from: time)
@@ -62,19 +62,20 @@ extension ChaosCluster {
         return environment
     }
 
-    /// A process is gone: as asked, because its disk failed, or because something is wrong with it.
+    /// Handles the exit of a process, which may be intended, caused by a disk fault, or unexpected.
     private func ended(_ slot: Slot, _ process: NodeProcess, _ status: Int32) {
         let (wasAsked, hadDiskFault) = slot.state.withLock { state in
-            // Where another is in its place, or nothing, it was ended on purpose, and this comes late.
+            // If the slot no longer holds this process, the process was ended on purpose and this
+            // notification is late.
             guard state.process === process else { return (true, state.hadDiskFault) }
             state.process = nil
             return (state.mayEnd, state.hadDiskFault)
         }
         if wasAsked { return }
-        // Found damaged, or crashed, it must not be by any disk.
+        // A disk fault may make a node exit, but it never excuses a crash or corrupt data.
         if hadDiskFault, status > 0, status != Self.damagedExit {
             if status == Self.diskFailedExit { journal.count(.stoppedByDisk) }
-            // Whoever spoiled the disk starts it again.
+            // The task that injected the disk fault restarts the node.
             return
         }
         let said = (try? process.complaint) ?? "nothing that could be read"
@@ -85,7 +86,8 @@ extension ChaosCluster {
                 message: "ended by itself with \(status): \(said)"
             )
         )
-        // The run goes on as a run of all nodes: whatever else is wrong may show too.
+        // Restart the node, so that the run continues with all nodes and can find further
+        // violations.
         let restarts = slot.state.withLock { state in
             state.restarts += 1
             return state.restarts
@@ -96,7 +98,8 @@ extension ChaosCluster {
         }
     }
 
-    /// A node that saw a sync fail stops with the code that says so: what it goes on to acknowledge may be lost.
+    /// Checks that a node exits with `diskFailedExit` after a failed sync. If it kept running, it
+    /// could lose acknowledged writes.
     func judgeFailedSync(_ slot: Slot, _ process: NodeProcess) async {
         let watch = Task {
             do { try await Task.sleep(for: Self.failedSyncLimit) } catch { return }
@@ -111,7 +114,7 @@ extension ChaosCluster {
         }
         let status = await process.exit()
         watch.cancel()
-        // Whoever kills it at that moment is faster.
+        // Death by a signal is allowed, because another fault may have killed the node first.
         guard status != Self.diskFailedExit, status > 0 else { return }
         journal.violated(
             Violation(
@@ -122,7 +125,7 @@ extension ChaosCluster {
         )
     }
 
-    /// `kill -9`, on purpose.
+    /// Kills a node with SIGKILL and marks its exit as intended.
     func kill(_ slot: Slot) async {
         let process = slot.state.withLock { state in
             state.mayEnd = true
@@ -132,7 +135,7 @@ extension ChaosCluster {
         slot.state.withLock { $0.process = nil }
     }
 
-    /// Starts a node that does not run, and waits until it listens.
+    /// Starts a stopped node and waits until it listens.
     func bringUp(_ slot: Slot) async {
         let clock = ContinuousClock()
         let end = clock.now + Self.startLimit
@@ -143,7 +146,7 @@ extension ChaosCluster {
                 try await process.untilItListens()
                 return
             } catch {
-                // A disk that is still spoiled: whoever ended it has been told by `ended`.
+                // Retry if a disk fault may still be active. `ended` has already handled the exit.
                 guard slot.state.withLock({ $0.hadDiskFault }) else { break }
                 await pause(Self.pollInterval * 3)
             }

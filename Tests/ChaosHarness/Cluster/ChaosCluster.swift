@@ -6,25 +6,28 @@ import NIOCore
 import NIOPosix
 import ProcessSupport
 
-/// Real nodes on hosts of their own, with a proxy between all of them, clocks and disks that can be meddled with.
+/// A cluster of real nodes on separate hosts. All traffic passes through a proxy, and faults can be
+/// injected into clocks and disks.
 final class ChaosCluster: Sendable {
-    /// What nodes are started with beside their names: small enough that logs roll, checkpoints complete and
-    /// followers need snapshots all the time.
+    /// The arguments shared by all nodes. The limits are small, so that log rotation, checkpoints
+    /// and snapshot transfers happen constantly.
     static let nodeArguments = [
         "--log-segment-bytes", "262144", "--checkpoint-entries", "64",
         "--retained-log-bytes", "65536",
-        // On loopback all nodes would want the same port for it.
+        // Disable these listeners, because on loopback all nodes would use the same ports.
         "--operations-listen-port", "off", "--console-listen-port", "off",
     ]
-    /// A node that does not come to listen in this time counts as lost. Far above what a start takes under load.
+    /// A node that is not listening after this time counts as lost. The limit is far longer than a
+    /// start takes under load.
     static let startLimit = Duration.seconds(90)
-    /// Between two looks at something that gives no sign by itself.
+    /// The interval for polling conditions that send no notification.
     static let pollInterval = Duration.milliseconds(100)
-    /// Exit code of a node whose disk failed it.
+    /// The exit code of a node after a disk failure.
     static let diskFailedExit: Int32 = 74
-    /// From a failed sync to the node's end, at most: it may be stopped just then.
+    /// The maximum time from a failed sync to the node's exit. It allows for the node being paused
+    /// in between.
     static let failedSyncLimit = Duration.seconds(30)
-    /// How often one position is started again after its node had ended by itself.
+    /// The maximum number of restarts per slot after unexpected exits.
     static let restartsMax = 20
     /// Exit code of a node that finds its log or a store damaged.
     static let damagedExit: Int32 = 65
@@ -41,7 +44,7 @@ final class ChaosCluster: Sendable {
     let disks: [NodeDisk]
     let libraries: Libraries
     let options: ChaosOptions
-    /// Where hosts are not loopback, nothing goes without TLS.
+    /// The TLS certificates, which non-loopback hosts require. Nil on loopback.
     let certificates: Certificates?
     let members: String
     private let token = Locked("")
@@ -93,7 +96,7 @@ final class ChaosCluster: Sendable {
 
     // MARK: From the start to the end
 
-    /// Starts all nodes together and waits until they are a cluster.
+    /// Starts all nodes concurrently and waits until they have bootstrapped the cluster.
     func found() async throws {
         for slot in slots { try await connect(slot, clientsToo: true) }
         try await withThrowingTaskGroup(of: Void.self) { group in
@@ -114,7 +117,8 @@ final class ChaosCluster: Sendable {
         token.withLock { $0 = text.trimmingCharacters(in: .whitespacesAndNewlines) }
     }
 
-    /// Makes a node reachable: others' calls at its own address, clients' at its position's.
+    /// Sets up the proxy for a node. Peers reach the node at an address tied to its ID, and clients
+    /// at an address tied to its slot.
     private func connect(_ slot: Slot, clientsToo isFirst: Bool) async throws {
         let id = slot.nodeID
         try site.prepare(id)
@@ -128,7 +132,7 @@ final class ChaosCluster: Sendable {
         }
     }
 
-    /// Ends whatever runs, and takes everything away.
+    /// Kills all nodes and removes the proxy and the hosts.
     func tearDown() async throws {
         for slot in slots {
             let process = slot.state.withLock { state in
@@ -146,10 +150,10 @@ final class ChaosCluster: Sendable {
 
     func dataDirectory(_ node: UInt64) -> String { "\(directory.path)/node-\(node)" }
 
-    /// Waits; shorter when the run is being broken off.
+    /// Sleeps for `time`, or until the run is cancelled.
     func pause(_ time: Duration) async {
         do { try await Task.sleep(for: time) } catch {
-            // Cancelled: whoever waits goes on to undo what it did.
+            // Ignore the cancellation, so that the caller can still undo its fault.
         }
     }
 
@@ -172,7 +176,8 @@ final class ChaosCluster: Sendable {
 
     var adminToken: String { token.withLock { $0 } }
 
-    /// A client of all positions that begins with one of them, or of that one alone.
+    /// Returns a client for all slots that tries slot `first` first. If `alone` is true, the client
+    /// uses only that slot.
     func client(
         token: String,
         first: Int = 0,
@@ -205,7 +210,7 @@ final class ChaosCluster: Sendable {
         }
     }
 
-    /// Gives a position to a new node, which the cluster was told of.
+    /// Assigns a slot to a new node that has already been added to the cluster.
     func replace(_ slot: Slot, by id: UInt64, _ added: AddedNode) async throws {
         let lost = slot.nodeID
         let others = added.nodes.filter { $0.nodeID != lost }

@@ -2,12 +2,13 @@ import Foundation
 import Glibc
 import ProcessSupport
 
-/// A network namespace for each node, joined to this one by a pair of virtual interfaces: hosts with addresses of
-/// their own, from which nothing else can be reached. Needs root, and `ip` of iproute2.
+/// Runs each node in its own network namespace, connected to the harness's namespace by a veth
+/// pair. Each node has its own address and can reach nothing else. Requires root and `ip` from
+/// iproute2.
 ///
-/// Calls to another node go to this side's end of that node's pair, where the proxy listens.
+/// Calls to a node go to the harness's end of that node's veth pair, where the proxy listens.
 struct NamespaceSite: Site {
-    /// The command could not be carried out.
+    /// An `ip` command failed.
     struct Failure: Error, CustomStringConvertible {
         let command: String
         let status: Int32
@@ -15,20 +16,21 @@ struct NamespaceSite: Site {
     }
 
     private static let tool = "/usr/sbin/ip"
-    /// Tells runs on one machine apart, in names and in addresses.
+    /// A number that makes this run's names and addresses unique on the machine.
     private let run: Int
     private let made = Locked<Set<UInt64>>([])
     let needsTLS = true
     let summary = "network namespaces"
 
-    /// Runs on one machine at most, those included that were killed and have left their namespaces behind.
+    /// The maximum number of runs on one machine, including killed runs that left their namespaces
+    /// behind.
     static let runsMax = 128
     private static let directory = "/run/netns"
 
-    /// Nil where this process may not make any, or all numbers are taken.
+    /// Returns nil if this process can't create namespaces or all run numbers are taken.
     init?() {
         guard geteuid() == 0, access(Self.tool, X_OK) == 0 else { return nil }
-        // The directory comes with the machine's first namespace.
+        // The directory does not exist until the machine's first namespace is created.
         let known = (try? FileManager.default.contentsOfDirectory(atPath: Self.directory)) ?? []
         let numbers = (0..<Self.runsMax).map { 64 + (Int(getpid()) + $0) % Self.runsMax }
         let free = numbers.first { number in
@@ -36,7 +38,7 @@ struct NamespaceSite: Site {
         }
         guard let free else { return nil }
         run = free
-        // Held for as long as the run: it says that the number is taken.
+        // Namespace 0 reserves the run number until the run ends.
         do { try Self.ip("netns add \(name(0))") } catch { return nil }
         made.withLock { _ = $0.insert(0) }
     }
@@ -65,7 +67,8 @@ struct NamespaceSite: Site {
         Proxy.Address(host: near(node), port: SitePorts.peers)
     }
 
-    /// The first node of a position has given it its address, and keeps it.
+    /// Returns a slot's client address. It is derived from the slot's first node and does not
+    /// change when that node is replaced.
     func clientAddress(slot: Int) -> Proxy.Address {
         Proxy.Address(host: near(UInt64(slot + 1)), port: SitePorts.clients)
     }
@@ -73,7 +76,7 @@ struct NamespaceSite: Site {
     func tearDown() {
         for node in made.withLock({ $0 }) {
             do {
-                // The pair goes with the namespace.
+                // Deleting the namespace also deletes its veth pair.
                 try Self.ip("netns delete \(name(node))")
             } catch {
                 FileHandle.standardError.write(Data("left behind: \(name(node)): \(error)\n".utf8))

@@ -1,14 +1,14 @@
 import Foundation
 import ProcessSupport
 
-/// What one node's disk is told to do, through `Tests/Interposer/disk.c`.
+/// Injects faults into one node's disk through `Tests/Interposer/disk.c`.
 final class NodeDisk: Sendable {
     struct Condition: Hashable, Sendable {
         var isFull = false
         var failsSyncs = false
         var syncDelayMilliseconds = 0
 
-        /// As the interposer reads it.
+        /// The condition in the binary format that the interposer reads.
         var bytes: [UInt8] {
             let mode = isFull ? UInt8(ascii: "f") : failsSyncs ? UInt8(ascii: "e") : 0
             let late = UInt32(clamping: syncDelayMilliseconds)
@@ -31,7 +31,7 @@ final class NodeDisk: Sendable {
         }
     }
 
-    /// In place: nodes have the file mapped.
+    /// Overwrites the control file in place, because the node has it memory-mapped.
     func set(_ condition: Condition) throws {
         let file = try FileHandle(forWritingTo: URL(filePath: path))
         try file.write(contentsOf: Data(condition.bytes))

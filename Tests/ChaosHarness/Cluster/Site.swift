@@ -2,27 +2,26 @@ import Foundation
 import Glibc
 import ProcessSupport
 
-/// Where nodes live: addresses, and what runs a program there.
+/// The hosts that nodes run on: their addresses, and how to start a program there.
 ///
-/// A node listens at addresses of its own host; everybody, other nodes included, reaches it at addresses
-/// of the proxy. An address belongs to a node's id, and a replacement gets fresh ones; clients' belong to
-/// its position.
+/// A node listens on its own host, but clients and peers reach it through the proxy. Peer addresses
+/// belong to a node ID, so a replacement node gets new ones. Client addresses belong to a slot.
 protocol Site: Sendable {
-    /// For the report.
+    /// A description of the site for the report.
     var summary: String { get }
-    /// Nodes have to use TLS.
+    /// Whether nodes must use TLS.
     var needsTLS: Bool { get }
-    /// Makes the host of a node.
+    /// Creates the host for a node.
     func prepare(_ node: UInt64) throws
-    /// What starts a program on a node's host; empty for nothing.
+    /// Returns the command prefix that runs a program on a node's host. Empty if none is needed.
     func wrapper(_ node: UInt64) -> [String]
     /// A node's own address.
     func host(_ node: UInt64) -> String
-    /// Where the proxy takes other nodes' calls for it.
+    /// Returns the address where the proxy accepts peer connections for a node.
     func peerAddress(_ node: UInt64) -> Proxy.Address
-    /// Where the proxy takes clients' calls for a position.
+    /// Returns the address where the proxy accepts client connections for a slot.
     func clientAddress(slot: Int) -> Proxy.Address
-    /// Takes all hosts away.
+    /// Removes all hosts.
     func tearDown()
 }
 
@@ -32,9 +31,10 @@ enum SitePorts {
     static let peers = 7_411
 }
 
-/// One loopback address for each node, from which its calls come too. Needs no rights.
+/// Gives each node its own loopback address, which is also the source address of its calls. Needs
+/// no privileges.
 struct LoopbackSite: Site {
-    /// Tells runs on one machine apart.
+    /// A number that separates this run's addresses from those of other runs on the machine.
     private let run: Int
     let needsTLS = false
     let summary = "loopback addresses"

@@ -1,25 +1,27 @@
 import ProcessSupport
 
-/// A position in the cluster: a node, or the one that replaced it.
+/// A position in the cluster, held by a node or by its replacement.
 ///
-/// What ends and starts its process holds `turn`, so that faults that follow each other closely don't mix.
+/// Code that stops or starts the process must hold `turn`, so that faults in quick succession don't
+/// interleave.
 final class Slot: Sendable {
     struct State: Sendable {
         var nodeID: UInt64
-        /// How a node that replaced another was told to join.
+        /// The arguments with which a replacement node joins. Empty for an initial member.
         var joining: [String] = []
         var process: NodeProcess?
-        /// Its disk forgets what it does not sync.
+        /// Whether the node loses its unsynced writes when it is killed.
         var forgets = false
-        /// It is being ended on purpose; any other end but a failed disk's is a violation.
+        /// Whether the process is being ended on purpose. Any other exit is a violation, unless a
+        /// disk fault caused it.
         var mayEnd = false
-        /// How often it was started again after it had ended by itself.
+        /// The number of restarts after unexpected exits.
         var restarts = 0
-        /// The run is over: nothing is started any more.
+        /// Whether the run is over, so that the node must not be restarted.
         var isOver = false
-        /// The disk fails now.
+        /// Whether a disk fault is active now.
         var hasDiskFault = false
-        /// The disk failed at some time since the process started.
+        /// Whether a disk fault has been active at any time since the process started.
         var hadDiskFault = false
     }
 
@@ -37,7 +39,7 @@ final class Slot: Sendable {
     var isOver: Bool { state.withLock { $0.isOver } }
 }
 
-/// A mutual exclusion that is waited for without a thread; first come, first served.
+/// An asynchronous first-in, first-out lock. Waiting does not block a thread.
 actor Turn {
     private var isTaken = false
     private var waiters: [CheckedContinuation<Void, Never>] = []
@@ -54,7 +56,7 @@ actor Turn {
         if waiters.isEmpty { isTaken = false } else { waiters.removeFirst().resume() }
     }
 
-    /// Runs `body` alone.
+    /// Runs `body` while holding the lock.
     nonisolated func alone<Value: Sendable>(
         _ body: @Sendable () async throws -> Value
     ) async rethrows -> Value {

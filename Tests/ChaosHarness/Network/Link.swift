@@ -3,7 +3,7 @@ import Synchronization
 
 /// An end of a link.
 enum Party: Hashable, Sendable, CustomStringConvertible {
-    /// The position of a node.
+    /// The node in the given slot.
     case node(Int)
     /// All clients.
     case clients
@@ -16,34 +16,35 @@ enum Party: Hashable, Sendable, CustomStringConvertible {
     }
 }
 
-/// What one direction between two parties does to bytes. Safe from any thread.
+/// Simulates network faults in one direction between two parties. Thread-safe.
 final class Link: Sendable {
-    /// How a link is.
+    /// A link's delay, jitter and loss rate.
     struct Quality: Hashable, Sendable {
-        /// Milliseconds that every byte is late.
+        /// The fixed delay of all data, in milliseconds.
         var delay = 0
-        /// Milliseconds that a piece may be late on top, drawn for each.
+        /// The maximum extra delay in milliseconds. Each chunk gets a random delay up to this
+        /// value.
         var jitter = 0
-        /// Of so many pieces in a hundred the first sending is lost.
+        /// The percentage of chunks whose first transmission is lost.
         var lossPercent = 0
     }
 
-    /// What becomes of a piece of bytes.
+    /// The outcome of sending one chunk of bytes.
     enum Fate: Equatable {
-        /// It arrives so many milliseconds late.
+        /// The chunk arrives after this delay.
         case late(milliseconds: Int)
-        /// Its connection is reset.
+        /// The connection is reset.
         case reset
     }
 
-    /// How long a lost piece takes to be sent again, in milliseconds: what Linux' TCP waits at least, and
-    /// what a few losses in a row make of it.
+    /// The retransmission delay of a lost chunk, in milliseconds. It ranges from Linux's minimum
+    /// TCP timeout to the backoff after a few consecutive losses.
     static let resendMilliseconds = 200...1_200
-    /// Of so many lost pieces one resets the connection.
+    /// On average, one in this many lost chunks resets the connection.
     static let resetsPerLoss = 8
 
     private struct State {
-        /// Faults that hold it cut.
+        /// The numbers of the faults that currently cut this link.
         var cuts: Set<Int> = []
         var qualities: [Int: Quality] = [:]
         var random: SeededGenerator
@@ -53,7 +54,7 @@ final class Link: Sendable {
 
     init(seed: UInt64) { state = Mutex(State(random: SeededGenerator(seed: seed))) }
 
-    /// Nothing passes.
+    /// Whether the link blocks all traffic.
     var isCut: Bool { state.withLock { !$0.cuts.isEmpty } }
 
     func cut(by fault: Int) { state.withLock { _ = $0.cuts.insert(fault) } }
@@ -76,7 +77,7 @@ final class Link: Sendable {
         state.withLock { $0.qualities[fault] = quality }
     }
 
-    /// Draws what becomes of the next piece.
+    /// Randomly chooses the outcome for the next chunk.
     func fate() -> Fate {
         state.withLock { state in
             guard !state.qualities.isEmpty else { return .late(milliseconds: 0) }
@@ -104,7 +105,7 @@ final class Fabric: Sendable {
     private let links: [Pair: Link]
     private struct Pair: Hashable { let from: Party, to: Party }
 
-    /// The seed is of what links draw by themselves.
+    /// Creates all links. `seed` determines their random jitter and losses.
     init(nodes: Int, seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         let parties = (0..<nodes).map { Party.node($0) } + [.clients]
@@ -117,10 +118,10 @@ final class Fabric: Sendable {
         self.links = links
     }
 
-    /// The direction from one to the other; nil from a party to itself.
+    /// Returns the link in the given direction, or nil if both parties are the same.
     func link(_ from: Party, _ to: Party) -> Link? { links[Pair(from: from, to: to)] }
 
-    /// Both directions between two.
+    /// Returns the links in both directions between two parties.
     func both(_ one: Party, _ other: Party) -> [Link] {
         [link(one, other), link(other, one)].compactMap { $0 }
     }

@@ -2,8 +2,8 @@ import NIOCore
 import NIOPosix
 import ProcessSupport
 
-/// Stands between all parties: one listener for what nodes say to a node, one for what clients say to it.
-/// Who calls is known by the address that the call comes from.
+/// Proxies all traffic. It has two listeners per node, one for peers and one for clients, and
+/// identifies callers by their source address.
 final class Proxy: Sendable {
     /// An address and a port.
     struct Address: Hashable, Sendable {
@@ -13,9 +13,10 @@ final class Proxy: Sendable {
 
     private let fabric: Fabric
     private let group: any EventLoopGroup
-    /// Callers by their addresses.
+    /// Maps source addresses to callers.
     private let parties = Locked<[String: Party]>([:])
-    /// Where what is said at a listener goes: it changes when a node is replaced.
+    /// Maps each listener to the address that it forwards to. A target changes when its node is
+    /// replaced.
     private let targets = Locked<[Address: Address]>([:])
     private let listeners = Locked<[any Channel]>([])
 
@@ -24,15 +25,15 @@ final class Proxy: Sendable {
         self.group = group
     }
 
-    /// Says whose calls come from an address; all others are clients'.
+    /// Registers `host` as the source address of `party`. Unregistered addresses count as clients.
     func know(_ party: Party, at host: String) { parties.withLock { $0[host] = party } }
 
-    /// Says where calls to `listener` go from now on.
+    /// Forwards future connections on `listener` to `target`.
     func direct(_ listener: Address, to target: Address) {
         targets.withLock { $0[listener] = target }
     }
 
-    /// Takes calls for a node.
+    /// Starts accepting connections for a node.
     func listen(for node: Int, at address: Address) async throws {
         let bootstrap = ServerBootstrap(group: group)
             .serverChannelOption(.backlog, value: 256)
@@ -63,11 +64,11 @@ final class Proxy: Sendable {
             .channelOption(.autoRead, value: false)
             .channelOption(.socketOption(.tcp_nodelay), value: 1)
             .connect(host: target.host, port: target.port)
-        // The same loop: both pumps live there.
+        // Both channels and their pumps run on the same event loop.
         connected.assumeIsolated().whenComplete { result in
             switch result {
             case .failure:
-                // Nobody listens there: the caller is refused.
+                // The target is not listening, so close the caller's connection.
                 caller.close(promise: nil)
             case .success(let called):
                 do {
@@ -77,7 +78,7 @@ final class Proxy: Sendable {
                     forth.connect(to: called)
                     for channel in [caller, called] {
                         channel.setOption(.autoRead, value: true).whenFailure { _ in
-                            // Closed meanwhile; its end was carried on.
+                            // The channel has already closed, and its pump forwards the close.
                         }
                     }
                 } catch {
@@ -88,7 +89,7 @@ final class Proxy: Sendable {
         }
     }
 
-    /// Ends all listening.
+    /// Closes all listeners.
     func close() async throws {
         let channels = listeners.withLock { listeners in
             defer { listeners = [] }

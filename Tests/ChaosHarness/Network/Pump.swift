@@ -1,17 +1,17 @@
 import NIOCore
 
-/// Carries what one side of a connection says to the other side, as the link between them allows: late, in
-/// order, and not at all while the link is cut. What was said then arrives when the link is back, as a
-/// sender's own repeating would bring it.
+/// Forwards one direction of a connection in order, with the link's delays. While the link is cut,
+/// data is buffered and delivered afterwards, as TCP retransmission would do.
 ///
-/// Lives on its channel's event loop, where its counterpart lives too.
+/// A pump is confined to its channel's event loop, which it shares with the pump for the other
+/// direction.
 final class Pump: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
 
-    /// Bytes that wait here before the sender is no longer read: far above a window of HTTP/2, so that it
-    /// is the link that holds things up and not this.
+    /// The pump stops reading from the sender above this many buffered bytes. The limit is far
+    /// above an HTTP/2 window, so that only the link slows traffic down.
     static let waitingBytesMax = 1 << 20
-    /// How often a link that is cut is looked at again.
+    /// The interval for checking whether a cut link has been restored.
     static let pollInterval = TimeAmount.milliseconds(10)
 
     private enum Item {
@@ -29,7 +29,7 @@ final class Pump: ChannelInboundHandler {
 
     init(_ link: Link) { self.link = link }
 
-    /// Where to; nothing is carried before.
+    /// Sets the destination channel and starts forwarding.
     func connect(to target: any Channel) {
         self.target = target
         drain()
@@ -56,11 +56,12 @@ final class Pump: ChannelInboundHandler {
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
-        // A reset: its end follows.
+        // The connection was reset. `channelInactive` forwards the close.
         context.close(promise: nil)
     }
 
-    /// Both ends are told at once, cut or not: a reset is this side's own doing.
+    /// Closes both channels immediately, even if the link is cut, because the proxy itself causes
+    /// the reset.
     private func reset() {
         waiting.removeAll()
         target?.close(promise: nil)
@@ -69,7 +70,7 @@ final class Pump: ChannelInboundHandler {
 
     private func append(_ item: Item, late milliseconds: Int) {
         var due = NIODeadline.now() + .milliseconds(Int64(milliseconds))
-        // Never before what was said before it.
+        // Preserve the order: an item is never due before the previous one.
         if let last = waiting.last, last.due > due { due = last.due }
         waiting.append((due, item))
         drain()
@@ -108,7 +109,7 @@ final class Pump: ChannelInboundHandler {
         guard shouldPause != isPaused, let channel, channel.isActive else { return }
         isPaused = shouldPause
         channel.setOption(.autoRead, value: !shouldPause).whenFailure { _ in
-            // Closed meanwhile.
+            // The channel has already closed.
         }
     }
 

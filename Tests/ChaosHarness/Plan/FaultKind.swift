@@ -1,59 +1,59 @@
-/// What a plan can do to a cluster.
+/// The kinds of faults that a plan can inject into a cluster.
 package enum FaultKind: String, CaseIterable, Codable, Sendable {
-    // Processes.
-    /// `kill -9` of one node; what it wrote stays in the page cache.
+    // Process faults.
+    /// Kills one node with SIGKILL. Its unsynced writes survive in the page cache.
     case kill
-    /// `kill -9` of one node; what it had not synced is gone.
+    /// Kills one node with SIGKILL and discards its unsynced writes.
     case powerCut = "power-cut"
-    /// SIGSTOP, and SIGCONT later.
+    /// Pauses one node with SIGSTOP and resumes it later with SIGCONT.
     case pause
-    /// SIGSTOP, and SIGCONT later, as a machine is suspended: clients reach the node at once when it goes on, the
-    /// other nodes do after a while.
+    /// Simulates a suspended machine with SIGSTOP and SIGCONT. When the node resumes, clients reach
+    /// it immediately, but peers only after a while.
     case suspend
-    /// SIGTERM, a clean end, and a start.
+    /// Stops one node gracefully with SIGTERM and restarts it.
     case restart
-    /// `kill -9` of all nodes at once.
+    /// Kills all nodes simultaneously with SIGKILL.
     case killAll = "kill-all"
-    /// `kill -9` of all nodes at once; what they had not synced is gone.
+    /// Kills all nodes simultaneously with SIGKILL and discards their unsynced writes.
     case powerCutAll = "power-cut-all"
 
-    // Links between nodes.
-    /// One node hears no other and is heard by none; clients still reach it.
+    // Network partitions between nodes.
+    /// Isolates one node from all other nodes. Clients can still reach it.
     case cutNode = "cut-node"
-    /// Two parts that do not hear each other.
+    /// Splits the cluster into two parts that can't reach each other.
     case cutHalves = "cut-halves"
-    /// One node is not heard by another, and hears it.
+    /// Blocks the traffic between two nodes in one direction only.
     case cutOneWay = "cut-one-way"
-    /// Two nodes do not hear each other; all others hear both.
+    /// Cuts the link between two nodes. All other nodes still reach both.
     case bridge
-    /// A node's links go away and come back again and again.
+    /// Repeatedly cuts and restores one node's links.
     case flap
 
-    // Links of any kind, clients' too.
-    /// Every byte is late.
+    // Faults that degrade any link, including client links.
+    /// Delays all data by a fixed time.
     case delay
-    /// Every byte is late by another time.
+    /// Delays each chunk by a random time.
     case jitter
-    /// Pieces are held back as if lost and sent again; some connections are reset.
+    /// Delays some chunks as if they were lost and retransmitted, and resets some connections.
     case loss
 
-    // Clocks.
-    /// One node's wall clock jumps, and later back.
+    // Clock faults.
+    /// One node's wall clock jumps and is corrected later.
     case clockJump = "clock-jump"
     /// One node's wall clock runs too fast or too slowly, and is set right later.
     case clockDrift = "clock-drift"
 
-    // Disks.
-    /// One node's disk takes no more bytes.
+    // Disk faults.
+    /// One node's disk is full.
     case diskFull = "disk-full"
-    /// One node's syncs take long.
+    /// One node's disk syncs are slow.
     case diskSlow = "disk-slow"
-    /// One node's syncs fail; it has to stop, with the exit code that says so.
+    /// One node's disk syncs fail. The node must stop with the exit code for a disk failure.
     case syncFails = "sync-fails"
     /// One node loses its disk, and is replaced by a new one under a new id.
     case wipe
 
-    /// What each group of a command line stands for.
+    /// Maps each group name on the command line to its fault kinds.
     package static let groups: [String: [FaultKind]] = [
         "processes": [
             .kill, .powerCut, .pause, .suspend, .restart, .killAll, .powerCutAll,
@@ -64,7 +64,7 @@ package enum FaultKind: String, CaseIterable, Codable, Sendable {
         "all": allCases,
     ]
 
-    /// Ends a node's process while it lasts.
+    /// Whether the fault terminates a node's process.
     var stopsProcess: Bool {
         switch self {
         case .kill, .powerCut, .restart, .killAll, .powerCutAll, .wipe: true
@@ -72,16 +72,17 @@ package enum FaultKind: String, CaseIterable, Codable, Sendable {
         }
     }
 
-    /// What was not synced is lost with the process.
+    /// Whether the fault discards the process's unsynced writes.
     var losesUnsynced: Bool { self == .powerCut || self == .powerCutAll }
 
-    /// May end a node's process with the exit code of a failed disk.
+    /// Whether the fault may make a node exit with the code for a disk failure.
     var mayFailDisk: Bool { self == .diskFull || self == .syncFails }
 
-    /// A node may be away while it lasts.
+    /// Whether the fault may make a node unavailable.
     var mayEndNode: Bool { means == .process || mayFailDisk || self == .diskSlow }
 
-    /// What it meddles with: of two faults with the same one no node has both at once.
+    /// The resource that the fault affects. A node never has two faults on the same resource at the
+    /// same time.
     var means: Means {
         switch self {
         case .kill, .powerCut, .restart, .killAll, .powerCutAll, .wipe, .pause, .suspend: .process
@@ -94,7 +95,8 @@ package enum FaultKind: String, CaseIterable, Codable, Sendable {
 
     enum Means: Hashable { case process, cuts, quality, clock, disk }
 
-    /// How long it lasts, in milliseconds; where it takes as long as it takes, at least.
+    /// The range of the fault's duration, in milliseconds. It is a lower bound for faults that wait
+    /// for an operation, such as a restart.
     var lastsMilliseconds: ClosedRange<Int> {
         switch self {
         case .kill, .powerCut: 500...4_000

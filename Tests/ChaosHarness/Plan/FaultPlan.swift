@@ -1,25 +1,24 @@
 import ClusterPrimitives
 
-/// All that will be done to a cluster, drawn from a seed before anything starts. A pure value: the same seed
-/// and settings give the same plan, whatever the cluster does.
+/// All faults of a run, generated from a seed before the run starts. The same seed and settings
+/// always give the same plan, regardless of how the cluster behaves.
 ///
-/// What it never asks for, because the product does not promise to survive it:
-/// - the durable data of a majority lost: one disk is wiped at a time, and its replacement is complete
-///   before the next one goes (the performer waits for that). Unsynced data may go everywhere at once;
-/// - the clocks of a majority wrong at once: one clock is.
+/// A plan never includes these faults, because the product does not promise to survive them:
+/// - Loss of durable data on a majority. One disk is wiped at a time, and the harness waits for its
+///   replacement to finish before wiping the next. Unsynced data may be lost on all nodes at once.
+/// - Wrong clocks on a majority. Only one clock is wrong at a time.
 package struct FaultPlan: Hashable, Codable, Sendable {
-    /// What a plan is drawn for.
+    /// The inputs from which a plan is generated.
     package struct Settings: Hashable, Codable, Sendable {
-        /// Of everything that is drawn.
+        /// The seed for all random choices.
         package var seed: UInt64
-        /// For how long, in milliseconds.
+        /// The plan's duration, in milliseconds.
         package var lasts: Int
-        /// How many nodes.
+        /// The number of nodes.
         package var nodes: Int
-        /// Which faults.
+        /// The kinds of faults to include.
         package var kinds: [FaultKind]
 
-        /// Puts settings together.
         package init(
             seed: UInt64,
             lasts: Int,
@@ -33,25 +32,28 @@ package struct FaultPlan: Hashable, Codable, Sendable {
         }
     }
 
-    /// What it was drawn for.
+    /// The settings from which the plan was generated.
     package let settings: Settings
-    /// In the order of their beginnings.
+    /// The faults, sorted by start time.
     package let faults: [PlannedFault]
 
-    /// Faults that run at the same time, at most: with more there is hardly any service left to look at.
+    /// The maximum number of concurrent faults. With more, the cluster would serve too few calls to
+    /// check.
     static let togetherMax = 3
-    /// Without a fault before the next one begins, in milliseconds.
+    /// The range of the pause before the next fault begins, in milliseconds.
     static let pauseMilliseconds = 300...2_500
-    /// Of so many faults one begins while others run.
+    /// The percentage of faults that begin without waiting for earlier faults to end.
     static let percentTogether = 55
 
-    /// What comes twice a round: it alone lets a leader that others have replaced answer as if it still led.
+    /// The kinds that occur twice per round. Only `suspend` lets a deposed leader respond as if it
+    /// were still the leader.
     static let twice: Set<FaultKind> = [.suspend]
 
-    /// So long after a fault of a node the node is one of three again, in milliseconds.
+    /// The time that a node needs after a fault to participate in the cluster again, in
+    /// milliseconds.
     static let recovery = 2_000
 
-    /// Draws a plan.
+    /// Generates a plan from the seed in `settings`.
     package init(_ settings: Settings) {
         self.settings = settings
         var drawing = Drawing(settings)
@@ -63,7 +65,8 @@ package struct FaultPlan: Hashable, Codable, Sendable {
         self.faults = faults
     }
 
-    /// What begins in a window, in milliseconds of this plan, as a plan of its own that begins with the window.
+    /// Returns a plan with only the faults that start in `window` (in milliseconds). Times are
+    /// shifted so that the window starts at 0.
     package func piece(_ window: Range<Int>) -> FaultPlan {
         var faults = faults.filter { window.contains($0.startsAt) }
         for place in faults.indices {
@@ -75,13 +78,13 @@ package struct FaultPlan: Hashable, Codable, Sendable {
         return FaultPlan(settings: settings, faults: faults)
     }
 
-    /// How often each kind is in it.
+    /// The number of faults of each kind.
     package var counts: [FaultKind: Int] {
         faults.reduce(into: [:]) { $0[$1.kind, default: 0] += 1 }
     }
 
-    /// Whether the process that starts at a position at that time loses its unsynced data in the end: it
-    /// is started on a disk that forgets.
+    /// Returns whether a process started in `slot` at `time` will end in a power cut. If so, it
+    /// must run on a disk that discards unsynced writes.
     func losesUnsynced(slot: Int, from time: Int) -> Bool {
         let next = faults.first {
             $0.kind.stopsProcess && $0.slots.contains(slot) && $0.startsAt >= time
@@ -90,12 +93,13 @@ package struct FaultPlan: Hashable, Codable, Sendable {
     }
 }
 
-/// Draws one fault after the other.
+/// Generates a plan's random faults one by one.
 private struct Drawing {
     let settings: FaultPlan.Settings
     var random: SeededGenerator
     var faults: [PlannedFault] = []
-    /// Kinds of the round that is being dealt: each comes at least once a round, so that none is met rarely.
+    /// The kinds left in the current shuffled round. Each kind occurs at least once per round, so
+    /// that none is rare.
     var hand: [FaultKind] = []
 
     init(_ settings: FaultPlan.Settings) {
@@ -119,7 +123,8 @@ private struct Drawing {
 
     private var busyUntil: Int { faults.map(\.endsAt).max() ?? 0 }
 
-    /// The next fault at or after a time; nil where none fits before the end.
+    /// Returns the next fault, starting at or after `time`. Returns nil if it does not fit before
+    /// the end of the plan.
     private mutating func draw(at time: Int) -> PlannedFault? {
         if hand.isEmpty {
             let again = settings.kinds.filter { FaultPlan.twice.contains($0) }
@@ -142,7 +147,7 @@ private struct Drawing {
         return fault
     }
 
-    /// Something that runs then and does not go with it.
+    /// Returns a planned fault that prevents `fault` from running at its current start time.
     private func conflict(with fault: PlannedFault) -> PlannedFault? {
         let running = faults.filter {
             $0.startsAt <= fault.endsAt && $0.endsAt >= fault.startsAt
@@ -151,7 +156,8 @@ private struct Drawing {
         if running.count >= FaultPlan.togetherMax { return running.min { $0.endsAt < $1.endsAt } }
         return running.first { other in
             guard other.kind.means == fault.kind.means else { return false }
-            // Of clocks, cuts and qualities one at a time in the whole cluster; the rest node by node.
+            // Clock, partition and link quality faults are each limited to one at a time in the
+            // cluster. The other faults are limited per node.
             switch fault.kind.means {
             case .clock, .cuts, .quality: return true
             case .process, .disk: return !Set(other.slots).isDisjoint(with: fault.slots)

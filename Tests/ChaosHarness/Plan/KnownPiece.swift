@@ -1,16 +1,16 @@
-/// The piece of a plan in which a promise was broken once. Each is held again by every run of all tests: chaos doesn't
-/// repeat itself to the microsecond, but what met then meets again.
+/// A part of a plan that once exposed a bug. Every full test run replays it as a regression test.
+/// The timing is not exactly reproducible, but the same faults overlap again.
 package struct KnownPiece: Sendable {
-    /// The plan's.
+    /// The seed of the plan.
     package let seed: UInt64
     /// The whole plan's length, in milliseconds.
     package let lasts: Int
-    /// Which part of it, in milliseconds.
+    /// The part of the plan to replay, in milliseconds.
     package let window: Range<Int>
-    /// What was found.
+    /// A description of the bug that was found.
     package let found: String
 
-    /// Oldest first.
+    /// All known pieces, oldest first.
     package static let all = [
         KnownPiece(
             seed: 430_169_956,

@@ -1,23 +1,24 @@
-/// One fault of a plan: what, when, for how long, and to whom.
+/// One fault of a plan: its kind, start time, duration and target nodes.
 package struct PlannedFault: Hashable, Codable, Sendable {
-    /// Its place in the plan, from 0.
+    /// The fault's zero-based index in the plan.
     package var number: Int
-    /// What is done.
     package var kind: FaultKind
-    /// When it begins, in milliseconds since faults began.
+    /// The start time, in milliseconds since fault injection began.
     package var startsAt: Int
-    /// For how long, in milliseconds.
+    /// The duration, in milliseconds.
     package var lasts: Int
-    /// Whose: positions of nodes, from 0. A node that replaces another takes its position.
+    /// The zero-based slots of the affected nodes. A replacement node inherits the slot of the node
+    /// that it replaces.
     package var slots: [Int]
-    /// How strong: milliseconds for delays, slow syncs and clocks, percent for losses; otherwise 0.
+    /// The fault's magnitude: milliseconds for delays, slow syncs and clocks, a percentage for
+    /// losses, and otherwise 0.
     package var strength: Int
 
-    /// When it ends, in milliseconds since faults began.
+    /// The end time, in milliseconds since fault injection began.
     package var endsAt: Int { startsAt + lasts }
 
-    /// A node that is suspended shows something only while the others go on without it: one of the two is, and the
-    /// other may have a node away then, or shortly before or after.
+    /// Returns true if one fault is a suspend and the other may take a node down at about the same
+    /// time. A suspend is a useful test only if the other nodes keep working.
     func disturbs(_ other: PlannedFault) -> Bool {
         let isApart =
             kind == .suspend && other.kind.mayEndNode
@@ -26,7 +27,7 @@ package struct PlannedFault: Hashable, Codable, Sendable {
             && endsAt + FaultPlan.recovery >= other.startsAt
     }
 
-    /// One line for people.
+    /// A one-line, human-readable description.
     package var summary: String {
         let nodes = slots.map { "node \($0 + 1)" }.joined(separator: ", ")
         let force =

@@ -19,7 +19,7 @@ extension ChaosReport {
         let violations: [Violation]
     }
 
-    /// One line for programs.
+    /// A summary of the report as one line of JSON.
     package var json: String {
         let summary = Summary(
             seed: options.seed,

@@ -1,11 +1,11 @@
 extension ChaosReport {
-    /// For how long, during each fault of a kind, no write was acknowledged at all: in milliseconds. A silence
-    /// that reaches over a fault's edges counts as a whole.
+    /// Returns the longest gap between acknowledged writes during each fault of this kind, in
+    /// milliseconds. A gap that extends beyond the fault counts in full.
     package func silences(during kind: FaultKind) -> [Int] {
         made.filter { $0.fault.kind == kind }.map { silence(during: $0) }
     }
 
-    /// The same for one fault.
+    /// Returns the longest gap between acknowledged writes during one fault, in milliseconds.
     func silence(during made: Journal.Made) -> Int {
         let end = made.to ?? ended
         let first = lower(made.from)
@@ -19,7 +19,7 @@ extension ChaosReport {
         return Int(longest / 1_000)
     }
 
-    /// The first acknowledged write at or after a time, by its place.
+    /// Returns the index of the first write acknowledged at or after `time`.
     private func lower(_ time: Int64) -> Int {
         var (low, high) = (0, writes.count)
         while low < high {
@@ -29,7 +29,7 @@ extension ChaosReport {
         return low
     }
 
-    /// What happens only now and then, with how often it did.
+    /// The number of times that each rare event occurred.
     package var rarities: [String: Int] {
         Journal.Encounter.allCases.reduce(into: [:]) { $0[$1.rawValue] = encounters[$1] ?? 0 }
     }

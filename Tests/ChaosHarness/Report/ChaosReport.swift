@@ -1,19 +1,18 @@
-/// What a run came to.
+/// The results of a chaos run.
 package struct ChaosReport: Sendable {
-    /// What it was asked for.
+    /// The options of the run.
     package let options: ChaosOptions
-    /// What was planned.
     package let plan: FaultPlan
-    /// What was found wrong; empty: all promises were kept.
+    /// The violations found. Empty if all guarantees held.
     package let violations: [Violation]
-    /// What each workload did.
+    /// A summary of each workload's activity.
     package let workloads: [(name: String, summary: String)]
     let samples: [Journal.Sample]
     /// When writes were acknowledged, in order.
     let writes: [Int64]
     let made: [Journal.Made]
     let encounters: [Journal.Encounter: Int]
-    /// In microseconds since the run began.
+    /// When fault injection began, in microseconds since the start of the run.
     let faultsBegan: Int64
     let faultsEnded: Int64
     let ended: Int64
@@ -37,14 +36,15 @@ package struct ChaosReport: Sendable {
         ended = journal.now
     }
 
-    /// Until when there is something to draw: the questions at the end are not part of the load.
+    /// The end of the chart's time axis. It excludes the final checks, which are not part of the
+    /// load.
     var drawnUntil: Int64 { max(samples.last?.at ?? 0, faultsEnded) }
 
-    /// How often each fault was made.
+    /// The number of injected faults of each kind.
     package var met: [FaultKind: Int] {
         made.reduce(into: [:]) { $0[$1.fault.kind, default: 0] += 1 }
     }
 
-    /// Calls that were answered.
+    /// The number of calls that got a response, including refusals.
     package var answered: Int { samples.count { $0.ending == .done || $0.ending == .refused } }
 }

@@ -1,4 +1,4 @@
-/// Faults over time, and under them the rate and the latency of the calls, on one axis: SVG.
+/// An SVG chart that shows faults, call rate and latency on a shared time axis.
 struct Chart {
     let report: ChaosReport
     let timeline: Timeline
@@ -17,7 +17,8 @@ struct Chart {
         static let axis = 26.0
     }
 
-    /// Latencies are drawn between these, in microseconds, each line ten times the one below.
+    /// The bottom of the logarithmic latency axis, in microseconds. The axis spans `latencyDecades`
+    /// powers of ten.
     private static let latencyLow = 1_000.0
     private static let latencyDecades = 4.0
 
@@ -37,7 +38,7 @@ struct Chart {
 
     private func x(_ time: Int64) -> Double { Size.left + inner * min(1, Double(time) / end) }
 
-    /// The whole drawing.
+    /// The whole chart as SVG markup.
     var svg: String {
         let height = Markup.number(bottom + Size.axis)
         return """
@@ -50,7 +51,7 @@ struct Chart {
 
     // MARK: The axis
 
-    /// Whole steps that leave between five and a dozen lines.
+    /// The grid spacing in microseconds: a round interval that gives about five to twelve lines.
     private var step: Int64 {
         let seconds = Int64(end / 1_000_000)
         let steps: [Int64] = [5, 10, 15, 30, 60, 120, 300, 600, 1_800]
@@ -98,7 +99,7 @@ struct Chart {
 
     private func bar(_ made: Journal.Made, top: Double) -> String {
         let from = x(made.from)
-        // Seen also where it was over at once.
+        // A minimum width keeps very short faults visible.
         let width = max(2.5, x(made.to ?? report.ended) - from)
         let silence = report.silence(during: made)
         let words =
@@ -165,7 +166,8 @@ struct Chart {
         return latencyTop + Size.latency * (1 - share)
     }
 
-    /// By halving: the only logarithm here, and no library for it.
+    /// Computes the base-10 logarithm bit by bit, to avoid importing a math library for this one
+    /// use.
     private static func log10(_ value: Double) -> Double {
         var (whole, rest) = (0.0, value)
         while rest >= 10 { (whole, rest) = (whole + 1, rest / 10) }
@@ -191,7 +193,7 @@ struct Chart {
         return drawing
     }
 
-    /// Broken where nothing was answered.
+    /// Draws a latency line, with gaps where no call got a response.
     private func line(_ name: String, _ value: (Timeline.Bucket) -> Int64?) -> String {
         let width = inner / Double(timeline.buckets.count)
         var path = ""
@@ -233,7 +235,7 @@ struct Chart {
 }
 
 extension FaultKind.Means {
-    /// Its class in the page's style.
+    /// The CSS class for this category of fault.
     var name: String {
         switch self {
         case .process: "process"

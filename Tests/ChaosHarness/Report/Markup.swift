@@ -1,6 +1,6 @@
-/// Small helps for writing HTML and SVG by hand.
+/// Helpers for writing HTML and SVG by hand.
 enum Markup {
-    /// Text that is not markup.
+    /// Escapes text for use in HTML or SVG.
     static func escape(_ text: String) -> String {
         var escaped = ""
         for character in text {
@@ -15,7 +15,7 @@ enum Markup {
         return escaped
     }
 
-    /// A coordinate: tenths of a pixel are enough.
+    /// Formats a coordinate, rounded to a tenth of a pixel.
     static func number(_ value: Double) -> String {
         let tenths = Int((value * 10).rounded())
         let sign = tenths < 0 ? "-" : ""
@@ -23,14 +23,14 @@ enum Markup {
         return rest == 0 ? "\(sign)\(whole)" : "\(sign)\(whole).\(rest)"
     }
 
-    /// `4:05` of microseconds.
+    /// Formats microseconds as minutes and seconds, such as `4:05`.
     static func clock(_ microseconds: Int64) -> String {
         let seconds = max(0, microseconds) / 1_000_000
         let digits = String(seconds % 60 + 100).dropFirst()
         return "\(seconds / 60):\(digits)"
     }
 
-    /// `12,345`.
+    /// Formats a number with thousands separators, such as `12,345`.
     static func grouped(_ count: Int) -> String {
         var digits = String(count)
         var place = digits.count - 3

@@ -1,11 +1,9 @@
-/// A run as one page of HTML that needs nothing else: no script, no font, no picture from elsewhere.
+/// Renders a run as a self-contained HTML page, without scripts, external fonts or external images.
 package struct ReportPage {
     private let report: ChaosReport
 
-    /// Of a run.
     package init(_ report: ChaosReport) { self.report = report }
 
-    /// The page.
     package var html: String {
         let seed = report.options.seed
         return """
@@ -56,7 +54,7 @@ package struct ReportPage {
             """
     }
 
-    /// Violations of one check that are shown in full.
+    /// The maximum number of violations shown in full per check.
     static let shownPerCheck = 5
 
     private var violations: String {

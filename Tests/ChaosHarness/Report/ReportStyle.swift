@@ -1,4 +1,4 @@
-/// How the page looks, in the light and in the dark.
+/// The report's style sheet, for light and dark mode.
 enum ReportStyle {
     static let css = """
         :root{color-scheme:light dark;--page:#fbfaf8;--card:#fff;--ink:#1f2328;--soft:#667077;--line:#e4e2dd;

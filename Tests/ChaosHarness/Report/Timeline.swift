@@ -1,22 +1,21 @@
-/// Samples of a run in equal pieces of time. A value.
+/// The samples of a run, grouped into time buckets of equal length.
 struct Timeline: Sendable {
-    /// One piece.
     struct Bucket: Hashable, Sendable {
         var done = 0
         var refused = 0
         var unknown = 0
         var failed = 0
-        /// Latencies of what was answered, in microseconds; nil without any.
+        /// The median latency of answered calls, in microseconds. Nil if no call was answered.
         var middle: Int64?
-        /// Of a hundred answers one took longer.
+        /// The 99th percentile latency, in microseconds.
         var slow: Int64?
 
         var answered: Int { done + refused }
     }
 
-    /// Pieces at most: one for about each two pixels of the page.
+    /// The maximum number of buckets: about one per two pixels of the chart.
     static let bucketsMax = 480
-    /// Microseconds of a piece at least.
+    /// The minimum length of a bucket, in microseconds.
     static let bucketMin: Int64 = 250_000
 
     let bucketMicroseconds: Int64
@@ -24,7 +23,7 @@ struct Timeline: Sendable {
 
     init(_ samples: [Journal.Sample], until end: Int64) {
         let wanted = end / Int64(Self.bucketsMax)
-        // Whole quarters of a second, so that rates are read easily.
+        // Round up to a multiple of 250 ms, so that rates are easy to read.
         let size = max(
             Self.bucketMin,
             (wanted + Self.bucketMin - 1) / Self.bucketMin * Self.bucketMin
@@ -52,7 +51,7 @@ struct Timeline: Sendable {
         self.buckets = buckets
     }
 
-    /// Calls a second that a count in one piece makes.
+    /// Converts the number of calls in one bucket to calls per second.
     func rate(_ count: Int) -> Double {
         Double(count) * 1_000_000 / Double(bucketMicroseconds)
     }

@@ -1,55 +1,56 @@
-/// What a run is asked for.
+/// The options of a chaos run.
 package struct ChaosOptions: Sendable {
-    /// Of the plan of faults, of the loads and of the links.
+    /// The random seed for the fault plan, the workloads and the network links.
     package var seed: UInt64
-    /// For how long faults are made, in milliseconds.
+    /// The duration of fault injection, in milliseconds.
     package var lasts: Int
-    /// Of the plan only what begins in this window, in milliseconds of the plan; nil for all of it.
+    /// Restricts the run to faults that start in this window, in milliseconds from the start of the
+    /// plan. Nil runs the whole plan.
     package var piece: Range<Int>?
-    /// 3 or 5.
+    /// The number of nodes: 3 or 5.
     package var nodes = 3
-    /// Few, so that each of them sees much; enough that every node leads some.
+    /// The number of shards: few enough that each gets much traffic, but enough that every node
+    /// leads some.
     package var shards = 8
-    /// Which faults.
+    /// The kinds of faults to inject.
     package var faults: [FaultKind] = FaultKind.allCases
-    /// Where nodes live.
+    /// The network environment that the nodes run in.
     package var hosts = ChaosHosts.best
-    /// Which workloads.
     package var workloads: [WorkloadKind] = WorkloadKind.allCases
-    /// A fault built into the nodes on purpose: only a build with them takes one.
+    /// The name of a deliberate bug to enable in the nodes. Requires a build that includes the
+    /// deliberate bugs.
     package var deliberate: String?
-    /// Ends at the first violation.
+    /// Whether the run stops at the first violation.
     package var stopsAtViolation = false
 
-    /// Puts options together.
     package init(seed: UInt64, lasts: Int) {
         self.seed = seed
         self.lasts = lasts
     }
 }
 
-/// Where nodes live.
+/// The network environment that the nodes run in.
 package enum ChaosHosts: String, CaseIterable, Sendable {
-    /// In namespaces where this process may make them, on loopback addresses otherwise.
+    /// Uses network namespaces if this process may create them, otherwise loopback addresses.
     case best
-    /// In network namespaces, with TLS.
+    /// Nodes run in network namespaces and use TLS.
     case namespaces
-    /// On one loopback address each, in plain text.
+    /// Each node has its own loopback address, without TLS.
     case loopback
 }
 
-/// What clients do.
+/// The kinds of client workloads.
 package enum WorkloadKind: String, CaseIterable, Codable, Sendable {
-    /// Compare-and-set on a case's version, and reads.
+    /// Clients read a case and update it with compare-and-set on its version.
     case register
-    /// Appends to a case, and reads of all of it.
+    /// Clients append comments to a case and read its whole history.
     case append
-    /// A set of creations, some told again much later.
+    /// Clients create cases and resend some of the requests much later.
     case create
-    /// All actions by all roles.
+    /// Clients of all roles perform all kinds of actions.
     case lifecycle
-    /// Cases that the coordinator closes and archives.
+    /// Clients resolve cases, which the coordinator then closes and archives.
     case timers
-    /// Feeds that are followed, broken off and resumed.
+    /// Clients subscribe to the feed, disconnect and resume.
     case feed
 }

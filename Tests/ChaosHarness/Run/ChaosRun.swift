@@ -2,21 +2,21 @@ import CaseClient
 import ClusterPrimitives
 import ProcessSupport
 
-/// One run: a cluster, its load, its faults, and the questions afterwards.
+/// One chaos run: starts a cluster, applies load and faults, then checks the results.
 package struct ChaosRun: Sendable {
-    /// What it is asked for.
     package let options: ChaosOptions
-    /// What it will do, whatever happens.
+    /// The faults to inject. The plan is fixed before the run starts.
     package let plan: FaultPlan
 
-    /// Load without faults before the first one and after the last one, in milliseconds: what is normal.
+    /// The duration of the fault-free load before the first fault and after the last, in
+    /// milliseconds. It serves as a baseline.
     static let quietMilliseconds = 3_000
-    /// Between two progress lines.
+    /// The interval between progress lines.
     static let progressInterval = Duration.seconds(5)
-    /// How often it is seen whether everything is over.
+    /// The interval for polling whether the run should stop early.
     static let lookInterval = Duration.milliseconds(200)
 
-    /// Draws the plan.
+    /// Generates the fault plan from the seed.
     package init(_ options: ChaosOptions) {
         self.options = options
         let whole = FaultPlan(
@@ -30,11 +30,11 @@ package struct ChaosRun: Sendable {
         plan = options.piece.map { whole.piece($0) } ?? whole
     }
 
-    /// Holds it.
-    /// - Parameter progress: is told a line now and then.
-    /// - Returns: what it came to.
-    /// - Throws: where there was nothing to judge: the machine could not carry the run, or the task was cancelled. All
-    ///   that was made is gone by then.
+    /// Executes the run.
+    /// - Parameter progress: receives a progress line periodically.
+    /// - Returns: the report of the run.
+    /// - Throws: if the run could not be executed on this machine, or the task was cancelled. The
+    ///   cluster is torn down first.
     package func run(
         progress: @escaping @Sendable (String) -> Void
     ) async throws -> ChaosReport {
@@ -45,7 +45,7 @@ package struct ChaosRun: Sendable {
             try await cluster.tearDown()
             return report
         } catch {
-            // Also where the task was cancelled, which would cut it short.
+            // Use a new task so that cancellation does not interrupt the teardown.
             try await Task { try await cluster.tearDown() }.value
             throw error
         }
@@ -120,7 +120,8 @@ package struct ChaosRun: Sendable {
         return Term(highest)
     }
 
-    /// By then the coordinator has spoken to every shard: two nights, and the time that a night takes.
+    /// The time the coordinator needs to contact every shard: two intervals of the nightly job plus
+    /// the duration of one job.
     static let fencedAfter = Duration.seconds(15)
 
     private func checkFencing(
@@ -142,7 +143,7 @@ package struct ChaosRun: Sendable {
         }
     }
 
-    /// Makes all faults; ends early at a violation if that is wanted.
+    /// Injects all planned faults. Returns at the first violation if `stopsAtViolation` is set.
     private func makeFaults(_ cluster: ChaosCluster, _ journal: Journal) async {
         let performer = FaultPerformer(cluster, journal)
         await withTaskGroup(of: Bool.self) { group in
@@ -150,7 +151,7 @@ package struct ChaosRun: Sendable {
                 await performer.perform(plan)
                 return true
             }
-            // The plan may end with a quiet piece.
+            // Wait for the plan's full duration, because it may end with a period without faults.
             group.addTask {
                 await cluster.pause(.milliseconds(plan.settings.lasts))
                 return true

@@ -2,20 +2,21 @@ import CaseClient
 import Glibc
 import ProcessSupport
 
-/// Does to a cluster what a plan says, and undoes it.
+/// Injects the faults of a plan into a cluster and reverts them.
 struct FaultPerformer: Sendable {
     let cluster: ChaosCluster
     let journal: Journal
-    /// One disk is lost at a time, and no power while one is replaced.
+    /// Ensures that only one disk is lost at a time, and that no cluster-wide outage happens during
+    /// a node replacement.
     private let replacing = Turn()
 
-    /// How long a replacement may take before it counts as failed: it waits for other faults too.
+    /// The timeout for replacing a node. It is long because other faults can delay the replacement.
     static let replacementLimit = Duration.seconds(240)
-    /// How often a drifting clock is moved on.
+    /// The interval between adjustments of a drifting clock.
     static let driftStep = Duration.milliseconds(100)
-    /// How long a flapping link stays as it is.
+    /// How long a flapping link stays up or down.
     static let flapStep = Duration.milliseconds(400)
-    /// For how long a node that was suspended is away from the others when it goes on.
+    /// How long a suspended node stays disconnected after it resumes.
     static let reconnection = Duration.milliseconds(1_500)
 
     init(_ cluster: ChaosCluster, _ journal: Journal) {
@@ -23,15 +24,15 @@ struct FaultPerformer: Sendable {
         self.journal = journal
     }
 
-    /// Makes all faults of the plan, each at its time; returns when all are undone.
+    /// Injects each fault of the plan at its scheduled time. Returns when all faults are reverted.
     func perform(_ plan: FaultPlan) async {
         await withTaskGroup(of: Void.self) { group in
             for fault in plan.faults {
                 let wait = fault.startsAt - journal.faultTime
                 if wait > 0 { await cluster.pause(.milliseconds(wait)) }
                 if Task.isCancelled { break }
-                // What was begun is undone in its own time, also where the run is broken off: half a fault would
-                // leave a cluster that nobody can ask.
+                // The inner task shields the fault from cancellation, so that it is always
+                // reverted. Otherwise the cluster could stay unreachable.
                 group.addTask { await Task { await perform(fault) }.value }
             }
             await group.waitForAll()
@@ -76,8 +77,8 @@ struct FaultPerformer: Sendable {
     private func onProcesses(_ fault: PlannedFault) async throws {
         switch fault.kind {
         case .killAll, .powerCutAll:
-            // First the turn that a replacement holds longest: it may need a node that could not come back while
-            // its own turn is held here.
+            // Take the replacement lock before the node locks to avoid a deadlock: a running
+            // replacement may need a node that cannot restart while its lock is held here.
             await replacing.alone {
                 for slot in cluster.slots { await slot.turn.take() }
                 await noting(fault) { await endAll(fault) }
@@ -114,7 +115,8 @@ struct FaultPerformer: Sendable {
         }
     }
 
-    /// Who goes on after others have taken over, and can't hear them, may believe for a moment that it leads.
+    /// Pauses and isolates a node, then resumes it before reconnecting it. A replaced leader may
+    /// then briefly believe that it still leads.
     private func suspend(_ slot: Slot, _ fault: PlannedFault) async {
         let links = linksToCut(fault)
         let process = slot.process
@@ -178,7 +180,7 @@ struct FaultPerformer: Sendable {
         await admin.shutdown()
     }
 
-    /// Calls again and again: other faults may be in the way.
+    /// Retries `call` until it succeeds or times out, because other faults may make it fail.
     private func insisting<Value: Sendable>(
         _ fault: PlannedFault,
         _ call: @Sendable () async throws -> Value,
@@ -281,7 +283,7 @@ struct FaultPerformer: Sendable {
             let hasFailedSync = try cluster.disks[slot.index].hasFailedSync
             try cluster.setDisk(slot.index, NodeDisk.Condition())
             if hasFailedSync, let process { await cluster.judgeFailedSync(slot, process) }
-            // What was stopped by it is started again, as whatever runs containers would.
+            // Restart the node if the disk fault stopped it, as a container runtime would.
             await slot.turn.alone { if slot.process == nil { await cluster.bringUp(slot) } }
         }
     }

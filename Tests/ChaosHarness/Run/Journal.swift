@@ -1,69 +1,63 @@
 import ProcessSupport
 
-/// A promise that was broken, with what shows it.
+/// A violated guarantee and the evidence for it.
 package struct Violation: Hashable, Codable, Sendable {
-    /// Which check found it.
+    /// The name of the check that found the violation.
     package var check: String
-    /// Where: a case, a node, a shard.
+    /// The affected case, node or shard.
     package var subject: String
-    /// What is wrong.
+    /// A description of the problem.
     package var message: String
-    /// The few operations that show it, in order.
+    /// The operations that demonstrate the violation, in order.
     package var operations: [String] = []
 }
 
-/// What happened while a run lasted: samples of all calls, faults as they were made, what was found wrong.
-/// Safe from any thread.
+/// A thread-safe record of a run: samples of all calls, injected faults and violations.
 final class Journal: Sendable {
     /// How a call ended.
     enum Ending: Int, Sendable {
-        /// Carried out, or read.
+        /// The write or read succeeded.
         case done
-        /// A rule said no.
+        /// A business rule rejected the call.
         case refused
-        /// Nobody knows.
+        /// The client does not know whether the call was executed.
         case unknown
-        /// It was not carried out.
+        /// The call was not executed.
         case failed
     }
 
-    /// One call.
+    /// The measurement of one call.
     struct Sample: Sendable {
-        /// When it ended, in microseconds since the run began.
+        /// The end time of the call, in microseconds since the run began.
         let at: Int64
         let latency: Int64
         let ending: Ending
         let isWrite: Bool
     }
 
-    /// A fault as it was made.
+    /// An injected fault with its actual start and end times.
     struct Made: Sendable {
         let fault: PlannedFault
-        /// In microseconds since the run began.
+        /// The start time, in microseconds since the run began.
         let from: Int64
-        /// Nil while it lasts.
+        /// The end time, or nil while the fault is active.
         var to: Int64?
     }
 
-    /// Something that only happens now and then.
+    /// A rare event that is counted for the report.
     enum Encounter: String, CaseIterable, Sendable {
-        /// A node stopped because its disk failed.
         case stoppedByDisk = "a node stopped because its disk failed"
-        /// Unsynced data was thrown away with a process.
+        /// A process was killed and its unsynced data was discarded.
         case unsyncedLost = "unsynced data was thrown away with a process"
-        /// A node was replaced.
         case replaced = "a node was replaced by a new one under a new id"
-        /// A command's outcome stayed unknown.
         case unknownOutcome = "a command's outcome stayed unknown to its client"
-        /// A command was told again under its key and answered as at first.
+        /// A command was resent with the same idempotency key and got its original response.
         case toldAgain = "an old command was told again and answered as at first"
-        /// A feed went on from a token.
+        /// A feed subscription resumed from a token.
         case resumed = "a feed went on from its token"
-        /// Closed by the timer.
         case closedByTimer = "a case was closed by the timer"
-        /// Archived.
         case archived = "a case was archived"
-        /// A command came too late for its version.
+        /// A command was refused because its expected version was stale.
         case stale = "a compare-and-set came too late"
     }
 
@@ -88,7 +82,7 @@ final class Journal: Sendable {
         return seconds * 1_000_000 + attoseconds / 1_000_000_000_000
     }
 
-    /// Milliseconds since faults began; 0 before.
+    /// Milliseconds since fault injection began, or 0 if it has not begun.
     var faultTime: Int {
         state.withLock { $0.faultsBegan }.map { Int((now - $0) / 1_000) } ?? 0
     }
@@ -98,7 +92,7 @@ final class Journal: Sendable {
     func faultsBegin() { let now = now; state.withLock { $0.faultsBegan = now } }
     func faultsEnd() { let now = now; state.withLock { $0.faultsEnded = now } }
 
-    /// A call ended.
+    /// Records a finished call.
     func called(from: Int64, _ ending: Ending, isWrite: Bool) {
         let now = now
         let sample = Sample(at: now, latency: now - from, ending: ending, isWrite: isWrite)

@@ -1,11 +1,12 @@
 import CaseClient
 import ProcessSupport
 
-/// Appends to shared cases, each told again under its key until it is known or the run is over, and reads of
-/// all that stands there.
+/// Appends comments to shared cases and reads their full histories. Each append is retried with the
+/// same idempotency key until its outcome is known or the run ends.
 final class AppendLoad: Workload {
     static let writers = 3
-    /// After so many appends a case is left for a new one: a reader reads all of it.
+    /// The number of appends after which the workload moves to a new case. This limits the history
+    /// that a reader must fetch.
     static let appendsPerCase = 200
     static let pageSize: UInt32 = 500
 
@@ -103,7 +104,7 @@ final class AppendLoad: Workload {
             case .unknown: mayStand = true
             case .failed: break
             }
-            // What was not known once is told again, or left at the end.
+            // Keep retrying an append whose outcome is unknown until the run ends.
             if stage.isOver { break }
         }
         guard mayStand else { return }

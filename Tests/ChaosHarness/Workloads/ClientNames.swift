@@ -1,7 +1,8 @@
 import CaseClient
 
-// Names of the client's library for files that know the model's types of the same names as well; a qualified
-// name can't tell them apart, since the library's module and its main class share theirs.
+// Aliases for client library types, for files that also import model types with the same names.
+// Module-qualified names do not work, because the library's module and its main class have the same
+// name.
 
 typealias ClientAction = CaseOperation
 typealias ClientEntry = CaseEntry

@@ -2,15 +2,17 @@ import CaseClient
 import ClusterPrimitives
 import ProcessSupport
 
-/// Makes cases with names of their own. Some unknown ones are told again until they are known, others are
-/// left; and old ones are told again under their keys now and then, when their answer has to be the old one.
+/// Creates cases with unique titles. Requests with an unknown outcome are either retried or
+/// abandoned. Old requests are sometimes resent with the same idempotency key and must get their
+/// original response.
 final class CreateLoad: Workload {
     static let workers = 2
-    /// Of so many unknown ones in a hundred the rest is left unknown.
+    /// The chance, in percent, that a request with an unknown outcome is abandoned instead of
+    /// retried.
     static let leftPercent = 50
-    /// One of so many calls tells an old one again.
+    /// On average, one in this many calls resends an old request.
     static let againEvery = 4
-    /// Bears the mark by which the final census knows them.
+    /// The tag by which the final check finds this workload's cases.
     static let tag = "of-the-set"
 
     private let book = Locked(SetHistory())
@@ -56,7 +58,7 @@ final class CreateLoad: Workload {
         book.withLock { [own] in $0.creations += own }
     }
 
-    /// True if it was not carried out and need not be told again.
+    /// Sends the create request. Returns true if it was not executed and needs no retry.
     @discardableResult
     private func tell(
         _ stage: Stage,
@@ -86,7 +88,8 @@ final class CreateLoad: Workload {
         return false
     }
 
-    /// At once, and not only at the end: a run may be told to end with the first violation.
+    /// Reports a changed response immediately, because a run may be configured to stop at the first
+    /// violation.
     private func reportChange(_ stage: Stage, _ creation: SetHistory.Creation) {
         guard let first = creation.answers.first, creation.answers.last != first else { return }
         stage.journal.violated(

@@ -2,21 +2,22 @@ import CaseClient
 import ClusterPrimitives
 import ProcessSupport
 
-/// Followers of the feed of all changes: one that never leaves, and one that is started again and again with
-/// the last token that it had.
+/// Runs two subscribers of the change feed. One stays subscribed. The other repeatedly disconnects
+/// and resumes from its last token.
 final class FeedLoad: Workload {
-    /// Events after which the leaver leaves, drawn anew each time.
+    /// The second subscriber disconnects after a random number of events in this range.
     static let leavesAfter = 5...150
-    /// How long a follower bears nobody answering; faults last less.
+    /// How long a subscriber waits while no node responds. This is longer than any fault.
     static let patience = Duration.seconds(120)
-    /// How long the followers may take to come to the end, once everything is healed.
+    /// How long the subscribers may take to catch up after the cluster is healed.
     static let finishLimit = Duration.seconds(60)
 
     private struct Book: Sendable {
         var seen: [String: FeedHistory] = [:]
         var latest: [String: [String: UInt64]] = [:]
         var resumes = 0
-        /// Who was sent away, which was reported then: what they missed afterwards says nothing more.
+        /// Subscribers whose stream failed. The failure is already reported, so the events they
+        /// miss afterwards are not.
         var ended: Set<String> = []
     }
 
@@ -24,7 +25,7 @@ final class FeedLoad: Workload {
     private let following = Locked<[Task<Void, Never>]>([])
     static let followers = ["the stayer", "the leaver"]
 
-    /// Followed from the start, so that nothing is missed while the load begins.
+    /// Subscribes before the load starts, so that no event is missed.
     func prepare(_ stage: Stage) async throws {
         for (place, name) in Self.followers.enumerated() {
             let client = try stage.client(People.supervisor, first: place + 1)
@@ -91,7 +92,7 @@ final class FeedLoad: Workload {
         let clock = ContinuousClock()
         let end = clock.now + Self.finishLimit
         var final: [String: UInt64] = [:]
-        // Cases go on changing: the coordinator archives. Each look has newer versions to come to.
+        // Fetch the versions again on each poll, because the coordinator keeps archiving cases.
         repeat {
             final = try await versions(stage)
             let isThere = book.withLock { book in

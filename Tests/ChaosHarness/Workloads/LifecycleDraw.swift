@@ -2,19 +2,20 @@ import CaseClient
 import CaseModel
 import ClusterPrimitives
 
-/// Something that somebody does to a case, as the client says it and as the rules know it.
+/// A user's action on a case, in both the client's and the model's representation.
 struct Deed: Sendable {
     let who: String
     let asClient: ClientAction
     let asModel: CaseAction
 }
 
-/// Draws deeds of all roles, also of those who may not.
+/// Generates random actions for all roles, including actions that the user is not permitted to
+/// perform.
 enum LifecycleDraw {
     static let teams = [TeamID(Stage.team)]
     static let queue = QueueFacts(id: QueueID(Stage.queue), team: TeamID(Stage.team))
 
-    /// As a node knows them from the directory.
+    /// Returns the actor as a node would build it from the directory.
     static func actor(_ name: String) -> Actor {
         let id = PrincipalID(name)
         if People.requesters.contains(name) {
@@ -35,7 +36,7 @@ enum LifecycleDraw {
         AgentFacts(id: PrincipalID(name), role: .agent, teams: teams)
     }
 
-    /// The next one.
+    /// Returns the next random action.
     static func deed(words: String, _ random: inout SeededGenerator) -> Deed {
         let agents = People.agents
         let agent = agents[Int.random(in: agents.indices, using: &random)]
@@ -112,7 +113,7 @@ enum LifecycleDraw {
                 asModel: .reopen(reason: mark)
             )
         case 93..<96:
-            // Of the other requester: never allowed.
+            // A comment by a different requester must always be refused.
             return Deed(
                 who: People.requesters[1],
                 asClient: .comment(words),

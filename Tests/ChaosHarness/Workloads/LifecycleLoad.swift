@@ -5,13 +5,13 @@ import ClusterPrimitives
 import HistoryChecker
 import ProcessSupport
 
-/// All actions by all roles on a few cases, each with one history that the case's rules have to explain; and
-/// requesters who look for what staff wrote.
+/// Performs all actions with all roles on a few cases, and checks each case's history against the
+/// lifecycle rules. Also checks that requesters never see staff-only text.
 final class LifecycleLoad: Workload {
     static let workers = 3
-    /// After so many operations a case is left for a new one.
+    /// The number of operations after which the workload moves to a new case.
     static let operationsPerCase = 60
-    /// Of so many commands in a hundred the version is named.
+    /// The percentage of commands that specify an expected version.
     static let versionPercent = 15
 
     private struct Book: Sendable {
@@ -163,7 +163,7 @@ final class LifecycleLoad: Workload {
         book.withLock { $0.histories[id, default: []].append(step) }
     }
 
-    /// Somebody of staff looks at the case, through one node after the other.
+    /// Reads the current case as a supervisor, through each node in turn.
     private func look(_ stage: Stage) async {
         var turn = 0
         do {
@@ -200,7 +200,7 @@ final class LifecycleLoad: Workload {
 
     // MARK: What a requester gets
 
-    /// The requester looks at everything that there is to see of the case.
+    /// Reads the case and its history as the requester, and checks that no staff-only text leaks.
     private func spy(_ stage: Stage) async {
         var turn = 0
         do {
@@ -228,7 +228,7 @@ final class LifecycleLoad: Workload {
     private func judge(_ stage: Stage, _ id: String, _ texts: [String]) {
         let leaks = Secrecy.violations(of: id, texts, mark: Stage.staffMark)
         shown.withLock { $0 += texts.count }
-        // One is enough to know: the rest of a long run would only repeat it.
+        // Report only the first leak, because a long run would repeat it many times.
         guard let first = leaks.first,
             !stage.journal.violations.contains(where: { $0.check == first.check })
         else { return }

@@ -1,8 +1,8 @@
 import CaseClient
 
-/// Who acts in a run.
+/// The users who take part in a run.
 enum People {
-    /// Somebody, as the directory has them.
+    /// A user's name and role in the directory.
     struct Person: Sendable {
         let name: String
         let role: PrincipalRole
@@ -18,8 +18,8 @@ enum People {
         + agents.map { Person(name: $0, role: .agent) }
         + [Person(name: supervisor, role: .supervisor), Person(name: robot, role: .aiAgent)]
 
-    /// Writes them into the directory and sets the cluster's clocks to short times.
-    /// - Returns: secrets of their tokens by name.
+    /// Adds the users to the directory and shortens the cluster's timers.
+    /// - Returns: the token secrets, keyed by user name.
     static func invite(_ cluster: ChaosCluster) async throws -> [String: String] {
         let admin = try cluster.client(token: cluster.adminToken, deadline: .seconds(20))
         var tokens = ["admin": cluster.adminToken]
@@ -36,7 +36,8 @@ enum People {
             try await admin.put(principal)
             tokens[person.name] = try await admin.issueToken(for: person.name).secret
         }
-        // A skill that nobody has: cases are given out by those who act here, and by nobody else.
+        // Require a skill that no agent has, so that cases are assigned only by the workloads,
+        // never automatically.
         try await admin.put(
             QueueEntry.with {
                 $0.name = Stage.queue
@@ -59,7 +60,7 @@ enum People {
     }
 }
 
-/// How long what usually takes days takes here.
+/// Shortened values for periods that normally last days.
 enum Timing {
     /// How long a customer may answer after a solution.
     static let reopenWindowMilliseconds: Int64 = 3_000

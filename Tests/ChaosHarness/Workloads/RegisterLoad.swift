@@ -2,10 +2,11 @@ import CaseClient
 import HistoryChecker
 import ProcessSupport
 
-/// Compare-and-set on a case's version: writers give a case a title if its version is still the one that they
-/// saw, readers look. One history a case, checked for linearizability.
+/// Tests compare-and-set on a case's version. Writers set the title if the version is unchanged,
+/// while readers read the case. Each case's history is checked for linearizability.
 final class RegisterLoad: Workload {
-    /// Several at once, so that whichever node is cut off or stands still has led one of their shards.
+    /// Several registers run concurrently, so that any isolated or paused node is likely to have
+    /// led one of their shards.
     private let registers = (0..<6).map { Register($0) }
 
     func prepare(_ stage: Stage) async throws {
@@ -31,21 +32,24 @@ final class RegisterLoad: Workload {
     }
 }
 
-/// One case after the other that all of its writers use.
+/// A register that is backed by one case at a time. All its writers share that case.
 private final class Register: Sendable {
-    /// After so many operations a case is left for a new one: the checker's work grows with their square.
+    /// The number of operations after which the register moves to a new case. The checker's cost is
+    /// quadratic in this number.
     static let operationsPerCase = 120
-    /// How much longer than other workers these rest: there are more of them.
+    /// Multiplies the pause between calls, because this workload has more workers than the others.
     static let rests = 6
-    /// How long readers and writers wait for their node, one or the other at random. They ask anew while a stopped one
-    /// stands still, so that what waits there when it goes on was asked after others took over; and somebody writes
-    /// as soon as others have. The longest outlasts a link that is late.
+    /// The timeouts of readers and writers. Each call picks one at random.
+    ///
+    /// Short timeouts make clients keep sending to a paused node, so that on resuming it finds
+    /// requests sent after the leader changed. They also let a write follow soon after that change.
+    /// The longest timeout exceeds the delay of a slow link.
     static let patiences: [Duration] = [
         .milliseconds(150), .milliseconds(300), .milliseconds(900),
     ]
-    /// What the service says of a case that is not there.
+    /// The error kind for a case that does not exist.
     static let notFound = "not-found"
-    /// Of so many writes in a hundred the version is guessed.
+    /// The percentage of writes that use a random expected version.
     static let guessPercent = 12
 
     private struct Book: Sendable {
@@ -53,9 +57,10 @@ private final class Register: Sendable {
         var histories: [String: [RegisterModel.Step]] = [:]
         var starts: [String: RegisterModel.State] = [:]
         var order: [String] = []
-        /// Calls that nobody has heard of yet, for each case.
+        /// The number of calls in flight, per case.
         var open: [String: Int] = [:]
-        /// Cases that were left and looked at, and those of them that nothing explains.
+        /// `looked` holds the finished cases that were checked. `broken` holds the cases that
+        /// failed the check.
         var looked: Set<String> = []
         var broken: Set<String> = []
     }
@@ -66,7 +71,7 @@ private final class Register: Sendable {
 
     init(_ number: Int) { self.number = number }
 
-    /// Makes a new case, unless somebody else has.
+    /// Creates a new case, unless another worker has already replaced `old`.
     func renew(_ stage: Stage, from old: String) async throws {
         try await changing.alone {
             guard book.withLock({ $0.current }) == old else { return }
@@ -82,7 +87,8 @@ private final class Register: Sendable {
                 )
             }
             guard case .done(let receipt) = outcome else { return }
-            // Where nobody is at the old one, this is whoever leaves it last.
+            // Check the old case now if it has no calls in flight, because no later call would
+            // trigger the check.
             defer { leave(stage, old) }
             book.withLock { book in
                 book.current = receipt.caseID
@@ -104,8 +110,9 @@ private final class Register: Sendable {
         }
     }
 
-    /// Writers each stay with one node. A client that goes where a leader was waits there with everybody else while
-    /// the leader is cut off: only who stays elsewhere writes while it still believes that it leads.
+    /// Runs a writer that is pinned to one node. Clients that follow the leader would all block
+    /// while it is isolated. Only a client pinned to another node can write while the old leader
+    /// still believes that it leads.
     private func write(_ stage: Stage, _ slot: Int) async {
         var random = stage.random("register \(number) writer \(slot)")
         var (known, version, count) = ("", UInt64(1), 0)
@@ -140,7 +147,8 @@ private final class Register: Sendable {
         }
     }
 
-    /// The version afterwards, where it is known.
+    /// Performs one compare-and-set. Returns the case's version afterwards, or nil if it is
+    /// unknown.
     private func set(
         _ stage: Stage,
         _ client: CaseClient,
@@ -189,8 +197,8 @@ private final class Register: Sendable {
             let output = RegisterModel.Output.seen(version: found.version, value: found.title)
             note(id, RegisterModel.Step(.read, output, from: from, to: to))
             return found.version
-        // It was there before anybody was told of it: not to find it is to read an older state. The client counts that
-        // among the calls that failed.
+        // The case existed before any worker learned its ID, so "not found" is a stale read. The
+        // client reports that error as a failed call.
         case .refused(let error),
             .failed(let error) where error.kind == Self.notFound:
             note(id, RegisterModel.Step(.read, .other(error.kind), from: from, to: to))
@@ -199,8 +207,8 @@ private final class Register: Sendable {
         }
     }
 
-    /// Readers each ask one node alone, whoever leads: also the one that is cut off, or was stopped, and does not
-    /// know it. One that stays there has a question waiting when the node goes on.
+    /// Runs a reader that is pinned to one node, even if that node is isolated or paused. A paused
+    /// node therefore has a read waiting when it resumes.
     private func look(_ stage: Stage, _ slot: Int) async {
         var random = stage.random("register \(number) reader \(slot)")
         do {
@@ -216,7 +224,7 @@ private final class Register: Sendable {
         }
     }
 
-    /// Those that stay with one node, one for each patience.
+    /// Returns one client per timeout, all pinned to the same node.
     private static func clients(_ stage: Stage, _ slot: Int) throws -> [CaseClient] {
         try patiences.map { patience in
             try stage.client("sven", first: slot, alone: true, deadline: patience)
@@ -233,7 +241,8 @@ private final class Register: Sendable {
         book.withLock { $0.open[id, default: 0] += 1 }
     }
 
-    /// Looks at a case as soon as everybody has left it, so that what is wrong is known at once.
+    /// Ends a call. After the last call on a retired case, checks its history so that violations
+    /// are reported early.
     private func end(_ stage: Stage, _ id: String) {
         let left: ([RegisterModel.Step], RegisterModel.State)? = book.withLock { book in
             book.open[id, default: 0] -= 1

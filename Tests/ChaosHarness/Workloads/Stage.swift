@@ -2,12 +2,12 @@ import CaseClient
 import ClusterPrimitives
 import ProcessSupport
 
-/// What all workloads share: people, clients, the journal, and the sign to stop.
+/// The state shared by all workloads: users, clients, the journal and the stop flag.
 final class Stage: Sendable {
     let cluster: ChaosCluster
     let journal: Journal
     let seed: UInt64
-    /// People by name, with the secrets of their tokens.
+    /// The token secrets, keyed by user name.
     let tokens: [String: String]
     private let clients = Locked<[String: CaseClient]>([:])
     private let isOver_ = Locked(false)
@@ -15,11 +15,11 @@ final class Stage: Sendable {
     /// The team and the queue that every cluster has.
     static let team = "default"
     static let queue = "default"
-    /// Stands in everything that no requester may ever see.
+    /// A marker included in all text that requesters must never see.
     static let staffMark = "staff-only-7c4e"
-    /// Between two calls of one worker, so that two cores serve them all.
+    /// The pause between a worker's calls, so that two cores can serve all workers.
     static let pace = Duration.milliseconds(15)
-    /// How long a client goes on with one command.
+    /// The deadline for one command, including retries.
     static let deadline = Duration.seconds(4)
 
     init(_ cluster: ChaosCluster, _ journal: Journal, seed: UInt64, tokens: [String: String]) {
@@ -29,18 +29,19 @@ final class Stage: Sendable {
         self.tokens = tokens
     }
 
-    /// Workers end after what each is at.
+    /// Makes the workers stop after their current operation.
     func end() { isOver_.withLock { $0 = true } }
 
     var isOver: Bool { isOver_.withLock { $0 } || Task.isCancelled }
 
-    /// A random source of a worker's own.
+    /// Returns a random generator seeded from the run's seed and the worker's name.
     func random(_ worker: String) -> SeededGenerator {
         let digest = SHA256Digest(hashing: Array("\(seed) \(worker)".utf8))
         return SeededGenerator(seed: digest.bytes.prefix(8).reduce(0) { $0 << 8 | UInt64($1) })
     }
 
-    /// Somebody's client that begins with a position, or has only that one; kept for the whole run.
+    /// Returns a user's client, cached for the whole run. The client contacts the node at index
+    /// `first` first, or only that node if `alone` is true.
     func client(
         _ name: String,
         first: Int = 0,
@@ -74,13 +75,13 @@ final class Stage: Sendable {
     enum Outcome<Value: Sendable>: Sendable {
         case done(Value)
         case refused(CaseClientError)
-        /// It may have been carried out, or may yet be.
+        /// The command may have been executed, or may still be executed later.
         case unknown
-        /// It was not carried out, and will not be.
+        /// The command was not executed and never will be.
         case failed(CaseClientError)
     }
 
-    /// Makes a call that changes something.
+    /// Performs a write and records it in the journal.
     func write<Value: Sendable>(
         _ call: () async throws(CaseClientError) -> Value
     ) async -> Outcome<Value> {
@@ -94,21 +95,21 @@ final class Stage: Sendable {
                 journal.called(from: from, .refused, isWrite: true)
                 return .refused(error)
             }
-            // Cancelled in the middle counts as unknown as well.
+            // A call that was cancelled in flight also has an unknown outcome.
             let isUnknown = error.outcomeUnknown || error.code == .cancelled
             journal.called(from: from, isUnknown ? .unknown : .failed, isWrite: true)
             return isUnknown ? .unknown : .failed(error)
         }
     }
 
-    /// Makes a call that reads; nil if nothing came back.
+    /// Performs a read. Returns nil if it fails or is refused.
     func read<Value: Sendable>(
         _ call: () async throws(CaseClientError) -> Value
     ) async -> Value? {
         if case .done(let value) = await ask(call) { value } else { nil }
     }
 
-    /// Makes a call that reads, where a refusal says something too.
+    /// Performs a read and returns the full outcome, for callers that need the error.
     func ask<Value: Sendable>(
         _ call: () async throws(CaseClientError) -> Value
     ) async -> Outcome<Value> {
@@ -123,7 +124,8 @@ final class Stage: Sendable {
         }
     }
 
-    /// Reads in the healed cluster, where every read has to come back.
+    /// Performs a read with retries on the healed cluster, where every read must eventually
+    /// succeed.
     func insist<Value: Sendable>(
         _ what: String,
         _ call: () async throws(CaseClientError) -> Value
@@ -136,18 +138,19 @@ final class Stage: Sendable {
         throw ChaosError.noService("\(what): \(last.map { "\($0)" } ?? "")")
     }
 
-    /// Each may take a whole deadline: a node that was just started needs a few.
+    /// The maximum number of attempts in `insist`. Each may last until its deadline, and a node
+    /// that has just started needs several.
     static let insistencesMax = 15
 }
 
-/// What clients do in one of the ways that a run can be loaded.
+/// A pattern of client calls, together with a check of their results.
 protocol Workload: Sendable {
-    /// Makes what it needs, before faults begin.
+    /// Sets up the workload before fault injection begins.
     func prepare(_ stage: Stage) async throws
-    /// Goes on until the stage is over.
+    /// Generates load until `stage.isOver` is true.
     func run(_ stage: Stage) async
-    /// Asks the healed cluster, and holds the answers against what was recorded.
+    /// Queries the healed cluster and compares the results with the recorded history.
     func check(_ stage: Stage) async throws -> [Violation]
-    /// For the report: what it did.
+    /// A summary of the workload's activity, for the report.
     var summary: String { get }
 }

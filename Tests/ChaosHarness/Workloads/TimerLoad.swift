@@ -1,16 +1,17 @@
 import CaseClient
 import ProcessSupport
 
-/// Cases that are resolved and left to the coordinator: closed when the window is over, archived the night
-/// after. Some are rejected and resolved once more, from when on the window counts.
+/// Resolves cases and checks that the coordinator closes them after the reopen window and archives
+/// them the following night. Some solutions are rejected and proposed again, which restarts the
+/// window.
 final class TimerLoad: Workload {
-    /// Between two cases of one worker.
+    /// The pause before a worker creates its next case.
     static let pace = Duration.milliseconds(400)
     static let workers = 2
-    /// How often a resolved case is looked at until it is closed.
+    /// The interval for polling a resolved case until it is closed.
     static let lookInterval = Duration.milliseconds(250)
-    /// How long the coordinator may take with what is left, once everything is healed: the last window, the
-    /// next two nights and the work itself, on a slow machine.
+    /// How long the coordinator may take to finish after the cluster is healed. Covers the last
+    /// reopen window, the next two nightly jobs and the work itself on a slow machine.
     static let finishLimit = Duration.seconds(45)
 
     private let cases = Locked<[String: TimerHistory]>([:])
@@ -39,7 +40,7 @@ final class TimerLoad: Workload {
         }
     }
 
-    /// One case up to its resolve; left as it is where a step stays unknown.
+    /// Creates a case and resolves it. Abandons the case if a step is not confirmed.
     private func one(
         _ stage: Stage,
         _ requester: CaseClient,
@@ -80,7 +81,8 @@ final class TimerLoad: Workload {
         }
     }
 
-    /// Sees by the harness' own clock when a case is closed.
+    /// Polls resolved cases and records, by the harness's own clock, when each is first seen
+    /// closed.
     private func look(_ stage: Stage) async {
         do {
             let client = try stage.client(People.supervisor)

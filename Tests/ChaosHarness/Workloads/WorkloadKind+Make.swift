@@ -1,5 +1,5 @@
 extension WorkloadKind {
-    /// A fresh one.
+    /// Creates a new workload of this kind.
     func make() -> any Workload {
         switch self {
         case .register: RegisterLoad()

@@ -4,14 +4,16 @@ import RaftCore
 import ReplicaDriver
 import ReplicationLog
 
-/// The promises of replication, looked at with every step. Sees what replicas write, send, deliver and
-/// apply, and keeps its own account; asks nothing of the code under test but its words and its disks.
+/// Checks the replication invariants at every step. Observes what replicas write, send, deliver and
+/// apply, and keeps its own records. It relies only on the messages and disks of the code under
+/// test.
 ///
-/// Election safety, log matching, leader completeness, one order of what is applied, a commit index that
-/// never falls, equal rows at equal indexes, nothing delivered or said before it is durable.
+/// The invariants are election safety, log matching, leader completeness, a single apply order, a
+/// commit index that never decreases, and equal rows at equal indexes. Also, nothing is delivered
+/// or acknowledged before it is durable.
 final class Checks {
-    /// Of so many acknowledgements and votes one is held against the disk itself, at once; all others when
-    /// the node starts again.
+    /// One in this many acknowledgements and votes is checked against the disk immediately. The
+    /// rest are checked when the node restarts.
     private static let auditEvery: UInt64 = 40
 
     private unowned let world: World
@@ -25,27 +27,29 @@ final class Checks {
         let group: GroupID
     }
 
-    /// What one replica has shown and promised.
+    /// The observed state, votes and acknowledgements of one replica.
     private struct ReplicaAccount {
         var log = ShadowLog()
         var status: RaftStatus?
-        /// The vote that it gave last.
+        /// The replica's latest vote.
         var vote: (term: Term, candidate: NodeID)?
-        /// The last entry that it acknowledged, and in which term.
+        /// The last entry that the replica acknowledged, and the term in which it did so.
         var acknowledged: (id: SnapshotID, inTerm: Term)?
-        /// The highest term that it has handed to its log.
+        /// The highest term that the replica has written to its log.
         var term = Term.zero
-        /// From which entry on a leader replaced what was there, and in which term.
+        /// For each time a leader overwrote entries: the first overwritten index and the leader's
+        /// term.
         var replaced: [(from: LogIndex, inTerm: Term)] = []
         var wasApplied = LogIndex.zero
     }
 
-    /// What one group has shown.
+    /// The observed history of one group.
     private struct GroupAccount {
         var leaders: [Term: NodeID] = [:]
-        /// By index from 1: every entry that was ever written, with the term of the one before it.
+        /// All entries ever written at each log index, with the term of the preceding entry.
+        /// Element 0 is log index 1.
         var identities: [[Identity]] = []
-        /// By index from 1.
+        /// The committed entries. Element 0 is log index 1.
         var committed: [ShadowLog.Item] = []
         var rows: [LogIndex: (SHA256Digest, NodeID)] = [:]
     }
@@ -62,7 +66,7 @@ final class Checks {
 
     // MARK: The life of a log
 
-    /// A node has read its log: it must hold whatever the node has said it would.
+    /// Checks that a recovered log contains everything the node has acknowledged or voted for.
     func recovered(
         _ node: NodeID,
         _ group: GroupID,
@@ -75,7 +79,8 @@ final class Checks {
         }
     }
 
-    /// What a log should hold and does not.
+    /// Describes a vote or acknowledgement that is missing from the log. Returns nil if none is
+    /// missing.
     private func lie(
         _ account: ReplicaAccount,
         _ found: RecoveredGroup?,
@@ -102,22 +107,22 @@ final class Checks {
         return nil
     }
 
-    /// A replica begins with this log.
+    /// Records the log that a replica starts with.
     func started(_ node: NodeID, _ group: GroupID, _ log: MemoryLog) {
         let key = ReplicaKey(node: node, group: group)
         replicas[key, default: ReplicaAccount()].log = ShadowLog(log)
         replicas[key]?.status = nil
     }
 
-    /// A node comes back as another: what it was it is no more.
+    /// Discards the records of a node that returns with a new identity.
     func forget(_ node: NodeID) { replicas = replicas.filter { $0.key.node != node } }
 
-    /// What a node had of a group is gone, and nobody may count on it any more.
+    /// Discards the records of a replica whose data was deleted.
     func forget(_ node: NodeID, _ group: GroupID) {
         replicas[ReplicaKey(node: node, group: group)] = nil
     }
 
-    /// A node has given a group away: it must have no vote in it by then.
+    /// Checks that a node that dropped its replica of a group is no longer a voter in that group.
     func gaveAway(_ node: NodeID, _ group: GroupID) {
         forget(node, group)
         guard let leader = world.leader(of: group)?.view, leader.id != node else { return }
@@ -126,7 +131,7 @@ final class Checks {
         }
     }
 
-    /// A replica hands something to its log.
+    /// Records and checks a replica's write to its log.
     func wrote(_ node: NodeID, _ write: ReplicaWrite) {
         let key = ReplicaKey(node: node, group: write.group)
         var account = replicas[key] ?? ReplicaAccount()
@@ -134,13 +139,15 @@ final class Checks {
         if let snapshot = write.snapshot {
             let stood = account.log.term(at: snapshot.id.index)
             if stood.map({ $0 != snapshot.id.term }) ?? false {
-                // What older leaders are still told of speaks of the entries that were there.
+                // Pending acknowledgements to older leaders refer to the entries that this snapshot
+                // replaces.
                 account.replaced.append((snapshot.id.index, account.term))
             }
             if var promise = account.acknowledged, snapshot.id.index <= promise.id.index,
                 account.log.term(at: snapshot.id.index) != snapshot.id.term
             {
-                // A newer leader's state contradicts what was acknowledged: that was never committed, and may go.
+                // A newer leader's snapshot conflicts with the acknowledged entry, so that entry
+                // was never committed and may be dropped.
                 promise.id = SnapshotID(index: .zero, term: .zero)
                 account.acknowledged = promise
             }
@@ -150,7 +157,8 @@ final class Checks {
             first.index <= promise.id.index,
             account.log.term(at: first.index) != first.term
         {
-            // A newer leader replaces it: it may go from now on.
+            // A newer leader overwrites the acknowledged entry, so the log no longer has to keep
+            // it.
             promise.id = SnapshotID(index: .zero, term: .zero)
             account.acknowledged = promise
         }
@@ -166,7 +174,8 @@ final class Checks {
         replicas[key] = account
     }
 
-    /// Log matching: an index and a term name one entry, and what is before it.
+    /// Checks log matching: an index and a term uniquely identify an entry and all entries before
+    /// it.
     private func record(_ entries: [Entry], behind log: ShadowLog, _ group: GroupID) {
         guard let first = entries.first, var before = log.term(at: first.index.previous) else {
             return
@@ -190,7 +199,7 @@ final class Checks {
 
     // MARK: Steps
 
-    /// A replica has taken its inputs.
+    /// Checks a replica's status after it has processed its inputs.
     func stepped(_ node: NodeID, _ status: RaftStatus) {
         let key = ReplicaKey(node: node, group: status.group)
         var account = replicas[key] ?? ReplicaAccount()
@@ -201,7 +210,8 @@ final class Checks {
                 status.commit > before.commit,
                 let entry = account.log.item(at: status.commit), entry.term != status.term
             {
-                // Paper, 5.4.2: however many hold it, it could still be replaced.
+                // Raft paper, section 5.4.2: an entry from an older term can be overwritten even if
+                // a majority stores it.
                 world.fail(
                     "\(status.group): leader \(node) commits an older term's entry by itself"
                 )
@@ -232,8 +242,8 @@ final class Checks {
         world.trace.note(1, node.rawValue, status.term.rawValue, UInt64(status.group.rawValue))
     }
 
-    /// Leader completeness, looked at when a leader writes the first entry of its own: by then it has handed
-    /// over everything before.
+    /// Checks leader completeness when a leader writes the first entry of its term. By then it has
+    /// written all earlier entries to its log.
     private func opensTerm(_ node: NodeID, _ term: Term, _ group: GroupID, _ log: ShadowLog) {
         guard let account = groups[group], account.leaders[term] == node else { return }
         for (place, item) in account.committed.enumerated() where item.term < term {
@@ -243,7 +253,7 @@ final class Checks {
         }
     }
 
-    /// A replica hands entries to its store.
+    /// Checks the committed entries that a replica passes to its store.
     func committed(_ node: NodeID, _ group: GroupID, _ entries: [Entry], durable: LogIndex) {
         var account = groups[group] ?? GroupAccount()
         for entry in entries {
@@ -265,12 +275,12 @@ final class Checks {
         groups[group] = account
     }
 
-    /// A store has applied that far.
+    /// Records in the trace that a store has applied entries up to `index`.
     func applied(_ node: NodeID, _ group: GroupID, through index: LogIndex) {
         world.trace.note(2, node.rawValue, UInt64(group.rawValue), index.rawValue)
     }
 
-    /// The hash of all rows of a store.
+    /// Checks that all replicas have the same hash of their rows at `index`.
     func rows(_ node: NodeID, _ group: GroupID, _ index: LogIndex, _ hash: SHA256Digest) {
         world.trace.note(3, node.rawValue, index.rawValue)
         if let (known, other) = groups[group]?.rows[index] {
@@ -284,7 +294,7 @@ final class Checks {
 
     // MARK: Words
 
-    /// A message leaves: what it says must be on the disk.
+    /// Checks an outgoing message. Any vote or acknowledgement in it must already be durable.
     func sends(_ node: SimulatedNode, _ message: Message, _ group: GroupID) {
         world.trace.note(4, node.id.rawValue, message.to.rawValue, UInt64(message.kind.rawValue))
         guard !message.reject else { return }
@@ -299,8 +309,9 @@ final class Checks {
         case .appendResponse:
             let index = min(message.index, account.log.lastIndex)
             guard let term = account.log.term(at: index) else { break }
-            // The furthest one stands until a newer leader replaces it. What was said to an older leader speaks of
-            // the entry that was there then: it is sent when that was durable, and the newer one may not be yet.
+            // The highest acknowledgement is binding until a newer leader overwrites the entry. An
+            // acknowledgement to an older leader refers to the old entry, so it does not imply that
+            // the replacement is durable.
             let isReplaced = account.replaced.contains {
                 $0.from <= index && $0.inTerm > message.term
             }
@@ -317,7 +328,7 @@ final class Checks {
         if audits.isMultiple(of: Self.auditEvery) { audit(node, account, group) }
     }
 
-    /// What a loss of power would leave right now.
+    /// Checks the log as it would be after a power loss right now.
     private func audit(_ node: SimulatedNode, _ account: ReplicaAccount, _ group: GroupID) {
         guard !node.disk.isOff else { return }
         do throws(LogError) {

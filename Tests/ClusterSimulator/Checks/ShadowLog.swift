@@ -1,7 +1,8 @@
 import ClusterPrimitives
 import RaftCore
 
-/// What one replica's log holds, as far as could be seen from outside: terms and hashes, no payloads.
+/// A copy of a replica's log, built from observed writes. It holds terms and hashes, but no
+/// payloads.
 struct ShadowLog {
     struct Item: Equatable {
         let term: Term
@@ -20,7 +21,8 @@ struct ShadowLog {
 
     var lastIndex: LogIndex { LogIndex(base.index.rawValue + UInt64(items.count)) }
 
-    /// Nil outside; at the base the hash is unknown.
+    /// Returns the term at `index`, or nil if it is outside the log. Unlike the hash, the term is
+    /// also known at the base index.
     func term(at index: LogIndex) -> Term? {
         if index == base.index { return base.term }
         return item(at: index)?.term
@@ -31,8 +33,8 @@ struct ShadowLog {
         return items[Int(index.rawValue - base.index.rawValue) - 1]
     }
 
-    /// Takes entries over.
-    /// - Returns: whether some that were there and differ had to go.
+    /// Appends entries, overwriting existing entries from the same index on.
+    /// - Returns: whether conflicting entries were removed.
     mutating func append(_ entries: [Entry]) -> Bool {
         var conflict = false
         for entry in entries where entry.index > base.index {

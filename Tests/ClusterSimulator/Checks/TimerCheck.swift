@@ -4,43 +4,48 @@ import ClusterPrimitives
 import CoordinatorCore
 import RaftCore
 
-/// Timers act neither early nor twice: computed anew from the commands as they are committed, each looked
-/// at once, by whichever replica applies it first.
+/// Checks that timers never fire early or twice. It computes the due times independently from the
+/// committed commands. Each command is examined once, when the first replica applies it.
 final class TimerCheck {
-    /// How late a timer may be where all is well: elections and refusals of clocks that differ included.
+    /// How late a timer may fire in a healthy cluster, allowing for elections and for refusals
+    /// caused by clock skew.
     private static let latenessMax = TimeSpan(milliseconds: 10_000)
-    /// After so long a coordinator asks a shard that told it nothing.
+    /// The time after which the coordinator polls a shard that has sent no notification.
     private static let recheckTime = TimeSpan(
         milliseconds: Int64(PlannerLimits.recheckTicks) * PlannerLimits.tickMillisecondsMax
     )
 
     private unowned let world: World
     private var seen: [ShardID: LogIndex] = [:]
-    /// When a resolved case may be closed, a parked one resumed, and an answer counts as not coming.
+    /// The time at which each case is due: a resolved case closes, a parked case resumes, or the
+    /// wait for a reply ends.
     private var due: [CaseID: Timestamp] = [:]
-    /// What a resolve waits for: how long, since when, and for how many answers that are on their way.
+    /// The reopen window of each resolved case. The properties below track when it starts and how
+    /// many replies are still undelivered.
     private var windows: [CaseID: TimeSpan] = [:]
-    /// By case: the first entry of the solution that was proposed last.
+    /// The first entry of the latest proposed solution, per case.
     private var solutions: [CaseID: UInt64] = [:]
     private var lastWords: [CaseID: Timestamp] = [:]
     private var undelivered: [CaseID: Int] = [:]
     private var solvedAt: [CaseID: Timestamp] = [:]
-    /// Since when something is waited for that may never come, and whether the customer may still be reminded of it.
+    /// The time each case started waiting for a reply, and whether a reminder may still be sent to
+    /// the customer.
     private var silences: [CaseID: (since: Timestamp, isToRemind: Bool)] = [:]
-    /// After a thank-you a solution stands until then at least.
+    /// The earliest time at which a resolved case may close after a thank-you message.
     private var thanked: [CaseID: Timestamp] = [:]
     private var closedAt: [CaseID: Timestamp] = [:]
-    /// Timers of cases in the bin, should they come back.
+    /// The timers of cases in the bin, kept in case they are restored.
     private var binned: [CaseID: (status: CaseStatus?, due: Timestamp?, closedAt: Timestamp?)] = [:]
-    /// The same of cases that were moved to another queue, should they be taken back.
+    /// The timers of cases moved to another queue, kept in case the move is undone.
     private var moved: [CaseID: (due: Timestamp?, silence: (Timestamp, Bool)?)] = [:]
     private var archived: Set<CaseID> = []
-    /// Calls that nobody has worked on.
+    /// Phone call cases that no agent has worked on yet.
     private var rings: Set<CaseID> = []
     private var creates: [SHA256Digest: CaseID] = [:]
     private var epochs: [ShardID: Epoch] = [:]
     private var times: [ShardID: Timestamp] = [:]
-    /// What was given to somebody in the directory who has it in hand, by the coordinator or on a place of its.
+    /// The owners of assigned or open cases that were assigned by the coordinator or through one of
+    /// its reservations.
     private(set) var given: [CaseID: PrincipalID] = [:]
 
     init(_ world: World) { self.world = world }
@@ -51,9 +56,12 @@ final class TimerCheck {
             && closedAt.keys.allSatisfy { archived.contains($0) }
     }
 
-    /// What should have been done by now, where nothing has stood in the way since `calm`; nil if all was.
-    /// A night is on record; what fell due may have been told to a coordinator that no longer hears, and
-    /// then it is the next question that finds it.
+    /// Describes an overdue timer, given that no fault has occurred since `calm`. Returns nil if
+    /// none is overdue.
+    ///
+    /// The nightly job is persisted, but a notification about a due case can be lost when the
+    /// coordinator changes. Such a case is found only by the next poll, so it is allowed extra
+    /// time.
     func late(at now: Timestamp, calm: Timestamp) -> String? {
         let archivedBy = TimeSpan(milliseconds: world.options.nightSeconds * 1_000)
         for (id, time) in closedAt.sorted(by: { $0.key < $1.key }) where !archived.contains(id) {
@@ -67,7 +75,7 @@ final class TimerCheck {
         return nil
     }
 
-    /// What the coordinator has left to do, for people.
+    /// A human-readable description of the coordinator's remaining work.
     var unsettled: String {
         let waiting = due.filter { thanked[$0.key] == nil }.sorted { $0.key < $1.key }
             .map { "case \($0.key) due at \($0.value)" }
@@ -75,7 +83,7 @@ final class TimerCheck {
         return (waiting + closed.map { "case \($0) closed" }).prefix(3).joined(separator: ", ")
     }
 
-    /// One entry was applied.
+    /// Checks an applied entry and updates the expected timers.
     func applied(_ shard: ShardID, _ result: AppliedResult, _ entry: Entry) {
         guard result.index > seen[shard] ?? .zero else { return }
         seen[shard] = result.index
@@ -109,7 +117,8 @@ final class TimerCheck {
         }
     }
 
-    /// Nobody gets more than the maximum. What comes back to them by a customer's word does not count.
+    /// Checks that no agent is assigned more cases than their maximum. Cases that return to an
+    /// agent through a customer's message do not count.
     private func note(_ item: FeedItem, isGiven: Bool) {
         if item.after.status == .open { rings.remove(item.caseID) }
         let owner = item.after.owner
@@ -177,7 +186,8 @@ final class TimerCheck {
                 case .erase: item.at + CaseLimits.farewellTime
                 default: [due[item.caseID], reminder(of: item)].compactMap(\.self).min()
                 }
-            // Named by the commands that set it.
+            // A feed item carries a due time only if its command set one. Skip the comparison if
+            // the case may have other timers.
             let hasOthers =
                 item.after.priority == .urgent || item.after.movedBy != nil
                 || item.action == .takeBack
@@ -194,7 +204,8 @@ final class TimerCheck {
         }
     }
 
-    /// Staff have said something to the customer, at once or by mail.
+    /// Records a staff message to the customer, which is delivered either immediately or later by
+    /// mail.
     private func said(_ command: CaseCommand, _ item: FeedItem) {
         if command.mail == nil {
             lastWords[item.caseID] = item.at
@@ -203,7 +214,7 @@ final class TimerCheck {
         }
     }
 
-    /// When a resolved case closes and a silent one waits no longer, and no time where a case goes on.
+    /// Updates the due time of a resolved or waiting case. Clears it if the case is active again.
     private func settle(_ item: FeedItem) {
         let id = item.caseID
         let lastWord = undelivered[id, default: 0] > 0 ? nil : lastWords[id] ?? .zero
@@ -226,7 +237,7 @@ final class TimerCheck {
         }
     }
 
-    /// When the customer is reminded.
+    /// Returns the time at which the customer should be reminded, if any.
     private func reminder(of item: FeedItem) -> Timestamp? {
         let (id, silence) = (item.caseID, Conversation.silence)
         guard item.after.status == .pending, silences[id]?.isToRemind == true, let end = due[id],
@@ -239,7 +250,7 @@ final class TimerCheck {
         switch (item.action, command) {
         case (.delivered, .endDelivery(let result)):
             undelivered[item.caseID, default: 0] -= 1
-            // What was written before the solution starts nothing anew.
+            // Delivering a message written before the solution does not restart the reopen window.
             let status = binned[item.caseID]?.status ?? item.after.status
             if status != .resolved || result.entry >= solutions[item.caseID] ?? 0 {
                 lastWords[item.caseID] = item.at
@@ -271,14 +282,15 @@ final class TimerCheck {
             settle(item)
         case (.assign, .offer(_, _, _, _, let time)):
             world.coverage[.caseOffered] += 1
-            // Only a call rings, until somebody has spoken with the caller.
+            // Only offers of phone calls time out, and only until an agent has spoken with the
+            // caller.
             due[item.caseID] = rings.contains(item.caseID) ? time.map { item.at + $0 } : nil
         case (.decline, .sweep(_, let asOf, _)):
             world.coverage[.offerEnded] += 1
             check(item, asOf)
         case (.release, .ownerGone):
             world.coverage[.ownerLeft] += 1
-            // It may have been parked: it waits for an owner now.
+            // Clear any park timer, because the case now waits for a new owner.
             due[item.caseID] = nil
         case (.archive, .archivePage(_, _, let boundary, _)):
             world.coverage[.archived] += 1
@@ -303,7 +315,7 @@ final class TimerCheck {
 }
 
 extension ShardCommand {
-    /// Whether it gives a case to somebody, if it is carried out.
+    /// Whether the command, if accepted, assigns a case through an offer or a reservation.
     fileprivate var isGift: Bool {
         switch self {
         case .offer: true
@@ -312,7 +324,7 @@ extension ShardCommand {
         }
     }
 
-    /// The coordinator's, in the commands that it sends.
+    /// The coordinator's epoch, or nil if the command does not come from the coordinator.
     fileprivate var epoch: Epoch? {
         switch self {
         case .sweep(let epoch, _, _), .beginNight(let epoch, _, _),

@@ -5,12 +5,14 @@ import HistoryChecker
 import RaftCore
 import ShardRuntime
 
-/// What stands in the stores at the end, held against what the clients learned.
+/// Compares the final contents of the stores with the results that the clients observed.
 extension CaseBook {
-    /// Steps of the checker for one case: far above what any history here needs.
+    /// The linearizability checker's step limit per case. It is far more than any history here
+    /// needs.
     private static let checkerStepsMax = 1_000_000
 
-    /// Every history has an order that explains it; every word stands where it was said, once.
+    /// Checks that every history is linearizable and that every acknowledged message is stored
+    /// exactly once in its case.
     func check() {
         for id in caseIDs {
             let leader = world.leader(of: GroupID(shard: id.shard))
@@ -32,8 +34,9 @@ extension CaseBook {
 
     // MARK: Histories
 
-    /// What the clients learned, and of what they did not learn, what the shard says became of it: a command
-    /// whose key it does not know was not carried out, and what the coordinator did is in the feed.
+    /// Returns the history that the clients observed, completed from the shard's data. A command
+    /// with an unknown outcome was executed only if the shard knows its idempotency key. The
+    /// coordinator's actions come from the feed.
     private func history(
         of id: CaseID,
         _ reader: ShardReader
@@ -95,7 +98,8 @@ extension CaseBook {
         }
     }
 
-    /// Nobody who has left the directory has a live case: it would lie there unseen.
+    /// Checks that no active case is owned by an agent who was removed from the directory. Such a
+    /// case would go unnoticed.
     private func checkOwner(of id: CaseID, _ reader: ShardReader) throws(StoreError) {
         guard let record = try reader.record(id), record.status.hasOwner,
             record.status != .resolved, let owner = record.owner, world.hasLeft(owner)
@@ -117,7 +121,7 @@ extension CaseBook {
     // MARK: Words
 
     private func countWords(in id: CaseID, _ reader: ShardReader) throws(StoreError) {
-        // The words of an erased case are gone, and have to be.
+        // The messages of an erased case are expected to be missing.
         let isErased = try reader.record(id)?.isErased == true
         var said: [String: Int] = [:]
         for entry in try reader.entries(of: id, limit: 1_000, includeStaff: true) {
@@ -134,7 +138,8 @@ extension CaseBook {
 }
 
 extension FeedItem {
-    /// What the system does by itself: timers, offers, and mail.
+    /// The model input for an automatic action (a timer, an offer or a mail delivery), or nil for
+    /// other actions.
     fileprivate var inputOfSystem: CaseInput? {
         switch action {
         case .closeByTimer: .closeByTimer
@@ -154,7 +159,7 @@ extension FeedItem {
 }
 
 extension CaseAction {
-    /// What was said, where a history shows it word by word.
+    /// The action's text, if it appears verbatim in the case's history.
     var words: String? {
         switch self {
         case .comment(let message): message.text

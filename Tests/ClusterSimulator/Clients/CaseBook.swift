@@ -3,26 +3,29 @@ import CaseStore
 import ClusterPrimitives
 import HistoryChecker
 
-/// What the clients asked and learned: one history a case, in steps of the world. Also knows which words
-/// were said, to count them at the end.
+/// Records the clients' requests and results as one history per case, timed in simulation steps.
+/// Also records message texts, so that the final check can count them.
 final class CaseBook {
     typealias Step = Operation<CaseInput, CaseOutput>
 
     unowned let world: World
     private(set) var caseIDs: [CaseID] = []
     private(set) var histories: [CaseID: [Step]] = [:]
-    /// Operations that were answered.
+    /// The number of operations that got a response.
     private(set) var answered = 0
-    /// Commands without an answer, by their place in the case's history: the shard knows what became of them.
+    /// Commands that got no response, keyed by their position in the case's history. The final
+    /// check looks up their outcome in the shard.
     private(set) var unknown: [CaseID: [Int: IdempotencyScope]] = [:]
     /// Texts of comments and notes, with the case, and whether they were acknowledged.
     private(set) var words: [(text: String, id: CaseID, isAcknowledged: Bool)] = []
-    /// Commands that were answered: their keys are known for their content.
+    /// Commands that got a response. Their idempotency keys are now bound to their content.
     private(set) var settled: [(scope: IdempotencyScope, command: CaseCommand)] = []
-    /// When which version of a case was known to somebody, in microseconds; both ascending.
+    /// The time, in microseconds, at which a client first learned each version of a case. Versions
+    /// and times both ascend.
     private var known: [CaseID: [(version: UInt64, at: Int64)]] = [:]
     private var createdByKey: [SHA256Digest: CaseID] = [:]
-    /// What the coordinator told all shards, sooner or later, since so many steps.
+    /// Directory changes that the coordinator eventually sends to all shards, each with the
+    /// simulation step at which it began.
     private var moves: [(input: CaseInput, from: Int64)] = []
     /// Shards that know the queue's rules.
     var told: Set<ShardID> = []
@@ -33,12 +36,12 @@ final class CaseBook {
 
     var isQuiet: Bool { openReads == 0 }
 
-    /// The first one that does not know the queue's rules yet.
+    /// The first shard that has not received the queue's rules yet.
     var untoldShard: ShardID? {
         (0..<UInt16(world.options.shards)).map { ShardID($0) }.first { !told.contains($0) }
     }
 
-    /// A case exists; its creation is the first of its history.
+    /// Records a new case, with its creation as the first step of its history.
     func created(_ receipt: CaseReceipt, _ command: CaseCommand, key: SHA256Digest, from: Int64) {
         if let known = createdByKey[key] {
             if known != receipt.id { world.fail("one key answered with two cases") }
@@ -54,14 +57,15 @@ final class CaseBook {
         }
     }
 
-    /// Somebody leaves the directory, or comes back: every shard hears of it, and every case may change by it.
+    /// Records that an agent left or rejoined the directory. Every shard is notified, so any case
+    /// may change.
     func moved(_ input: CaseInput) {
         let from = Int64(world.steps)
         moves.append((input, from))
         for id in caseIDs { histories[id]?.append(Step(unknown: input, from: from)) }
     }
 
-    /// An operation ended, with an answer or without.
+    /// Records a finished operation. `output` is nil if there was no response.
     func note(
         _ id: CaseID,
         _ input: CaseInput,
@@ -87,11 +91,13 @@ final class CaseBook {
         words.append((text, id, output != nil))
     }
 
-    /// A store alone showed this version, and said that it lacks nothing older than `age` milliseconds.
-    /// Where links are cut, a leader that nobody hears takes itself for up to date until it notices.
+    /// Checks a stale read that returned `version` and claimed to be at most `age` milliseconds
+    /// old. Skipped in runs with partitions or membership changes, because an isolated leader
+    /// considers itself up to date for a while.
     func sawAlone(_ id: CaseID, _ version: UInt64, age: Int64) {
         guard world.options.partitionEvery == 0, world.options.changeEvery == 0 else { return }
-        // The age counts from when a leader's word came, by a clock that may run fast or slow.
+        // The age is measured from the arrival of the leader's message, so allow for network delay
+        // and clock drift.
         let drift = Int64(Double(age) * 1_000 * world.options.driftMax)
         let before = world.now - age * 1_000 - drift - world.options.network.wayMax
         guard let newest = known[id]?.last(where: { $0.at <= before }), newest.version > version
@@ -106,7 +112,7 @@ final class CaseBook {
         settled.append((scope, command))
     }
 
-    /// What was answered to somebody who asked about case `id`.
+    /// Converts the result of a command on case `id` to the model's output.
     func output(_ result: ShardResult, of id: CaseID) -> CaseOutput {
         switch result {
         case .accepted(let receipt):

@@ -2,8 +2,8 @@ import CaseModel
 import ClusterPrimitives
 import CoordinatorCore
 
-/// What clients say: the actions that move a case through its life, by whoever may, and now and then by
-/// whoever may not.
+/// Generates client commands that move a case through its lifecycle. Occasionally the actor lacks
+/// permission for the command.
 enum Conversation {
     private static let team = TeamID("default")
     private static let queue = QueueFacts(id: QueueID("default"), team: team)
@@ -17,18 +17,19 @@ enum Conversation {
         teams: [team],
         caseMaximum: 5
     )
-    /// The agents who are offered cases, in worlds that give cases out.
+    /// The agents who are offered cases in simulations with automatic assignment.
     static let staff = ["dina", "emil"].map {
         DirectoryEntry(id: PrincipalID($0), role: .agent, teams: [team], caseMaximum: 2)
     }
-    /// The queue of all cases, which ring and wait for absent owners as short as may be.
+    /// The queue of all cases, with the shortest allowed timeouts for offers and for absent owners.
     static let shortOffers = WorkQueue(
         id: queue.id,
         team: team,
         offerTime: SystemLimits.offerTimeBounds.lowerBound,
         absentTime: SystemLimits.promiseBounds.lowerBound
     )
-    /// The queue's way with customers who don't answer: fast enough for a world's short time.
+    /// The queue's rule for customers who do not reply. The times are short enough to expire during
+    /// a simulation.
     static let silence = SilenceRule(
         remindsAfter: TimeSpan(milliseconds: 300),
         reminder: "Are you there?",
@@ -49,7 +50,7 @@ enum Conversation {
         queues: [queue.id]
     )
 
-    /// A new case.
+    /// Returns a command that creates a case.
     static func creation(words: String, _ world: World) -> CaseCommand {
         let new = NewCase(
             title: words,
@@ -66,7 +67,7 @@ enum Conversation {
         return make(requester, nil, .create(new), world)
     }
 
-    /// Something about a case.
+    /// Returns a random command for an existing case.
     static func command(on id: CaseID, words: String, _ world: World) -> CaseCommand {
         let agent = world.pick(agents)
         let action: CaseAction
@@ -119,7 +120,7 @@ enum Conversation {
         return command
     }
 
-    /// What somebody does with a case that was given to them.
+    /// Returns a random command by the agent to whom the case was assigned.
     static func work(on id: CaseID, by owner: PrincipalID, _ world: World) -> CaseCommand {
         let action: CaseAction =
             switch world.draw(0...99) {
@@ -131,7 +132,7 @@ enum Conversation {
         return make(Actor(id: owner, role: .agent, teams: [team]), id, action, world)
     }
 
-    /// Somebody takes a case by themselves.
+    /// Returns a command in which a random agent claims the case.
     static func claim(_ id: CaseID, _ world: World) -> CaseCommand {
         make(
             Actor(id: world.pick(staff).id, role: .agent, teams: [team]),

@@ -4,9 +4,10 @@ import ClusterPrimitives
 import RaftCore
 import ShardRuntime
 
-/// The mails that came in, and to which cases they went: each to one, however often it comes.
+/// Records incoming mails and their cases. Each mail must map to one case, however often it is
+/// delivered.
 final class MailBook {
-    /// Mails that come in at all; after that only old ones come again.
+    /// The maximum number of distinct mails. After that, only duplicates arrive.
     private static let mailsMax = 12
 
     static let channel = PrincipalID("channel:email")
@@ -17,7 +18,8 @@ final class MailBook {
 
         var contentHash: SHA256Digest { SHA256Digest(hashing: Array(key.utf8)) }
 
-        /// The key alone names the request: the claim has compared the contents.
+        /// The key alone identifies the request, because the claim step has already compared the
+        /// contents.
         var scope: IdempotencyScope {
             IdempotencyScope(
                 principal: MailBook.channel,
@@ -34,7 +36,7 @@ final class MailBook {
 
     init(_ world: World) { self.world = world }
 
-    /// A mail that comes in now: a new one, or one that came before.
+    /// Returns the next incoming mail, which is either new or a duplicate.
     func next(words: String, _ world: World) -> Mail {
         if !mails.isEmpty, mails.count >= Self.mailsMax || world.chance(50) {
             return world.pick(mails)
@@ -47,7 +49,7 @@ final class MailBook {
         return mail
     }
 
-    /// Its sender was told that this is its case.
+    /// Records the case ID that was returned for a mail.
     func taken(_ mail: Mail, _ id: CaseID) {
         if let known = cases[mail.key], known != id {
             world.fail("mail \(mail.key) went to \(known) and to \(id)")
@@ -55,7 +57,7 @@ final class MailBook {
         cases[mail.key] = id
     }
 
-    /// Each claim names the case that was answered.
+    /// Checks that each mail's stored claim refers to the case that was returned to the client.
     func check() {
         for mail in mails {
             guard let id = cases[mail.key] else { continue }

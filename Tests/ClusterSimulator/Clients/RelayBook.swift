@@ -4,15 +4,16 @@ import ClusterPrimitives
 import RaftCore
 import ShardRuntime
 
-/// What the mail relay has taken, held against the cases at the end: every answer has left, or its failure stands on
-/// the case, and nothing has left that no case holds.
+/// Records the mails that the relay accepted and compares them with the cases at the end. Every
+/// reply must have been sent or have a failure recorded on its case. Every sent mail must belong to
+/// a case entry.
 final class RelayBook {
     private unowned let world: World
     private var taken: [CaseID: [UInt64: String]] = [:]
 
     init(_ world: World) { self.world = world }
 
-    /// The relay answers for a mail from now on.
+    /// Records that the relay accepted a mail.
     func take(_ id: CaseID, _ entry: UInt64, _ text: String) {
         if let known = taken[id]?[entry], known != text {
             world.fail("case \(id): the mail of entry \(entry) left with two texts")
@@ -20,7 +21,7 @@ final class RelayBook {
         taken[id, default: [:]][entry] = text
     }
 
-    /// A mail that is still on its way; nil if none is.
+    /// Describes a mail that still has to be sent, or nil if there is none.
     var unfinished: String? {
         for group in world.groups {
             guard let leader = world.leader(of: group) as? ReplicaHost<CheckedShard>,
@@ -39,7 +40,7 @@ final class RelayBook {
             else { continue }
             do throws(StoreError) {
                 try replica.machine.machine.store.read { reader throws(StoreError) in
-                    // The words of an erased case are gone.
+                    // An erased case has no text left to compare.
                     if try reader.record(id)?.isErased == true { return }
                     let entries = try reader.entries(of: id, limit: 1_000, includeStaff: true)
                     check(id, entries.map(\.event))

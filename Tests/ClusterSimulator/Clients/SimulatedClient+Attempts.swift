@@ -7,18 +7,18 @@ import NIOCore
 import ReplicaDriver
 import ShardRuntime
 
-/// What a client asks of nodes, again and again, until somebody answers.
+/// Sends client requests to nodes and retries until a node responds.
 extension SimulatedClient {
-    /// What a node answers to an operation.
+    /// A node's response to an operation.
     enum Reply {
         case result(ShardResult)
         case seen(CaseView?)
         case failed(ReplicaFailure)
     }
 
-    /// What a node is asked.
+    /// A request to a node.
     protocol Question {
-        /// `time` is the client's patience, in microseconds.
+        /// `time` is the client's timeout, in microseconds.
         func ask(_ server: NodeProcess, within time: Int64, _ reply: @escaping (Reply) -> Void)
     }
 
@@ -28,7 +28,7 @@ extension SimulatedClient {
 
         func ask(_ server: NodeProcess, within time: Int64, _ reply: @escaping (Reply) -> Void) {
             let time = TimeAmount.microseconds(time)
-            // It knows of no cluster yet.
+            // The node has not joined a cluster yet.
             guard !server.shards.isEmpty else { return }
             server.shards[Int(shard.rawValue)].ask(command, within: time) { outcome in
                 switch outcome {
@@ -52,7 +52,7 @@ extension SimulatedClient {
                     return reply.value(.failed(failure))
                 }
                 if !shard.isLeader { server.world.coverage[.readElsewhere] += 1 }
-                // On a reader's thread, a moment later.
+                // Delay the read briefly to simulate the switch to a reader thread.
                 server.plan(after: server.loopTime()) {
                     guard let machine = shard.local?.machine.machine else { return }
                     let record = server.onStore { () throws(StoreError) in
@@ -64,7 +64,7 @@ extension SimulatedClient {
         }
     }
 
-    /// Looks at one node's store alone, whatever it may lack.
+    /// Reads a case from one node's local store, which may be stale.
     func lookAlone(_ id: CaseID, at home: NodeID) {
         world.plan(after: 0) { [self] in
             defer { rest() }
@@ -74,7 +74,8 @@ extension SimulatedClient {
         }
     }
 
-    /// Asks whoever coordinates for a place with somebody; nil where nobody can say.
+    /// Asks the coordinator to reserve capacity with an agent. Passes nil to `done` if no result is
+    /// available.
     func reserve(
         for agent: PrincipalID,
         _ id: CaseID,
@@ -99,13 +100,13 @@ extension SimulatedClient {
         }
     }
 
-    /// Tells whoever coordinates what became of a place.
+    /// Reports the outcome of a reservation to the coordinator.
     func giveBack(_ place: Reservation, _ result: ShardResult) {
         let wasAccepted = if case .accepted = result { true } else { false }
         askCoordinator(.used(place, wasAccepted: wasAccepted)) { _ in }
     }
 
-    /// By way of any node.
+    /// Sends a request to the coordinator through a random node.
     private func askCoordinator(
         _ question: CoordinatorQuestion,
         _ reply: @escaping ([UInt8]?) -> Void
@@ -137,7 +138,8 @@ extension SimulatedClient {
         ask(shard, until: deadline, Proposal(shard: shard, command: command), done)
     }
 
-    /// Asks until there is an answer, at the latest at `deadline`; a command is repeated under its key.
+    /// Retries a request until it gets a response or `deadline` passes. A command keeps its
+    /// idempotency key across attempts.
     func ask(
         _ shard: ShardID,
         until deadline: Int64,

@@ -1,11 +1,11 @@
 import CaseModel
 import ClusterPrimitives
 
-/// A mail that comes in, once or more than once, over whichever client: as a node's intake takes it, its key is
-/// claimed, its case made under that key, and the case recorded at the claim. Any step may be the last of
-/// a try; the next try takes all of them again.
+/// Simulates a node's mail intake. A mail may arrive several times, through any client. Intake
+/// claims the mail's key, creates the case under that key, and records the case in the claim. An
+/// attempt may stop after any step, and the next attempt starts from the first step.
 extension SimulatedClient {
-    /// Until when one step is tried, in microseconds.
+    /// The timeout for one step, in microseconds.
     private static let stepTime: Int64 = 3_000_000
 
     func submitMail() {
@@ -56,7 +56,7 @@ extension SimulatedClient {
                 return world.fail("a mail's case is answered with \(result)")
             }
             world.book.created(receipt, mail.command, key: mail.scope.digest, from: from)
-            // The node that takes it may end here.
+            // Simulate a crash of the intake node at this point.
             guard !world.chance(20) else { return rest() }
             record(mail, receipt.id)
         }

@@ -2,24 +2,26 @@ import CaseModel
 import CaseStore
 import ClusterPrimitives
 
-/// A client: one operation at a time, tried again under its key until it is answered or the client gives up.
+/// A client that runs one operation at a time. It retries with the same idempotency key until it
+/// gets a response or gives up.
 final class SimulatedClient {
-    /// Cases that clients make; more would only make each history shorter.
+    /// The maximum number of cases that clients create. More cases would only make each history
+    /// shorter.
     private static let casesMax = 40
-    /// Between two looks of one who only looks, in microseconds.
+    /// The average pause between the reads of a read-only client, in microseconds.
     private static let lookTime: Int64 = 25_000
-    /// How long it waits for an answer.
+    /// The timeout of a read-only client, in microseconds.
     private static let lookPatience: Int64 = 300_000
 
     let endpoint: UInt64
     unowned let world: World
-    /// Where each shard's leader was last.
+    /// The last known leader of each shard.
     var leaders: [ShardID: NodeID] = [:]
     private(set) var isFinishing = false
     private(set) var isBusy = false
     private var said = 0
     private let readPercent: Int
-    /// The node where it only looks, all the time, as a desk that is connected there does.
+    /// If set, the client only reads, continuously and from this node, like a connected desk.
     let home: NodeID?
 
     init(_ endpoint: UInt64, _ world: World, home: NodeID? = nil) {
@@ -31,7 +33,7 @@ final class SimulatedClient {
 
     func start() { rest() }
 
-    /// Begins nothing new.
+    /// Stops the client from starting new operations.
     func finish() { isFinishing = true }
 
     func rest() {
@@ -63,7 +65,8 @@ final class SimulatedClient {
         perform(command, key: key())
     }
 
-    /// Each shard knows what the queue does about silence before it has a case.
+    /// Sends a shard the queue's rule for unresponsive customers. Each shard gets the rule before
+    /// its first case.
     private func tellRules(to shard: ShardID) {
         let command = ShardCommand.setService(version: 1, QueueServices(Conversation.service))
         attempt(shard, until: world.now + 3_000_000, command) { [self] reply in
@@ -80,7 +83,7 @@ final class SimulatedClient {
         read(id, until: world.now + Self.lookPatience) { [self] _ in rest() }
     }
 
-    /// How long an answer is waited for before somebody else is asked.
+    /// Returns how long to wait for a response before trying another node.
     func attemptTime() -> Int64 {
         home == nil || world.isHealing
             ? world.draw(world.options.attemptTime) : Self.lookPatience
@@ -104,7 +107,7 @@ final class SimulatedClient {
 
     // MARK: Commands
 
-    /// The shard that a new case's key chooses.
+    /// Returns the shard for a new case, derived from its idempotency key.
     func home(of scope: IdempotencyScope) -> ShardID {
         ShardID(UInt16(scope.digest.prefix64 % UInt64(world.options.shards)))
     }
@@ -113,9 +116,10 @@ final class SimulatedClient {
         perform(Conversation.creation(words: nextWords(), world), key: key())
     }
 
-    /// As one of those who are given cases: does something about one of them, or takes another one.
+    /// Acts as an agent who receives assignments: works on an assigned case or claims another case.
     private func workAsStaff(on id: CaseID) {
-        // Whoever made it may not have heard of it yet: then nobody writes down what is done to it.
+        // Skip cases whose creator has not received a response yet. They have no history to record
+        // operations in.
         let given = world.checks.timers.given.filter { world.book.histories[$0.key] != nil }
             .sorted { $0.key < $1.key }
         if world.chance(60), let (id, owner) = given.randomElement(using: &world.random) {
@@ -145,7 +149,7 @@ final class SimulatedClient {
                 case .reserved(let place) = command.assignment?.room
             {
                 giveBack(place, result)
-                // The coordinator changed, or took the place back.
+                // The coordinator changed, or it revoked the reservation.
                 if result == .refused(.staleEpoch) { return rest() }
             }
             switch reply {
@@ -174,13 +178,14 @@ final class SimulatedClient {
         }
     }
 
-    /// Whoever has done something may look at it at once, wherever they are.
+    /// Sometimes reads the case immediately after a write, possibly from another node.
     private func lookBack(_ id: CaseID) {
         guard !isFinishing, world.chance(world.options.readBackPercent) else { return rest() }
         read(id, until: world.now + 3_000_000) { [self] _ in rest() }
     }
 
-    /// The key of an answered command with other content must be refused, whatever it asks.
+    /// Reuses the idempotency key of a completed command with different content, and checks that
+    /// the shard refuses it.
     private func reuseKey() -> Bool {
         guard let known = world.book.settled.last, let id = known.command.target else {
             return false
@@ -204,7 +209,7 @@ final class SimulatedClient {
 
     // MARK: Reads
 
-    /// Reads a case linearizably; tells whether it got an answer in time.
+    /// Reads a case linearizably. Passes true to `done` if a response arrived in time.
     func read(_ id: CaseID, until deadline: Int64, _ done: @escaping (Bool) -> Void) {
         let from = Int64(world.steps)
         ask(id.shard, until: deadline, Look(id: id)) { [self] reply in

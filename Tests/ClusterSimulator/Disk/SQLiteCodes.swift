@@ -1,7 +1,7 @@
 import GRDBSQLite
 
-// SQLite's extended codes of input and output errors: macros that are made by shifting, which Swift does
-// not see.
+// SQLite's extended I/O error codes. Swift cannot import them because they are macros with shift
+// expressions.
 
 let SQLITE_IOERR_READ = SQLITE_IOERR | 1 << 8
 let SQLITE_IOERR_SHORT_READ = SQLITE_IOERR | 2 << 8

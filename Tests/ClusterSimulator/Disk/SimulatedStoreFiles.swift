@@ -8,13 +8,13 @@ package struct SimulatedStoreFiles: StoreFiles, @unchecked Sendable {
     private let disk: SimulatedDisk
     private let life: UInt64
 
-    /// Of the machine's present life.
+    /// Creates a view that is valid until the machine's next crash.
     package init(_ disk: SimulatedDisk) {
         self.disk = disk
         life = disk.life
     }
 
-    /// The names directly in a directory, sorted by their bytes.
+    /// Returns the names of a directory's direct children, sorted bytewise.
     package func names(in directory: String) throws(StoreError) -> [String] {
         try translating { () throws(DiskFault) in
             try disk.check(life)
@@ -22,7 +22,6 @@ package struct SimulatedStoreFiles: StoreFiles, @unchecked Sendable {
         }
     }
 
-    /// Whether there is a file.
     package func exists(_ path: String) throws(StoreError) -> Bool {
         try translating { () throws(DiskFault) in
             try disk.check(life)
@@ -30,12 +29,12 @@ package struct SimulatedStoreFiles: StoreFiles, @unchecked Sendable {
         }
     }
 
-    /// Makes an empty file.
+    /// Creates an empty file.
     package func make(_ path: String) throws(StoreError) {
         try translating { () throws(DiskFault) in _ = try disk.create(path, life) }
     }
 
-    /// Removes a file; none is fine.
+    /// Removes a file if it exists.
     package func remove(_ path: String) throws(StoreError) {
         try translating { () throws(DiskFault) in
             do throws(DiskFault) {
@@ -46,7 +45,6 @@ package struct SimulatedStoreFiles: StoreFiles, @unchecked Sendable {
         }
     }
 
-    /// Gives a file another name.
     package func rename(_ path: String, to other: String) throws(StoreError) {
         try translating { () throws(DiskFault) in try disk.rename(path, to: other, life) }
     }
@@ -58,7 +56,7 @@ package struct SimulatedStoreFiles: StoreFiles, @unchecked Sendable {
         }
     }
 
-    /// Makes names durable.
+    /// Makes directory entries durable.
     package func syncDirectory(_ path: String) throws(StoreError) {
         try translating { () throws(DiskFault) in try disk.syncNames(life) }
     }

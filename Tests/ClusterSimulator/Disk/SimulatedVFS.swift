@@ -2,38 +2,38 @@ import DiskSimulator
 import GRDBSQLite
 import Synchronization
 
-/// SQLite's view of simulated disks: a VFS of its own, registered once for the process under `name`.
+/// A SQLite VFS backed by simulated disks, registered once per process under `name`.
 ///
-/// A path's first component names the machine (`/machine/…`); machines are mounted and unmounted. A handle
-/// belongs to the life of the machine in which it was opened, so that connections that outlive a crash
-/// can't write any more.
+/// The first component of a path selects a mounted machine (`/machine/…`). A file handle becomes
+/// invalid when its machine crashes, so connections that outlive a crash cannot write.
 package enum SimulatedVFS {
-    /// What `StoreLocation` names.
+    /// The VFS name to use in a `StoreLocation`.
     package static let name = "casecluster-simulated"
 
-    /// The mounted machines. The lock is for tests that run beside each other; a world has one thread.
+    /// The mounted machines. Each simulation is single-threaded, but tests run in parallel and so
+    /// need the lock.
     private static let mounts = Mutex<[String: Mounted]>([:])
 
-    /// `@unchecked Sendable`: only looked up here; a disk is used by its world's thread alone.
+    /// `@unchecked Sendable`: the table only looks disks up. Each disk is used only by its
+    /// simulation's thread.
     private struct Mounted: @unchecked Sendable {
         let disk: SimulatedDisk
     }
 
-    /// Registered with SQLite, for ever.
+    /// Registers the VFS with SQLite for the lifetime of the process.
     private static let registration: Int32 = {
         let vfs = UnsafeMutablePointer<sqlite3_vfs>.allocate(capacity: 1)
         vfs.initialize(to: makeVFS())
         return sqlite3_vfs_register(vfs, 0)
     }()
 
-    /// Mounts a machine's disk. Paths below `/machine` are its.
+    /// Mounts a machine's disk at `/machine`.
     package static func mount(_ disk: SimulatedDisk, as machine: String) {
         precondition(registration == SQLITE_OK, "SQLite takes another VFS")
         let mounted = Mounted(disk: disk)
         mounts.withLock { $0[machine] = mounted }
     }
 
-    /// Takes a machine away.
     package static func unmount(_ machine: String) {
         _ = mounts.withLock { $0.removeValue(forKey: machine) }
     }
@@ -50,7 +50,7 @@ package enum SimulatedVFS {
         vfs.iVersion = 2
         vfs.szOsFile = Int32(MemoryLayout<SimulatedVFSFile.Header>.size)
         vfs.mxPathname = 512
-        // SQLite keeps the pointer: never freed, as the registration is never undone.
+        // SQLite keeps this pointer. It is never freed, because the VFS is never unregistered.
         let count = name.utf8.count + 1
         let characters = UnsafeMutablePointer<CChar>.allocate(capacity: count)
         for (index, byte) in name.utf8.enumerated() { characters[index] = CChar(bitPattern: byte) }
@@ -70,12 +70,13 @@ package enum SimulatedVFS {
             return SQLITE_OK
         }
         vfs.xRandomness = { _, count, out in
-            // Nothing that is stored depends on it beyond salts.
+            // Fixed bytes are enough: the only stored data that depends on them is salts.
             guard let out else { return 0 }
             for index in 0..<Int(count) { out[index] = CChar(truncatingIfNeeded: index &* 37) }
             return count
         }
-        // One thread: nobody could leave while this one sleeps.
+        // Do not sleep: the simulation has one thread, so no lock could be released in the
+        // meantime.
         vfs.xSleep = { _, microseconds in microseconds }
         vfs.xCurrentTime = { _, out in
             out?.pointee = 2_460_000.5
@@ -109,7 +110,7 @@ package enum SimulatedVFS {
         guard let path else { return SQLITE_IOERR_ACCESS }
         let text = String(cString: path)
         guard let disk = disk(of: text), !disk.isOff else { return SQLITE_IOERR_ACCESS }
-        // As the system's does: a file without content counts as none.
+        // Like the default VFS, treat an empty file as missing.
         result?.pointee = disk.bytes(text).isEmpty ? 0 : 1
         return SQLITE_OK
     }

@@ -3,7 +3,8 @@ import GRDBSQLite
 
 /// One open file of the VFS, and the functions that SQLite calls on it.
 final class SimulatedVFSFile {
-    /// What SQLite allocates for a file: its own part, then a reference to this object.
+    /// The memory that SQLite allocates per file: its own struct, followed by a reference to this
+    /// object.
     struct Header {
         var base: sqlite3_file
         var object: Unmanaged<SimulatedVFSFile>?
@@ -14,10 +15,12 @@ final class SimulatedVFSFile {
     private let life: UInt64
     private let path: String
     private let holder: UInt64
-    /// Of the time when it was opened: a crash gives the file a new one.
+    /// The file's lock and shared-memory state, captured on open. A crash gives the file a new
+    /// state.
     private let sharing: FileSharing
     private let deletesOnClose: Bool
-    /// The name is not durable yet: as the system's VFS does, the first sync makes it so.
+    /// True while the directory entry is not durable. The first sync makes it durable, as in the
+    /// default VFS.
     private var syncsName: Bool
 
     private init(
@@ -48,7 +51,8 @@ final class SimulatedVFSFile {
     ) -> Int32 {
         guard let file else { return SQLITE_CANTOPEN }
         file.pointee.pMethods = nil
-        // Temporary files have no name; the stores keep theirs in memory.
+        // A nil path means a temporary file. These are unsupported, because the stores keep
+        // temporary data in memory.
         guard let path else { return SQLITE_CANTOPEN }
         let text = String(cString: path)
         guard let disk = SimulatedVFS.disk(of: text) else { return SQLITE_CANTOPEN }
@@ -107,7 +111,7 @@ final class SimulatedVFSFile {
 
     // MARK: The table of functions
 
-    /// Shared by all files, for ever.
+    /// The method table shared by all files. It is never freed.
     nonisolated(unsafe) private static let methods: UnsafeMutablePointer<sqlite3_io_methods> = {
         let table = UnsafeMutablePointer<sqlite3_io_methods>.allocate(capacity: 1)
         var methods = sqlite3_io_methods()
@@ -134,7 +138,8 @@ final class SimulatedVFSFile {
         }
         methods.xFileControl = { _, _, _ in SQLITE_NOTFOUND }
         methods.xSectorSize = { _ in Int32(SimulatedDisk.sectorBytes) }
-        // Nothing is promised: neither that appends are safe nor that a torn sector spares its neighbours.
+        // Report no guarantees: appends are not safe, and a torn write may damage neighbouring
+        // data.
         methods.xDeviceCharacteristics = { _ in 0 }
         methods.xShmMap = { file, region, bytes, mayExtend, out in
             guard let found = object(file), found.isAlive else { return SQLITE_IOERR_SHMMAP }
@@ -225,7 +230,7 @@ final class SimulatedVFSFile {
 }
 
 extension SimulatedDisk {
-    /// Names the next holder of locks.
+    /// Returns a new ID for a lock holder.
     func nextHolder() -> UInt64 {
         holders += 1
         return holders

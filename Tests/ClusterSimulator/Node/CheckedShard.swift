@@ -5,16 +5,16 @@ import CoordinatorCore
 import RaftCore
 import ShardRuntime
 
-/// The server's state machine of a shard, looked at while it works. Rows are compared between replicas at certain entries:
-/// there a batch is cut, and its transaction ends.
+/// Wraps the server's shard state machine with checks. Rows are compared between replicas at fixed
+/// log indexes, so batches are split and committed at those indexes.
 final class CheckedShard: RoutedMachine, MachineFile, @unchecked Sendable {
     let machine: ShardMachine
     private unowned let world: World
     private let node: SimulatedNode
     private let group: GroupID
-    /// The open transaction holds something.
+    /// Whether the current transaction has uncommitted changes.
     private var isOpen = false
-    /// A checkpoint that is made, and not told of yet.
+    /// A completed checkpoint that has not been reported yet.
     private var checkpointed: MachineCheckpoint?
 
     init(_ machine: ShardMachine, _ process: NodeProcess) {
@@ -67,8 +67,8 @@ final class CheckedShard: RoutedMachine, MachineFile, @unchecked Sendable {
         world.checks.rows(node.id, group, machine.applied.index, try replicaChecksum())
     }
 
-    /// The result of a checkpoint is reported when the next one is due, as if it had taken so long: entries are applied
-    /// meanwhile.
+    /// Simulates a slow checkpoint by reporting its result only on the next call. Entries are
+    /// applied in the meantime.
     func checkpoint() throws -> MachineCheckpoint {
         guard let outcome = checkpointed else {
             checkpointed = try machine.checkpoint()

@@ -11,19 +11,19 @@ import ReplicaDriver
 import ReplicationLog
 import ShardRuntime
 
-/// One life of a node: the server's log writer, replicas, routes, clocks and coordinator, on lanes, loops and links that take
-/// simulated time.
+/// A node's process, from start to exit. It runs the server's log writer, replicas, routes, clocks
+/// and coordinator on simulated threads, event loops and network links.
 final class NodeProcess: @unchecked Sendable {
     unowned let world: World
     let node: SimulatedNode
     private(set) var isAlive = true
-    /// Nothing of it happens before this time.
+    /// The process runs no events before this time.
     var pausedUntil: Int64 = 0
-    /// The disk answers no sync before this time.
+    /// No disk sync completes before this time.
     var stalledUntil: Int64 = 0
     private var ticks = 0
     let opened: ReplicationLog
-    /// What a sync has made durable, by group.
+    /// The last synced log index of each group.
     private var durable: [GroupID: LogIndex] = [:]
     private let meters = NodeMeters()
     private let transferTargets = TransferTargets()
@@ -42,10 +42,10 @@ final class NodeProcess: @unchecked Sendable {
     }
     private lazy var copies = SimulatedLane(self) { $0.applyTime() }
     private(set) var system: GroupRoute<SystemMachine>?
-    /// By number; none before the cluster is founded.
+    /// The routes, indexed by shard number. Empty until the cluster is bootstrapped.
     private(set) var shards: [GroupRoute<CheckedShard>] = []
     private var shardReplicas: [ReplicaHost<CheckedShard>] = []
-    /// Those that this life has given away.
+    /// The replicas that this process has dropped.
     private var retired: [ReplicaHost<CheckedShard>] = []
     private var replicaManager: ReplicaManager<NodeProcess>?
     private var reconciler: MembershipReconciler<CheckedShard>?
@@ -132,17 +132,17 @@ final class NodeProcess: @unchecked Sendable {
         planDuties()
     }
 
-    /// A group's first members; none where the node joins.
+    /// The initial members of a group. Empty if this node joins an existing cluster.
     private var founding: Configuration {
         node.isFounder ? Configuration(voters: world.founders) : Configuration()
     }
 
-    /// What a start finds that was cut short while it gave a shard away.
+    /// Returns whether the previous process was interrupted while dropping this shard.
     private func isLeaving(_ shard: ShardID) -> Bool {
         node.disk.names(in: node.storePath).contains("leaving-\(shard)")
     }
 
-    /// Opens the shards and coordinates, once there is a cluster.
+    /// Opens the shards and starts the coordinator host once the cluster is bootstrapped.
     private func serveIfFounded() throws {
         guard coordinator == nil, let system, let clock,
             !world.options.placesReplicas || system.machine.state.cluster != nil
@@ -158,7 +158,8 @@ final class NodeProcess: @unchecked Sendable {
             )
             (self.replicaManager, shards) = (replicaManager, replicaManager.routes)
         } else {
-            // The world itself moves members, and any node may come to have any shard.
+            // The simulator changes memberships itself, so every node must be ready to host any
+            // shard.
             shards = try (0..<world.options.shards).map { position in
                 let shard = ShardID(UInt16(position))
                 let count = world.options.shards
@@ -194,7 +195,7 @@ final class NodeProcess: @unchecked Sendable {
             for (position, replica) in shards.compactMap(\.local).enumerated() {
                 introduce(replica)
                 replica.start()
-                // As the coordinator spreads them.
+                // Distribute preferred leaders in the same way as the coordinator.
                 replica.prefer(world.founders[position % world.founders.count])
             }
         }
@@ -233,14 +234,15 @@ final class NodeProcess: @unchecked Sendable {
         StoreLocation(directory: node.storePath, name: name, vfs: SimulatedVFS.name)
     }
 
-    /// Small caches: they are met, and a world has many stores.
+    /// Uses small caches, so that their limits are reached and the many simulated stores fit in
+    /// memory.
     private static let storeLimits: StoreConfiguration = {
         var limits = StoreConfiguration()
         limits.writerCacheKiB = 256
         limits.readerCacheKiB = 64
         limits.readersMax = 1
         limits.walBytesMax = 256 << 10
-        // Counted by the machine's clock, which has no say in a world: it may stop for as long as it likes.
+        // These limits use real time, which must not affect a simulation, so make them very long.
         limits.readerAgeMax = .seconds(86_400)
         limits.snapshotAgeMax = .seconds(86_400)
         return limits
@@ -281,7 +283,7 @@ final class NodeProcess: @unchecked Sendable {
 
     // MARK: Time
 
-    /// All replicas that run, the system group's first.
+    /// All running replicas, starting with the system group's.
     var replicas: [any ReplicaEndpoint] {
         var all: [any ReplicaEndpoint] = []
         if let replica = system?.local { all.append(replica) }
@@ -293,7 +295,8 @@ final class NodeProcess: @unchecked Sendable {
         replicas.first { $0.group == group }
     }
 
-    /// Does something later, if this life then still lasts; not while it is paused.
+    /// Schedules an action. It is dropped if the process exits, and postponed while the process is
+    /// paused.
     func plan(after time: Int64, _ action: @escaping () -> Void) {
         world.plan(after: time) { [weak self] in
             guard let self, isAlive else { return }
@@ -328,7 +331,8 @@ final class NodeProcess: @unchecked Sendable {
         }
     }
 
-    /// What the first admin does.
+    /// Periodically performs the first admin's tasks: initializing the cluster and setting the
+    /// nightly schedule.
     private func planDuties() {
         plan(after: PlannerLimits.tickMillisecondsMax * 1_000) { [self] in
             defer { planDuties() }
@@ -351,7 +355,8 @@ final class NodeProcess: @unchecked Sendable {
         }
     }
 
-    /// A node that has no part in a shard asks others, whatever its replica of before still believes.
+    /// Makes the node forward requests for shards of which it is not a member, even if its old
+    /// replica has not noticed the removal.
     private func followWorld() {
         for (route, replica) in zip(shards, shardReplicas) {
             guard let leader = world.leader(of: route.group) else { continue }
@@ -364,7 +369,7 @@ final class NodeProcess: @unchecked Sendable {
         }
     }
 
-    /// What would be stamped now.
+    /// Returns the timestamp that a command proposed now would get.
     func time() -> Timestamp { clock?.now() ?? .zero }
 
     var monotonicMilliseconds: Int64 { node.clock.monotonicMilliseconds(at: world.now) }
@@ -415,7 +420,7 @@ final class NodeProcess: @unchecked Sendable {
         }
     }
 
-    /// Reads a shard linearizably, wherever it is led; nil where that does not come about.
+    /// Reads a shard linearizably, whichever node leads it. Replies with nil if the read fails.
     private func readDispatch(
         _ shard: ShardID,
         _ place: DispatchPlace,
@@ -435,7 +440,7 @@ final class NodeProcess: @unchecked Sendable {
         }
     }
 
-    /// Runs what reads a store; a failure ends the process.
+    /// Runs a store read. A failure terminates the process.
     func onStore<Value>(_ body: () throws(StoreError) -> Value) -> Value? {
         do {
             return try body()
@@ -445,7 +450,8 @@ final class NodeProcess: @unchecked Sendable {
         }
     }
 
-    /// Holds what the store alone shows of a case, and how old it says that is, against what was known.
+    /// Performs a stale read of a case, and checks its version and reported age against the
+    /// versions that clients have seen.
     func lookAlone(_ id: CaseID) {
         guard !shards.isEmpty, let replica = shards[Int(id.shard.rawValue)].local,
             replica.isRunning, let age = replica.ageMilliseconds
@@ -458,7 +464,7 @@ final class NodeProcess: @unchecked Sendable {
         world.book.sawAlone(id, record?.version ?? 0, age: age)
     }
 
-    /// This node's clock is wrong: it gives away what it leads.
+    /// Transfers leadership of all groups to other nodes, because this node's clock is wrong.
     private func handOver() {
         for replica in replicas where replica.leadership.leader == node.id {
             world.coverage[.wrongClockGaveUp] += 1
@@ -466,10 +472,11 @@ final class NodeProcess: @unchecked Sendable {
         }
     }
 
-    /// Between two looks at whether others lead what this node led, and for how long, in microseconds.
+    /// The poll interval and the total timeout for leadership transfer at shutdown, in
+    /// microseconds.
     private static let resignTime: (look: Int64, all: Int64) = (50_000, 3_000_000)
 
-    /// Stops in peace: others take over before the process ends.
+    /// Shuts down gracefully: transfers leadership before the process exits.
     func resign() {
         for replica in replicas { replica.resign() }
         endWhenOthersLead(by: world.now + Self.resignTime.all)
@@ -491,10 +498,10 @@ final class NodeProcess: @unchecked Sendable {
         }
     }
 
-    /// Writing failed: the process ends at once, and what it has not said it never says.
+    /// Terminates the process immediately after a storage failure. Pending messages are never sent.
     func failed(_ error: any Error) { world.processFailed(self, error) }
 
-    /// Ends; nothing planned happens any more.
+    /// Terminates the process. Its scheduled actions no longer run.
     func end() {
         isAlive = false
         world.coverage[.proposalRefused] += meters.failed["overloaded"] ?? 0
@@ -508,7 +515,7 @@ final class NodeProcess: @unchecked Sendable {
     }
 }
 
-/// The server's roster opens shards here and gives them away.
+/// Lets the server's `ReplicaManager` open and drop shards on this node.
 extension NodeProcess: ShardFactory {
     var eventLoop: any EventLoop { SimulatedLoop(self) }
 

@@ -5,30 +5,30 @@ import RaftCore
 import ReplicaDriver
 import ShardRuntime
 
-/// A replica of whichever group, as the world looks at it and plays its operator. Not from within its own loop.
+/// The simulator's interface for inspecting and controlling a replica of any group. Do not use it
+/// from the replica's own event loop.
 protocol ReplicaEndpoint: AnyObject, ReplicaReceiver {
     var group: GroupID { get }
-    /// It has begun to run.
     var isRunning: Bool { get }
-    /// As of now.
+    /// The current Raft status.
     var view: RaftStatus { get }
     var appliedIndex: LogIndex { get }
     var leadership: Leadership { get }
-    /// How often it gave leadership back to who is to lead.
+    /// The number of times the replica transferred leadership back to the preferred leader.
     var leaderReturns: UInt64 { get }
-    /// Its disk has been full for so long that it gives leadership away.
+    /// Whether the replica is giving up leadership because its disk has been full for too long.
     var givesWay: Bool { get }
-    /// Has the store apply what was put off.
+    /// Makes the store apply all deferred entries.
     func bringUp()
     func tick(_ number: Int)
     func change(_ change: ConfigurationChange, _ reply: @escaping (ReplicaFailure?) -> Void)
     func transfer(to node: NodeID)
-    /// Gives leadership to whoever is furthest.
+    /// Transfers leadership to the most up-to-date voter.
     func handOver()
-    /// Leads no more than it must, until its process ends.
+    /// Gives up leadership and avoids it where possible until the process exits.
     func resign()
     func checksum() throws(StoreError) -> SHA256Digest
-    /// Lets go of whoever waits for it: their closures hold the replica.
+    /// Releases pending callbacks, because they retain the replica.
     func end()
 }
 
@@ -73,7 +73,7 @@ extension ReplicaHost: ReplicaEndpoint {
 }
 
 extension GroupRoute {
-    /// `propose`, for those who wait on the world's thread.
+    /// Calls `propose` with a non-Sendable callback that runs on the simulator's thread.
     func ask(
         _ command: Machine.Command,
         within time: TimeAmount? = nil,

@@ -5,9 +5,9 @@ import ClusterPrimitives
 import NIOCore
 import ShardRuntime
 
-/// A relay that takes most mails, after a while, and refuses some.
+/// A simulated mail relay that accepts most mails after a delay and refuses some.
 ///
-/// `@unchecked Sendable`: the world has one thread.
+/// `@unchecked Sendable`: the simulation is single-threaded.
 final class SimulatedCarrier: MailCarrier, @unchecked Sendable {
     private unowned let process: NodeProcess
 
@@ -56,7 +56,7 @@ final class SimulatedCarrier: MailCarrier, @unchecked Sendable {
                         .first?.event.outgoingMail?.text
                 }
             }
-            // Nil: erased meanwhile.
+            // The text is nil if the case was erased in the meantime.
             guard let text = text ?? nil else { return reply(nil, false) }
             let outcome = take(text, id, entry)
             var isClosed = false

@@ -6,29 +6,29 @@ final class SimulatedNode {
     enum State: Equatable {
         case up
         case down
-        /// Its log was damaged: it must never come back under this id.
+        /// The node's log was damaged, so it must never return with this ID.
         case lost
     }
 
     let id: NodeID
-    /// The first component of all its paths.
+    /// The first component of all file paths on this machine.
     let machine: String
     let disk = SimulatedDisk()
     var clock: SimulatedClock
-    /// How long its ticks are, of what they should be.
+    /// The multiplier for the node's tick interval.
     var tickFactor = 1.0
-    /// How long its disk and its store take, of what they should.
+    /// The multiplier for the duration of disk and store operations.
     var workFactor = 1.0
     var state = State.down
     var process: NodeProcess?
-    /// The newest cluster version that its program knows; nil before its first start.
+    /// The newest cluster version that the node's binary supports. Nil before the first start.
     var versionKnown: ClusterVersion?
-    /// A bit of its log was flipped: it must refuse to start.
+    /// Whether a bit in the log was flipped. The node must then refuse to start.
     var isDamaged = false
-    /// Failed syncs that it has stopped for.
+    /// The number of failed syncs that have already stopped this node.
     var failedSyncsSeen: UInt64 = 0
 
-    /// It was there when the cluster was founded; others join with nothing.
+    /// Whether the node is an initial member of the cluster. Other nodes join with no data.
     let isFounder: Bool
 
     init(_ id: NodeID, machine: String, clock: SimulatedClock, isFounder: Bool) {

@@ -5,9 +5,10 @@ import RaftCore
 import ReplicaDriver
 import ShardRuntime
 
-/// A simulated process' ways to other nodes, over the world's network.
+/// Connects a simulated process to other nodes over the simulated network.
 final class SimulatedPeers: PeerTransport, PeerClient, @unchecked Sendable {
-    /// A node that was not heard from for so long counts as gone, in microseconds: as the server's links notice it.
+    /// A peer that is silent for this many microseconds is considered down, as on the server's real
+    /// links.
     private static let silenceMax: Int64 = 3_000_000
 
     private unowned let process: NodeProcess
@@ -47,7 +48,7 @@ final class SimulatedPeers: PeerTransport, PeerClient, @unchecked Sendable {
 
     // MARK: Calls
 
-    /// Asks another node; answers once: with `late` where nothing came in time.
+    /// Sends a request to another node and calls `reply` exactly once, with `late` on timeout.
     private func ask<Answer: Sendable>(
         _ node: NodeID,
         within time: TimeAmount,
@@ -84,7 +85,7 @@ final class SimulatedPeers: PeerTransport, PeerClient, @unchecked Sendable {
         within time: TimeAmount,
         reply: @escaping @Sendable (Result<RemoteAnswer, ReplicaFailure>) -> Void
     ) {
-        // Without a link nothing is sent.
+        // Do not send to a peer that is considered down.
         guard alive.contains(node) else { return reply(.failure(.notLeader(leader: nil))) }
         ask(
             node,
@@ -116,7 +117,8 @@ final class SimulatedPeers: PeerTransport, PeerClient, @unchecked Sendable {
         )
     }
 
-    /// Of the system group alone: shards are read where clients ask.
+    /// Supports only the system group, because simulated clients read shards on the node that they
+    /// contact.
     func read(
         _ question: [UInt8],
         group: GroupID,

@@ -3,23 +3,23 @@ import Dispatch
 import NIOCore
 import ShardRuntime
 
-// The world has one thread: that is what all `@unchecked Sendable` of the simulator stand on.
+// The simulation is single-threaded. Every `@unchecked Sendable` in the simulator relies on this.
 
-/// Passes what is not Sendable through code that has several threads.
+/// Wraps a non-Sendable value so that it can pass through code that requires `Sendable`.
 struct OneThread<Value>: @unchecked Sendable {
     let value: Value
 
     init(_ value: Value) { self.value = value }
 }
 
-/// A lane of a simulated process: each job takes its time, and is done at the end of it.
+/// A serial job queue of a simulated process. Each job runs at the end of its simulated duration.
 final class SimulatedLane: Lane, @unchecked Sendable {
     private weak var process: NodeProcess?
     private let time: (NodeProcess) -> Int64
     private var jobs: [@Sendable () -> Void] = []
     private var isPlanned = false
 
-    /// `time` draws how long a job takes, in microseconds.
+    /// `time` returns a random job duration, in microseconds.
     init(_ process: NodeProcess, time: @escaping (NodeProcess) -> Int64) {
         self.process = process
         self.time = time
@@ -36,7 +36,7 @@ final class SimulatedLane: Lane, @unchecked Sendable {
         isPlanned = true
         process.plan(after: time(process)) { [self] in
             isPlanned = false
-            // `perform` may have done it.
+            // `perform` may have run the job already.
             if !jobs.isEmpty { jobs.removeFirst()() }
             planNext()
         }
@@ -65,7 +65,7 @@ final class SimulatedLoop: EventLoop, @unchecked Sendable {
     var inEventLoop: Bool { true }
     var now: NIODeadline { .uptimeNanoseconds(UInt64(world.now) * 1_000) }
 
-    /// In order, and together with what else has gathered.
+    /// Queues a task. All queued tasks run in order, in one batch.
     func execute(_ task: @escaping @Sendable () -> Void) {
         tasks.append(task)
         guard !isPlanned, let process else { return }
@@ -101,7 +101,7 @@ final class SimulatedLoop: EventLoop, @unchecked Sendable {
         return Scheduled(promise: plan.promise) { [weak plan] in plan?.isCancelled = true }
     }
 
-    /// What will never be done, because its process has ended, counts as cancelled.
+    /// A scheduled task. If its process exits before it runs, its promise fails as cancelled.
     private final class Plan<Value>: @unchecked Sendable {
         let promise: EventLoopPromise<Value>
         var isCancelled = false

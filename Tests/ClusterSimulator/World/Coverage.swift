@@ -1,7 +1,7 @@
-/// What a run has met: faults, and paths that are rarely taken. A run that is long enough must have met
-/// each of them, or it proves less than it says.
+/// A fault or a rare code path that a run can hit. A long run must hit all of them, or its coverage
+/// is incomplete.
 package enum Encounter: String, CaseIterable, Sendable {
-    // Faults.
+    // Injected faults.
     case crashOfProcess = "process killed"
     case gracefulStop = "process stopped in peace"
     case powerCut = "power cut"
@@ -28,7 +28,7 @@ package enum Encounter: String, CaseIterable, Sendable {
     case clockJumpForward = "clock jumped forward"
     case allDown = "all nodes down at once"
     case pause = "process paused"
-    // Paths.
+    // Rare code paths.
     case electionLost = "candidate without success"
     case leaderChanged = "leader changed"
     case steppedDown = "leader stepped down"
@@ -78,23 +78,21 @@ package enum Encounter: String, CaseIterable, Sendable {
     case corruptionRefused = "damaged log refused"
 }
 
-/// Counts encounters.
+/// Counts how often each fault and rare code path was hit.
 package struct Coverage: Sendable {
     private var counts = [UInt64](repeating: 0, count: Encounter.allCases.count)
 
-    /// Nothing met.
     package init() {}
 
-    /// How often.
     package subscript(encounter: Encounter) -> UInt64 {
         get { counts[Self.place(encounter)] }
         set { counts[Self.place(encounter)] = newValue }
     }
 
-    /// Those never met.
+    /// The faults and code paths that were never hit.
     package var missing: [Encounter] { Encounter.allCases.filter { self[$0] == 0 } }
 
-    /// Adds another run's.
+    /// Adds the counts of another run.
     package mutating func add(_ other: Coverage) {
         for place in counts.indices { counts[place] += other.counts[place] }
     }

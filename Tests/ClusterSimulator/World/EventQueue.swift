@@ -1,9 +1,9 @@
-/// What is to happen, by simulated time; of one instant, in the order in which it was planned.
+/// A binary heap of events, ordered by simulated time. Events with equal times run in the order in
+/// which they were scheduled.
 ///
-/// A binary heap. Nothing is ever taken out before its time: an event whose reason has gone looks for itself
-/// whether it still applies.
+/// Events cannot be cancelled, so each event must check whether it still applies when it runs.
 struct EventQueue {
-    /// Does something, in whatever state the world then is.
+    /// The work that an event performs.
     typealias Action = () -> Void
 
     private struct Event {
@@ -20,7 +20,7 @@ struct EventQueue {
     var isEmpty: Bool { heap.isEmpty }
     var count: Int { heap.count }
 
-    /// Plans an action for a time in microseconds.
+    /// Schedules an action at `time`, in microseconds.
     mutating func add(at time: Int64, _ action: @escaping Action) {
         planned += 1
         heap.append(Event(time: time, number: planned, action: action))
@@ -33,7 +33,7 @@ struct EventQueue {
         }
     }
 
-    /// Takes the next one.
+    /// Removes and returns the earliest event.
     mutating func next() -> (time: Int64, action: Action)? {
         guard let first = heap.first, let last = heap.popLast() else { return nil }
         guard !heap.isEmpty else { return (first.time, first.action) }

@@ -1,20 +1,19 @@
 import ClusterPrimitives
 
-/// A node's two clocks, as far off as a fault made them. The wall clock jumps and drifts; the monotonic one
-/// only runs a little fast or slow, and starts anew with the machine.
+/// A node's wall clock and monotonic clock, including injected errors. The wall clock can jump and
+/// drift. The monotonic clock only drifts.
 struct SimulatedClock {
-    /// Where simulated time begins.
+    /// The wall time at which the simulation starts.
     static let start = Timestamp(millisecondsSince1970: 1_790_000_000_000)
 
-    /// Seconds that the clocks gain in a second.
+    /// The drift of both clocks, in seconds gained per second.
     var drift: Double
-    /// What jumps have added to the wall clock, in microseconds.
+    /// The wall clock's offset caused by jumps, in microseconds.
     var offset: Int64 = 0
-    /// Far ahead for a moment, in microseconds. Over by the time that a process starts: what a clock shows
-    /// then is all that a node can believe.
+    /// A large, brief forward jump, in microseconds. It is cleared before a process starts, because
+    /// a starting node has to trust its clock.
     var glitch: Int64 = 0
 
-    /// The wall clock.
     func wall(at now: Int64) -> Timestamp {
         Self.start + TimeSpan(milliseconds: (local(now) + offset + glitch) / 1_000)
     }

@@ -1,22 +1,23 @@
 import ClusterPrimitives
 
-/// Who hears whom, and what becomes of a message on its way: a pure decision, the world carries it out.
+/// Tracks network links and decides whether a message is dropped, delayed or duplicated. `World`
+/// performs the delivery.
 ///
-/// Endpoints are numbers: nodes by their id, clients from `clientsFrom` on.
+/// Endpoints are numbers. Nodes use their ID, and clients use numbers from `clientsFrom` upward.
 struct SimulatedNetwork {
-    /// The first endpoint of a client.
+    /// The lowest endpoint number for clients.
     static let clientsFrom: UInt64 = 1 << 32
 
     private let options: NetworkOptions
     private var isHealed = false
-    /// Directed links that carry nothing.
+    /// The directed links that drop all messages.
     private var cut: Set<Link> = []
 
-    /// What goes over one connection: they can fail apart.
+    /// A kind of connection between two endpoints. Each kind can fail independently.
     enum Channel: CaseIterable {
-        /// Replicas' messages.
+        /// Raft messages between replicas.
         case replicas
-        /// Calls, snapshots, clients.
+        /// RPCs, snapshots and client requests.
         case calls
     }
 
@@ -28,21 +29,22 @@ struct SimulatedNetwork {
 
     init(_ options: NetworkOptions) { self.options = options }
 
-    /// Cuts one direction.
+    /// Cuts a link in one direction.
     mutating func cutLink(_ from: UInt64, _ to: UInt64, _ channels: [Channel]) {
         for channel in channels { cut.insert(Link(from: from, to: to, channel: channel)) }
     }
 
-    /// Opens all links.
+    /// Restores all cut links.
     mutating func openAll() { cut = [] }
 
-    /// From here on nothing is lost, repeated or late.
+    /// Stops all network faults: messages are no longer dropped, duplicated or held back.
     mutating func heal() {
         isHealed = true
         cut = []
     }
 
-    /// After how many microseconds each copy of a message arrives; none if it is lost.
+    /// Returns the delay of each copy of a message, in microseconds. The result is empty if the
+    /// message is lost.
     func fate(
         _ from: UInt64,
         _ to: UInt64,

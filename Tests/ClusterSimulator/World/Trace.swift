@@ -1,6 +1,6 @@
-/// A hash over everything that happened, in order: two runs of one seed must agree.
+/// A hash of all events in order. Two runs with the same seed must produce the same hash.
 ///
-/// FNV-1a over 64-bit words; good enough to tell runs apart, and quick.
+/// Uses FNV-1a over 64-bit words, which is fast and good enough to distinguish runs.
 struct Trace {
     private(set) var hash: UInt64 = 0xCBF2_9CE4_8422_2325
 

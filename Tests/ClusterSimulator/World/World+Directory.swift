@@ -3,16 +3,17 @@ import ClusterPrimitives
 import CoordinatorCore
 import ShardRuntime
 
-/// Somebody who owns cases leaves the directory, and perhaps comes back; the coordinator tells every shard.
-/// Plays the admin.
+/// Simulates an admin who removes a case owner from the directory and sometimes adds them again.
+/// The coordinator must notify every shard.
 extension World {
-    /// Between two tries of an admin, in microseconds.
+    /// The pause between an admin's attempts, in microseconds.
     private static var adminTime: Int64 { 300_000 }
 
-    /// Plans the leaving and the return, if this world has them.
+    /// Schedules the directory changes that the options enable.
     func planDirectory() {
         if options.givesCasesOut {
-            // First the queue: an offer of the usual five minutes would outlast the healed world.
+            // Configure the queue first: an offer with the default five-minute timeout would
+            // outlast the simulation.
             change(.putQueue(Conversation.shortOffers)) { [unowned self] in
                 for entry in Conversation.staff {
                     change(.putPrincipal(entry)) { [unowned self] in
@@ -30,7 +31,7 @@ extension World {
         }
     }
 
-    /// Turns an agent's switch on, again and again: after a call that they did not take it is off.
+    /// Repeatedly marks an agent as available, because a missed call makes them unavailable.
     private func comeIn(_ agent: PrincipalID) {
         guard !isHealing else { return }
         change(.setPresence(agent, .available)) { [unowned self] in
@@ -38,7 +39,7 @@ extension World {
         }
     }
 
-    /// What waits although somebody could have it; nil where there is nothing.
+    /// Describes cases that wait although an agent could take them. Nil if there are none.
     var undispatched: String? {
         guard options.givesCasesOut else { return nil }
         let lanes = nodes.compactMap { $0.process?.coordinator?.board }.flatMap(\.lanes)
@@ -58,7 +59,8 @@ extension World {
         }
     }
 
-    /// Has the system group carry something out, however often it must be asked: it repeats without harm.
+    /// Proposes a command to the system group and retries until it is applied. The command must be
+    /// idempotent.
     func change(_ command: SystemCommand, _ done: @escaping () -> Void) {
         func again() {
             plan(after: Self.adminTime) { [unowned self] in change(command, done) }
@@ -68,7 +70,7 @@ extension World {
         }
         guard let system = leads?.system else { return again() }
         var isAnswered = false
-        // Its process may end, and then it says nothing any more.
+        // Retry after a timeout, because the leader may exit without responding.
         plan(after: Self.adminTime * 10) { [unowned self] in
             guard !isAnswered else { return }
             isAnswered = true
@@ -79,23 +81,24 @@ extension World {
             isAnswered = true
             switch outcome {
             case .success(.refused(.notInitialized)), .failure: again()
-            // Refused otherwise: an earlier try removed the entry.
+            // Any other refusal means that an earlier attempt already removed the entry.
             case .success: done()
             }
         }
     }
 
-    /// What the system group remembers, as whoever leads it has it.
+    /// The system group's state on its current leader.
     var directory: SystemState? {
         (leader(of: .system) as? ReplicaHost<SystemMachine>)?.machine.state
     }
 
-    /// Was in the directory, and is in it no more.
+    /// Returns whether the principal was removed from the directory.
     func hasLeft(_ principal: PrincipalID) -> Bool {
         directory?.notices.contains { $0.principal == principal && $0.kind == .gone } ?? false
     }
 
-    /// A leaving or a return that some shard has not been told; nil if all were.
+    /// Describes owner removals and returns that have not reached every shard. Nil if there are
+    /// none.
     var unfinishedNotices: String? {
         guard let waiting = directory?.pendingNotices else { return nil }
         return waiting.isEmpty ? nil : "\(waiting.count) notices of owners are not told"

@@ -5,12 +5,14 @@ import CoordinatorCore
 import DiskSimulator
 import RaftCore
 
-/// Everything is repaired, and then all must be well within a bounded time, and stay so.
+/// The final phase: all faults are removed, and the cluster must become healthy within a bounded
+/// time and stay healthy.
 extension World {
-    /// Between two looks, in microseconds.
+    /// The interval between health checks, in microseconds.
     private static var lookTime: Int64 { 100_000 }
-    /// For reading every case once when all is well, in microseconds: some are asked of nodes that are gone. And a case
-    /// that whoever has room declined is offered to them again only after a time.
+    /// The timeout for the final read of all cases, in microseconds. It allows for requests to
+    /// nodes that are gone, and for the delay before a declined case is offered to the same agent
+    /// again.
     private static var readTime: Int64 {
         60_000_000 + Int64(PlannerLimits.declineTicks) * PlannerLimits.tickMillisecondsMax * 1_000
     }
@@ -56,7 +58,7 @@ extension World {
             }
             plan(after: Self.lookTime) { [unowned self] in look(deadline) }
         } else if !book.hasFinalReads {
-            // The last timer may have acted just before the end.
+            // Use a new deadline, because the last timer may have fired just before the old one.
             let deadline = now + Self.readTime
             book.readAll(deadline)
             plan(after: Self.lookTime) { [unowned self] in look(deadline) }
@@ -65,7 +67,7 @@ extension World {
         }
     }
 
-    /// Who coordinates, and with what on record.
+    /// Describes the current coordinator and its stored state, for failure messages.
     private var coordination: String {
         let leads = nodes.compactMap(\.process).first { $0.system?.isLeader == true }
         guard let leads, let state = leads.system?.machine.state else {
@@ -79,7 +81,7 @@ extension World {
             + "\(night ?? "no night yet"), \(state.settings.night)"
     }
 
-    /// What is not well yet, timers apart; nil if all is.
+    /// Describes why the cluster is not healthy yet, ignoring timers. Nil if it is healthy.
     private var disturbance: String? {
         let running = nodes.filter { $0.state != .lost }
         if let down = running.first(where: { $0.state == .down }) {
@@ -92,7 +94,8 @@ extension World {
             for id in status.configuration.members {
                 guard let replica = node(id)?.process?.replica(of: group) else { continue }
                 guard replica.appliedIndex != status.lastIndex else { continue }
-                // As for somebody who reads there; else it may take its time.
+                // Apply deferred entries now, as a read would. Otherwise the replica may delay
+                // them.
                 replica.bringUp()
                 return
                     "\(group): node \(id) has applied \(replica.appliedIndex) of \(replica.view.commit), "
@@ -102,7 +105,8 @@ extension World {
         return unfinishedMembership ?? unfinishedNotices ?? relay.unfinished ?? undispatched
     }
 
-    /// Equal rows everywhere, every history explained, everything acknowledged there once.
+    /// Checks that all replicas have equal rows, all histories are linearizable, and every
+    /// acknowledged write is stored exactly once.
     func checkAtEnd() {
         for node in nodes {
             for replica in node.process?.replicas ?? [] {

@@ -2,13 +2,14 @@ import ClusterPrimitives
 import DiskSimulator
 import ReplicaDriver
 
-/// What goes wrong, and when.
+/// Schedules and injects faults.
 extension World {
-    /// How long a wrong clock may go unnoticed, in microseconds: a look, its answer, the next look, and a
-    /// few tries to find somebody who is far enough to take over.
+    /// How long a node with a wrong clock may keep leading, in microseconds. Covers one clock check
+    /// with its response, the next check, and a few attempts to transfer leadership.
     private static let clockPatience: Int64 = 8_000_000
 
-    /// By how much a stamp may be ahead of the clocks that are right, in milliseconds: what a round trip leaves open.
+    /// How far a timestamp may be ahead of the correct clocks, in milliseconds. This is the
+    /// uncertainty of one round trip.
     private static let aheadMax: Int64 = 100
 
     func planFaults() {
@@ -29,7 +30,8 @@ extension World {
             guard let process = pick(nodes).process else { return }
             coverage[.pause] += 1
             process.pausedUntil = now + draw(100_000...4_000_000)
-            // After the pause it reads old messages first: then its stores are looked at.
+            // Check stale reads right after the pause, while the node is still processing old
+            // messages.
             process.plan(after: 0) { [unowned self, unowned process] in
                 for delay in stride(from: Int64(0), through: 20_000, by: 2_000) {
                     process.plan(after: delay) { [unowned self, unowned process] in
@@ -115,7 +117,7 @@ extension World {
                     network.cutLink(left, right, channels)
                 }
             }
-            // Clients are on one side or the other too.
+            // Also cut some clients off from some nodes.
             for client in clients where chance(50) {
                 for id in ids where chance(50) {
                     network.cutLink(client.endpoint, id, [.calls])
@@ -134,7 +136,7 @@ extension World {
         return nodes.first { $0.id == leader } ?? pick(nodes)
     }
 
-    /// A leader no longer hears its peers, or they no longer hear it, and clients notice nothing.
+    /// Cuts a leader off from its peers in one or both directions. Clients can still reach it.
     private func cutLeader() -> Bool {
         guard let leader = leader(of: pick(groups))?.view.id.rawValue else { return false }
         coverage[.leaderCut] += 1
@@ -149,7 +151,8 @@ extension World {
         return true
     }
 
-    /// A process so busy that its timers come late: it notices late, too, that nobody answers.
+    /// Slows a node's timers, as on an overloaded machine, so that it detects unresponsive peers
+    /// late.
     private func slowTimers(of id: UInt64, for time: Int64) {
         guard let node = node(NodeID(id)) else { return }
         coverage[.lateTimers] += 1
@@ -169,14 +172,15 @@ extension World {
             coverage[.clockJumpForward] += 1
             node.clock.offset = draw(1_000...20_000_000)
         default:
-            // A glitch: far ahead for a moment, and never believed.
+            // The clock briefly jumps far ahead. The node must never trust this time.
             coverage[.clockJumpForward] += 1
             node.clock.glitch = draw(90_000_000...900_000_000)
             plan(after: draw(10_000...1_000_000)) { node.clock.glitch = 0 }
         }
     }
 
-    /// Where nothing else goes wrong, a node whose clock has been off for a while leads nothing.
+    /// Checks that a node leads no group once its clock has been wrong for a while. Valid only
+    /// without other faults.
     private func watchClock(of node: SimulatedNode, rightAt last: Int64) {
         guard !isHealing else { return }
         let isOff = abs(node.clock.offset) > 2 * ClockJudge.boundMilliseconds * 1_000
@@ -189,7 +193,8 @@ extension World {
         plan(after: 100_000) { [unowned self] in watchClock(of: node, rightAt: rightAt) }
     }
 
-    /// Where one clock alone is wrong, nobody stamps by it, however often its node starts anew.
+    /// Checks that a single wrong clock is never used for timestamps, however often its node
+    /// restarts.
     func checkClock(_ time: Timestamp, of node: SimulatedNode) {
         guard options.hasWrongClockAlone, !isHealing,
             let right = nodes.dropFirst().map({ $0.clock.wall(at: now) }).max()
@@ -198,7 +203,7 @@ extension World {
         if ahead > Self.aheadMax { fail("node \(node.id) stamps \(ahead) ms ahead") }
     }
 
-    /// A bit that was synced long ago changes while the node is down.
+    /// Kills a node and flips a bit in an old, synced log segment.
     private func flipBit() {
         guard !isHealing else { return }
         for node in nodes where node.state == .up {

@@ -1,24 +1,24 @@
 import ClusterPrimitives
 import RaftCore
 
-/// Who belongs to the groups: nodes that join, members that are replaced, leadership that is handed over.
-/// Plays the operator, and the part of the coordinator that places replicas.
+/// Adds nodes, replaces members and transfers leadership. The simulator acts as the operator and as
+/// the coordinator's replica placement.
 extension World {
-    /// Between two steps of a repair, in microseconds.
+    /// The interval between repair steps, in microseconds.
     private static let repairTime: Int64 = 400_000
 
     var groups: [GroupID] {
         [.system] + (0..<options.shards).map { GroupID(shard: ShardID(UInt16($0))) }
     }
 
-    /// The group's leader of the latest term.
+    /// Returns the group's leader with the highest term.
     func leader(of group: GroupID) -> (any ReplicaEndpoint)? {
         nodes.compactMap { $0.process?.replica(of: group) }
             .filter { $0.view.role == .leader }
             .max { $0.view.term < $1.view.term }
     }
 
-    /// Makes a node that knows nothing of any group.
+    /// Creates and starts a node with no data.
     func addNode() {
         let node = SimulatedNode(
             NodeID(UInt64(nodes.count) + 1),
@@ -30,7 +30,7 @@ extension World {
         start(node)
     }
 
-    /// Now and then: a step towards another membership, or another leader.
+    /// Makes a random membership change or leadership transfer.
     func changeSomething() {
         if options.placesReplicas, chance(80) { return changeMembers() }
         let group = options.movesCoordinator ? .system : pick(groups)
@@ -46,7 +46,7 @@ extension World {
         if !learners.isEmpty, learners.count > 1 || chance(options.cutsAlongChanges ? 10 : 60) {
             let others = voters.filter { $0 != leader.view.id }
             guard others.count >= learners.count else { return }
-            // Half of them while nobody hears anybody.
+            // Combine half of the replacements with a network partition.
             if !options.cutsAlongChanges, chance(50) {
                 plan(after: draw(0...30_000)) { [unowned self] in partition() }
             }
@@ -70,15 +70,15 @@ extension World {
         }
     }
 
-    /// A group's leader has just entered a joint configuration, and hardly anybody has heard of it: now those who go lose
-    /// sight of those who come.
+    /// Partitions outgoing from incoming members right after the leader enters a joint
+    /// configuration, before most nodes know of it.
     func jointBegan(_ configuration: Configuration) {
         guard options.cutsAlongChanges, !isHealing, chance(75) else { return }
         let (old, new) = (configuration.voters.outgoing, configuration.voters.incoming)
         let going = old.voters.filter { !new.contains($0) }
         guard !going.isEmpty else { return }
         coverage[.cutAlongChange] += 1
-        // Who stays is on either side.
+        // Members of both configurations go to a random side.
         let side = going + old.voters.filter { new.contains($0) && chance(25) }
         for left in nodes.map(\.id) {
             for right in nodes.map(\.id) where side.contains(left) != side.contains(right) {
@@ -88,7 +88,7 @@ extension World {
         plan(after: draw(1_000_000...4_000_000)) { [unowned self] in network.openAll() }
     }
 
-    /// In the healed world: puts new nodes in the place of lost ones, and ends what was begun.
+    /// After healing, replaces lost nodes and completes pending membership changes.
     func repair() {
         if options.placesReplicas {
             replaceLost()
@@ -115,7 +115,7 @@ extension World {
         plan(after: Self.repairTime) { [unowned self] in repair() }
     }
 
-    /// A membership that is not what it should be in the end; nil if all are.
+    /// Describes a group whose membership has not settled. Nil if all have settled.
     var unfinishedMembership: String? {
         if options.placesReplicas { return unfinishedPlacement }
         for group in groups {

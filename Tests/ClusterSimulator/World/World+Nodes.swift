@@ -3,16 +3,17 @@ import ClusterPrimitives
 import DiskSimulator
 import ReplicationLog
 
-/// Nodes that start, fail, and come back.
+/// Starts, crashes and restarts nodes.
 extension World {
     /// The version that commands carry: the newest that all nodes know.
     var clusterVersion: ClusterVersion { nodes.compactMap(\.versionKnown).min() ?? .first }
 
-    /// Starts a node's process, or finds out why it can't.
+    /// Starts a node's process and handles any startup failure.
     func start(_ node: SimulatedNode) {
         guard node.state == .down else { return }
         node.clock.glitch = 0
-        // Every world is a rolling upgrade: node 1 runs the oldest program until it restarts.
+        // Every simulation includes a rolling upgrade: node 1 runs the oldest version until it
+        // restarts.
         node.versionKnown = node.id == NodeID(1) && node.versionKnown == nil ? .first : .newest
         do {
             node.process = try NodeProcess(self, node)
@@ -21,7 +22,7 @@ extension World {
             if node.isDamaged { fail("node \(node.id): its damaged log was accepted") }
         } catch {
             if node.disk.isOff { return powerWent(node) }
-            // The process ends, and gives back its lock.
+            // End the process so that it releases its file lock.
             node.disk.endProcess()
             startFailed(node, error)
         }
@@ -33,7 +34,7 @@ extension World {
             coverage[.corruptionRefused] += 1
             node.state = .lost
             checks.forget(node.id)
-            // Another machine, under another id.
+            // Replace the node with a new machine that has a new ID.
             plan(after: draw(100_000...2_000_000)) { [unowned self] in addNode() }
             return
         }
@@ -43,7 +44,7 @@ extension World {
         fail("node \(node.id) can't start: \(error)")
     }
 
-    /// A process found that it can't write.
+    /// Handles a storage failure reported by a process.
     func processFailed(_ process: NodeProcess, _ error: any Error) {
         guard process.isAlive else { return }
         if process.node.disk.isOff || tookFailedSync(process.node) {
@@ -58,21 +59,22 @@ extension World {
         return isNew
     }
 
-    /// The machine loses power now, if it has not yet, and comes back.
+    /// Cuts the machine's power, if it is still on, and schedules a restart.
     func powerWent(_ node: SimulatedNode) {
         trace.note(6, node.id.rawValue)
         node.disk.cutPower(using: &random)
         stop(node)
     }
 
-    /// Installing a snapshot is quick and rare: without a push no power would ever go then.
+    /// Sometimes cuts the power during a snapshot installation. Installations are so short and rare
+    /// that random power cuts would miss them.
     func mayCutPowerDuringInstall(_ node: SimulatedNode) {
         guard options.crashEvery > 0, !isHealing, chance(15) else { return }
         coverage[.powerCutDuringInstall] += 1
         node.disk.operationsUntilCut = Int(draw(1...12))
     }
 
-    /// The process is killed; what it has written stays.
+    /// Kills the process. Its writes survive, including unsynced ones.
     func killed(_ node: SimulatedNode) {
         trace.note(7, node.id.rawValue)
         node.disk.endProcess()

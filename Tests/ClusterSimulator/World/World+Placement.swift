@@ -1,12 +1,13 @@
 import ClusterPrimitives
 import CoordinatorCore
 
-/// Worlds in which nodes join and are replaced by an admin's word, and the cluster moves its replicas by itself.
+/// Supports simulations in which an admin adds and replaces nodes, and the cluster moves its
+/// replicas automatically.
 extension World {
-    /// Nodes that there ever are, at most.
+    /// The maximum number of nodes created during a simulation.
     private static var nodesMax: Int { 7 }
 
-    /// A node joins, or takes the place of one that runs.
+    /// Adds a node or replaces a running node.
     func changeMembers() {
         guard let directory, directory.cluster != nil else { return }
         dropRemoved(directory)
@@ -15,7 +16,7 @@ extension World {
             return
         }
         let old = directory.members.filter { $0.isActive && $0.successor == nil }.map(\.member.id)
-        // With fewer than five there is no shard to be spread over others.
+        // Prefer adding nodes until there are five, so that shards get spread over different nodes.
         if !old.isEmpty, old.count > 4 || chance(30) {
             replace(pick(old), by: new)
         } else {
@@ -23,7 +24,7 @@ extension World {
         }
     }
 
-    /// In the healed world: somebody comes in the place of each node that is lost.
+    /// After healing, replaces each lost node with a new one.
     func replaceLost() {
         guard let directory else { return }
         dropRemoved(directory)
@@ -45,7 +46,7 @@ extension World {
         nodes.first { $0.state != .lost && directory.member($0.id) == nil }?.id
     }
 
-    /// The others refuse a node that was removed, and it ends.
+    /// Stops removed nodes, as a real node exits when its peers reject it.
     private func dropRemoved(_ directory: SystemState) {
         for node in nodes
         where node.state != .lost && directory.member(node.id)?.isActive == false {
@@ -59,7 +60,7 @@ extension World {
         Member(id: id, peerAddress: "n\(id):1", clientAddress: "n\(id):2", versionKnown: 1)
     }
 
-    /// What the cluster has still to move; nil where all is in its place.
+    /// Describes a pending replica move. Nil if placement is complete.
     var unfinishedPlacement: String? {
         guard let directory else { return "nobody has the map" }
         for record in directory.members where record.isActive {

@@ -5,28 +5,31 @@ import ClusterPrimitives
 import CoordinatorCore
 import ShardRuntime
 
-/// People at desks: they type on their cases at one node or another, leave without a word, and come back. Nodes die meanwhile.
+/// Simulates agents who type on their cases through random nodes, leave without signing out, and
+/// return, while nodes crash.
 ///
-/// Invariant: a case is taken from nobody who has typed on it lately, as far as the coordinator was told in time. That nobody is
-/// given more than the maximum, `TimerCheck` sees.
+/// Invariant: an agent never loses a case on which they typed recently, provided that the
+/// coordinator was notified in time. `TimerCheck` verifies that no agent exceeds their maximum.
 extension World {
-    /// A day in some seconds.
+    /// Presence timeouts, shortened to seconds.
     static let presenceTimes: PresenceTimes = {
         var times = PresenceTimes()
         (times.quiet, times.desk) = (.seconds(8), .seconds(1))
         (times.report, times.outage) = (TimeSpan(milliseconds: 200), .seconds(30))
         return times
     }()
-    /// From a coordinator's answer to the release that follows, in microseconds: what is typed meanwhile may come too late.
+    /// The time between the coordinator's response and the release of a case, in microseconds.
+    /// Typing during this time may not prevent the release.
     private static let decisionTime: Int64 = 2_500_000
 
-    /// The coordinator has heard that a person typed on a case.
+    /// The time at which an agent typed on a case, and the time at which the coordinator learned of
+    /// it.
     struct Typing {
         var at: Int64
         var heardAt: Int64
     }
 
-    /// Works for a while at a desk, then leaves it.
+    /// Makes an agent work at a desk for a random time and then leave.
     func sitDown(_ person: PrincipalID) {
         let home = pick(nodes).id
         type(person, at: home, until: now + draw(500_000...10_000_000))
@@ -47,7 +50,7 @@ extension World {
         }
     }
 
-    /// The coordinator has heard a node's report.
+    /// Records a presence report that reached the coordinator.
     func heard(_ report: PresenceReport, sentAt: Int64) {
         for sign in report.people {
             for typing in sign.typing {
@@ -59,7 +62,7 @@ extension World {
         }
     }
 
-    /// A case is to be taken from its owner.
+    /// Checks that the owner has not recently typed on a case that is about to be released.
     func check(released record: CaseRecord) {
         coverage[.ownerAbsent] += 1
         guard let owner = record.owner, let typing = typings["\(owner) \(record.id)"] else {
@@ -75,7 +78,7 @@ extension World {
 }
 
 extension NodeProcess {
-    /// The server's own, with this world listening.
+    /// Creates the server's real `AbsentOwners`, with hooks for the simulator's checks.
     func makeAbsentOwners(
         _ presence: NodePresence,
         _ system: GroupRoute<SystemMachine>,

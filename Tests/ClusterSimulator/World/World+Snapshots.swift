@@ -4,11 +4,12 @@ import RaftCore
 import ReplicationLog
 import ShardRuntime
 
-/// Snapshots on their way: a message and a file, on a connection of their own that may break.
+/// Simulates snapshot transfers. Each sends a message and a file over a separate connection that
+/// may break.
 extension World {
-    /// After so many microseconds without an answer a sender gives up.
+    /// The sender's timeout, in microseconds.
     private static let patience: Int64 = 5_000_000
-    /// Bytes that a link carries in a microsecond.
+    /// The bandwidth of a link.
     private static let bytesPerMicrosecond = 4
 
     func sendSnapshot(
@@ -47,7 +48,8 @@ extension World {
         }
     }
 
-    /// Writes what comes in where the replica wants it; a broken connection leaves a part of it.
+    /// Writes an incoming snapshot to the path that the replica provides. If the connection breaks,
+    /// only a part is written.
     private func take(
         _ bytes: [UInt8],
         _ breaks: Bool,

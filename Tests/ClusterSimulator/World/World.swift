@@ -7,42 +7,42 @@ import ReplicationLog
 
 /// Why a run failed, and where.
 package struct SimulationFailure: Error, Sendable, CustomStringConvertible {
-    /// The world's.
+    /// The seed of the failed simulation.
     package let seed: UInt64
-    /// Counts events from 1.
+    /// The number of the event that failed, starting at 1.
     package let step: UInt64
     /// Simulated microseconds since the start.
     package let time: Int64
-    /// Which promise was broken, by whom.
+    /// A description of the violated invariant.
     package let reason: String
 
-    /// For people.
     package var description: String {
         "SIM_SEED=\(seed) step=\(step) time=\(time) us: \(reason)"
     }
 }
 
-/// What a run that did not fail did.
+/// The statistics of a successful run.
 package struct WorldReport: Sendable {
-    /// Events.
+    /// The number of events processed.
     package var steps: UInt64
-    /// The same in every run of the same seed.
+    /// The hash of all events. It is identical for all runs with the same seed.
     package var traceHash: UInt64
-    /// What it met.
+    /// The faults and rare code paths that the run hit.
     package var coverage: Coverage
-    /// Operations of clients that were answered, and cases made.
+    /// The number of client operations that got a response, including case creations.
     package var answered: Int
-    /// Cases that were made.
+    /// The number of cases created.
     package var cases: Int
 }
 
-/// A whole cluster with its clients and its misfortunes, on one thread, from one seed.
+/// A deterministic, single-threaded simulation of a cluster, its clients and faults.
 ///
-/// Everything that happens is an event with a simulated time; what happens next depends on the seed alone.
-/// A busy time with faults, then everything is healed, and all must be well again within a bounded time.
+/// Every action is an event at a simulated time, and the order of events depends only on the seed.
+/// A run starts with load and faults. Then all faults are removed, and the cluster must recover
+/// within a bounded time.
 package final class World: @unchecked Sendable {
     static let clusterID = [UInt8](repeating: 0x5A, count: LogIdentity.clusterBytes)
-    /// Events of one world at most: a livelock of the simulation itself.
+    /// The maximum number of events per run. Exceeding it indicates a livelock in the simulation.
     private static let stepsMax: UInt64 = 20_000_000
 
     let options: WorldOptions
@@ -56,7 +56,7 @@ package final class World: @unchecked Sendable {
     private(set) lazy var checks = Checks(self)
     private(set) lazy var book = CaseBook(self)
     private(set) lazy var mails = MailBook(self)
-    /// By person and case: when the coordinator heard that they typed there.
+    /// The latest typing activity known to the coordinator, keyed by agent and case.
     var typings: [String: Typing] = [:]
     private(set) lazy var relay = RelayBook(self)
     private(set) var clients: [SimulatedClient] = []
@@ -64,24 +64,24 @@ package final class World: @unchecked Sendable {
     private var queue = EventQueue()
     private var dead: [any ReplicaEndpoint] = []
     private var epoch = Epoch(incarnation: 0, term: .zero)
-    /// No more faults; whoever is down comes back.
+    /// True once fault injection has stopped and crashed nodes are being restarted.
     var isHealing = false
-    /// What was not well at the last looks.
+    /// The problems found by recent health checks.
     var lastTrouble: [String] = []
-    /// Since when, in the healed world, nothing stands in a timer's way.
+    /// The time since which the healed cluster has been healthy, so that timers must fire on time.
     var calmSince = Timestamp.zero
-    /// All is well.
+    /// True once the cluster has recovered and the run can end.
     var isDone = false
 
-    /// A world that has not begun.
-    /// - Parameter options: what it is made of; the seed in it determines everything.
+    /// Creates a simulation without starting it.
+    /// - Parameter options: the configuration. Its seed determines the whole run.
     package init(_ options: WorldOptions) {
         self.options = options
         random = SeededGenerator(seed: options.seed ^ 0x9E37_79B9_7F4A_7C15)
         network = SimulatedNetwork(options.network)
     }
 
-    /// The voters of every group at the founding.
+    /// The initial voters of every group.
     var founders: [NodeID] { (1...UInt64(options.nodes)).map { NodeID($0) } }
 
     var founding: ClusterFounding {
@@ -100,8 +100,8 @@ package final class World: @unchecked Sendable {
 
     // MARK: Running
 
-    /// Runs to the end.
-    /// - Throws: `SimulationFailure` for the first promise that was broken.
+    /// Runs the simulation to completion.
+    /// - Throws: `SimulationFailure` for the first violated invariant.
     package func run() throws(SimulationFailure) -> WorldReport {
         begin()
         while !isDone, failure == nil {
@@ -169,7 +169,7 @@ package final class World: @unchecked Sendable {
 
     func add(_ node: SimulatedNode) { nodes.append(node) }
 
-    /// No two worlds of a process share a machine.
+    /// Returns a machine name that is unique across all simulations in this process.
     func machineName(_ number: Int) -> String {
         "w\(options.seed)-\(UInt(bitPattern: ObjectIdentifier(self)))-n\(number)"
     }
@@ -180,7 +180,8 @@ package final class World: @unchecked Sendable {
         node.process = nil
     }
 
-    /// Ends replicas of a process that has ended, when nothing of it is being run any more.
+    /// Shuts down the replicas of an exited process in a later event, when none of their code is
+    /// running.
     func bury(_ replicas: [any ReplicaEndpoint]) {
         dead += replicas
         plan(after: 0) { [unowned self] in buryAll() }
@@ -192,7 +193,7 @@ package final class World: @unchecked Sendable {
         for replica in replicas { replica.end() }
     }
 
-    /// The first failure counts.
+    /// Records a failure. Only the first is kept.
     func fail(_ reason: String) {
         guard failure == nil else { return }
         failure = SimulationFailure(seed: options.seed, step: steps, time: now, reason: reason)
@@ -206,7 +207,7 @@ package final class World: @unchecked Sendable {
 
     func draw(_ range: ClosedRange<Int64>) -> Int64 { Int64.random(in: range, using: &random) }
 
-    /// What a clock would show that is right.
+    /// The time that a correct clock would show.
     var latestTime: Timestamp { SimulatedClock.start + TimeSpan(milliseconds: now / 1_000) }
 
     func drawSeed() -> UInt64 { random.next() }
@@ -217,7 +218,7 @@ package final class World: @unchecked Sendable {
         values[Int.random(in: 0..<values.count, using: &random)]
     }
 
-    /// A coordinator has begun.
+    /// Counts a coordinator change if the epoch is new.
     func epochSeen(_ seen: Epoch) {
         guard seen > epoch else { return }
         epoch = seen
@@ -228,7 +229,7 @@ package final class World: @unchecked Sendable {
 
     func node(_ id: NodeID) -> SimulatedNode? { nodes.first { $0.id == id } }
 
-    /// A replica's message to a peer.
+    /// Sends a Raft message to a peer.
     func send(_ message: Message, _ group: GroupID, from: NodeID) {
         let fates = network.fate(
             from.rawValue,
@@ -244,7 +245,8 @@ package final class World: @unchecked Sendable {
         }
     }
 
-    /// A call to a node: served there, and answered, if both ways work. At most one answer.
+    /// Simulates an RPC to a node. `reply` is called at most once, and only if both the request and
+    /// the response get through.
     func call<Answer>(
         from: UInt64,
         to: NodeID,

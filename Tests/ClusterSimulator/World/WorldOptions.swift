@@ -3,18 +3,19 @@ import RaftCore
 import ReplicaDriver
 import ReplicationLog
 
-/// One world's sizes, rates and faults, drawn from its seed. Each world gets some of the faults and some
-/// limits so small that they are met: a mixture of everything always would hide what each does alone.
-/// Times are in microseconds.
+/// The sizes, rates and faults of one simulation, derived from its seed. Times are in microseconds.
+///
+/// Each simulation gets a subset of the faults, and some limits small enough to be reached. Always
+/// enabling everything would hide the effects of individual faults.
 package struct WorldOptions: Sendable {
-    /// What everything in the world comes from.
+    /// The seed that determines the whole simulation.
     package let seed: UInt64
     var nodes = 3
     var shards = 2
     var clients = 4
     /// How long clients act and faults happen.
     var busyTime: Int64 = 30_000_000
-    /// How long the healed world may take until all is well.
+    /// How long the cluster may take to recover after the faults stop.
     var healTime: Int64 = 120_000_000
 
     // Sizes.
@@ -27,9 +28,10 @@ package struct WorldOptions: Sendable {
     var committedBytesMax: UInt64 = 4 << 20
     var uncommittedBytesMax: UInt64 = 64 << 20
     var proposalsMax = 4_096
-    /// Entries between two comparisons of all rows.
+    /// The number of entries between comparisons of all rows across replicas.
     var checksumEntries: UInt64 = 64
-    /// Entries kept below a checkpoint for followers that lag, and bytes.
+    /// The limits, in entries and in bytes, on the log kept before a checkpoint for lagging
+    /// followers.
     var retainedEntries = 1_000
     var heldBytesMax = 64 << 20
     var electionTicks = 16
@@ -38,29 +40,32 @@ package struct WorldOptions: Sendable {
     // Times.
     var tick: Int64 = 25_000
     var thinkTime: Int64 = 40_000
-    /// How long a client waits for an answer before it asks again, perhaps elsewhere.
+    /// How long a client waits for a response before it retries, possibly on another node.
     var attemptTime: ClosedRange<Int64> = 300_000...1_500_000
-    /// Of what clients do, how much is reading: each client takes one of them.
+    /// The possible percentages of reads among a client's operations. Each client picks one value.
     var readPercents = [32]
-    /// Of the reads, how many go to any node instead of the leader.
+    /// The percentage of reads sent to a random node instead of the leader.
     var readAnywherePercent = 40
-    /// Of the answered commands, how many are looked at at once, by a read that may go to any node.
+    /// The percentage of completed commands that are followed immediately by a read, possibly on
+    /// another node.
     var readBackPercent = 0
-    /// At each founder there is somebody who only looks, all the time.
+    /// Whether each initial node has a client that only reads, continuously.
     var hasWatchers = false
     /// How many of the newest cases clients deal with.
     var hotCases = 6
     var syncTime: ClosedRange<Int64> = 100...3_000
     var applyTime: ClosedRange<Int64> = 100...2_000
-    /// How long a checkpoint is out before the replica hears that it is done: others are applied meanwhile.
+    /// The delay before a replica learns that a checkpoint has finished. Entries are applied in the
+    /// meantime.
     var checkpointTime: ClosedRange<Int64> = 100...5_000
     var reopenWindow = TimeSpan(milliseconds: 4_000)
     var nightSeconds: Int64 = 5
 
-    // Faults; per mille of messages, and mean microseconds between events, 0 for never.
+    // Faults. Network rates are per thousand messages. Intervals are the mean time between faults
+    // in microseconds, where 0 means never.
     var network = NetworkOptions()
     var crashEvery: Int64 = 0
-    /// Power cuts in the midst of a write are in the midst of one of the log's.
+    /// Whether power cuts during a write specifically target log writes.
     var cutsLogWrites = false
     var allDownEvery: Int64 = 0
     var pauseEvery: Int64 = 0
@@ -68,42 +73,44 @@ package struct WorldOptions: Sendable {
     var stallEvery: Int64 = 0
     var fullEvery: Int64 = 0
     var fullTime: ClosedRange<Int64> = 500_000...4_000_000
-    /// Bytes that a disk still takes that is to fill up.
+    /// The free space left when a disk-full fault starts.
     var fullBytesLeft: ClosedRange<Int64> = 0...60_000
-    /// Of the disks that fill up, how many are a leader's.
+    /// The percentage of disk-full faults that target a leader.
     var fullLeaderPercent = 0
     var failedSyncEvery: Int64 = 0
     var clockEvery: Int64 = 0
-    /// Nothing goes wrong but one node's clock, and that node ends and starts: then it is known what time it is,
-    /// and when the node must have noticed.
+    /// Whether the only faults are one node's wrong clock and its restarts. The checks then know
+    /// the correct time, and when the node must have noticed the error.
     var hasWrongClockAlone = false
     var driftMax: Double = 0
-    /// How long each node's ticks are, of what they should be: a slow one notices late that nobody hears it.
+    /// The possible multipliers for a node's tick interval. A slow node takes longer to notice that
+    /// it is isolated.
     var tickFactors: [Double] = [1]
-    /// How long one founder's disk and store take, of what they should.
+    /// The multiplier for the duration of disk and store operations on one initial node.
     var slowMachineFactor = 1.0
-    /// Of the times when links are cut, how often it is a leader that loses its peers and keeps its clients.
+    /// The percentage of partitions that cut a leader off from its peers but not from its clients.
     var leaderCutPercent = 0
     var flipsBit = false
-    /// Somebody who owns cases leaves the directory.
+    /// Whether an agent who owns cases is removed from the directory.
     var ownerLeaves = false
-    /// Staff's answers leave by mail.
+    /// Whether staff replies are sent by mail.
     var sendsMail = false
-    /// People of the directory are offered cases, take some by themselves, and finish them.
+    /// Whether agents are offered cases, claim some themselves, and finish them.
     var givesCasesOut = false
-    /// Members are replaced, and leadership is handed over.
+    /// The mean interval between membership changes or leadership transfers.
     var changeEvery: Int64 = 0
-    /// What is handed over is the coordinator's leadership, and nothing else changes.
+    /// Whether the periodic changes only transfer leadership of the system group, which moves the
+    /// coordinator.
     var movesCoordinator = false
-    /// Nodes that are there to be put in somebody's place.
+    /// The number of spare nodes available as replacements.
     var spares = 0
-    /// Nodes join and are replaced as an admin has it, and the cluster itself moves its replicas.
+    /// Whether an admin adds and replaces nodes while the cluster moves its replicas automatically.
     var placesReplicas = false
-    /// Members go and come two at a time, and lose sight of each other while they do: what one half of a joint
-    /// configuration decides without the other shows.
+    /// Whether members are replaced two at a time, with a partition between old and new members.
+    /// This exposes decisions made by only one half of a joint configuration.
     var cutsAlongChanges = false
 
-    /// Draws a world.
+    /// Generates random options from the seed.
     package init(seed: UInt64) {
         self.seed = seed
         var random = SeededGenerator(seed: seed)
@@ -162,7 +169,8 @@ package struct WorldOptions: Sendable {
         }
         flipsBit = chance(25)
         ownerLeaves = chance(25)
-        // Some worlds have one trouble alone: they get much done, and what it does shows.
+        // Some simulations use a single kind of fault. They make more progress and expose that
+        // fault's effects.
         switch pick(Array(0..<100)) {
         case 0..<10:
             keepNothing()
@@ -179,7 +187,7 @@ package struct WorldOptions: Sendable {
         case 22..<36:
             haveManyLook()
         case 82..<88:
-            // Who stood still finds old words in its sockets.
+            // A paused node finds old messages in its sockets when it resumes.
             keepNothing()
             (pauseEvery, hasWatchers, slowMachineFactor) = (1_500_000, true, 1)
             network.calm()
@@ -190,12 +198,14 @@ package struct WorldOptions: Sendable {
             network.calm()
         default: seekWhatIsRare()
         }
-        // By the seed itself, as below. A new coordinator has its predecessor's cases to count.
+        // Derive this directly from the seed, as `seekWhatIsRare` does. Also enable it when the
+        // coordinator moves, because a new coordinator must count its predecessor's assignments.
         givesCasesOut = seed % 4 == 3 || movesCoordinator
     }
 
-    /// Every minute of worlds is to meet what comes of the rarest faults. By the seed itself and not drawn: all other
-    /// seeds, those that are kept among them, stand for the same worlds as before.
+    /// Biases some seeds towards the rarest faults, so that a one-minute run hits them all. The
+    /// choice uses the seed's value instead of the random generator, so other seeds, including
+    /// regression seeds, keep their simulations.
     private mutating func seekWhatIsRare() {
         sendsMail = [3, 7, 10, 15].contains(seed % 16)
         switch seed % 32 {
@@ -204,15 +214,16 @@ package struct WorldOptions: Sendable {
             (fullBytesLeft, fullLeaderPercent) = (0...4_000, 80)
             busyTime = max(busyTime, 15_000_000)
         case 7, 12, 23, 28:
-            // The bit is flipped in an old segment, so a log must be long, and kept.
+            // The bit is flipped in an old segment, so the log must grow long and be retained.
             (flipsBit, busyTime) = (true, max(busyTime, 30_000_000))
             (segmentBytes, retainedEntries, heldBytesMax) = (64 << 10, 1_000, 64 << 20)
             (clients, thinkTime) = (8, 5_000)
         case 0, 9, 16, 27:
-            // Batches of the log that were half written.
+            // Produce partially written log batches.
             (crashEvery, cutsLogWrites, busyTime) = (1_000_000, true, max(busyTime, 15_000_000))
         case 2, 15, 29:
-            // A coordinator has much under way when the next one begins: it looks at every shard first.
+            // Move the coordinator often. A new coordinator first contacts every shard, so it has
+            // many requests in flight when it is replaced.
             keepNothing()
             (changeEvery, movesCoordinator, shards) = (500_000, true, 3)
             (network.dropPerMille, network.duplicatePerMille) = (0, 200)
@@ -226,8 +237,8 @@ package struct WorldOptions: Sendable {
         }
     }
 
-    /// A replica that lags, rounds that must be repeated, and many who look at one case by way of any node: what a read
-    /// misses shows. The figures are those that found the most such reads in a minute.
+    /// Exposes stale reads by combining a lagging replica, lost messages and many clients that read
+    /// one case through random nodes. These values found the most stale reads per minute.
     private mutating func haveManyLook() {
         keepNothing()
         (slowMachineFactor, network.dropPerMille, network.dropsCalls) = (10, 300, false)
@@ -236,17 +247,15 @@ package struct WorldOptions: Sendable {
         clients = 7
     }
 
-    /// Takes out whatever was drawn but for the network's faults and a slow machine.
+    /// Disables all faults except message faults and the slow machine.
     private mutating func keepNothing() {
         (crashEvery, allDownEvery, pauseEvery, partitionEvery) = (0, 0, 0, 0)
         (stallEvery, fullEvery, failedSyncEvery, changeEvery) = (0, 0, 0, 0)
         (clockEvery, driftMax, tickFactors, flipsBit) = (0, 0, [1], false)
     }
 
-    /// The log's limits.
     var logConfiguration: LogConfiguration { .small(segmentBytes: segmentBytes) }
 
-    /// A replica's settings.
     func raftConfiguration(_ node: NodeID, _ group: GroupID, seed: UInt64) -> RaftConfiguration {
         var settings = RaftConfiguration(id: node, group: group, seed: seed)
         settings.asyncStorageWrites = false
@@ -260,7 +269,6 @@ package struct WorldOptions: Sendable {
         return settings
     }
 
-    /// Its driver's limits.
     var driverLimits: DriverLimits {
         var limits = DriverLimits()
         limits.proposalsMax = proposalsMax
@@ -272,26 +280,26 @@ package struct WorldOptions: Sendable {
     }
 }
 
-/// What the network does to messages.
+/// The delays and fault rates of the simulated network.
 struct NetworkOptions: Sendable {
-    /// Microseconds that a message takes.
+    /// The normal delay of a message, in microseconds.
     var delay: ClosedRange<Int64> = 200...2_000
     var dropPerMille = 0
-    /// Calls get lost too, and not only what replicas say to each other.
+    /// Whether RPCs are dropped as well as Raft messages.
     var dropsCalls = true
     var duplicatePerMille = 0
-    /// Messages that take up to `longDelay`.
+    /// The number of messages per thousand that are delayed by up to `longDelay`.
     var delayPerMille = 0
     var longDelay: Int64 = 1_500_000
 
     init() {}
 
-    /// The longest that a message is on its way, in microseconds.
+    /// The maximum delay of a message, in microseconds.
     var wayMax: Int64 {
         delayPerMille + duplicatePerMille > 0 ? max(longDelay, delay.upperBound) : delay.upperBound
     }
 
-    /// Nothing is lost, repeated or late.
+    /// Disables drops, duplicates and long delays.
     mutating func calm() {
         (dropPerMille, duplicatePerMille, delayPerMille) = (0, 0, 0)
     }

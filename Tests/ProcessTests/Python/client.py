@@ -83,7 +83,7 @@ def work(channel):
     }
     feed = stub.Watch(pb.WatchRequest(), **call)
     events = iter(feed)
-    first = next(events)  # Says where the feed begins; what happens from here on is in it.
+    first = next(events)  # Marks the start of the feed. All later changes are delivered.
 
     request = pb.CreateRequest(
         idempotency_key="python-create",

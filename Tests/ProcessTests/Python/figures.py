@@ -41,7 +41,8 @@ class Life:
         self.late = {"answer": False, "solution": False}
         self.workers, self.reopened, self.answers = set(), 0, 0
         self.was_transferred = self.asked_twice = False
-        # Staff have spoken with the customer; the customer has had an answer; they wrote after a solution, and nobody answered.
+        # `spoken`: staff have spoken with the customer. `answered`: the customer has received a reply. `stands`: the
+        # customer wrote after a solution and has received no reply.
         self.spoken, self.answered, self.stands = case["channel"] == "call", False, False
 
     def count(self, at, agent, **more):
@@ -174,7 +175,7 @@ def main(export, figures):
             steps[entry["version"]].append(entry)
         for version in sorted(steps):
             life.step(steps[version])
-    # What was not solved stays in the days after.
+    # Carry unresolved cases over to the following days.
     days = sorted({day for day, *_ in counted})
     for before, day in zip(days, days[1:]):
         for key in [key for key in counted if key[0] == before]:
