@@ -325,11 +325,6 @@ let settings: [SwiftSetting] =
     Context.environment["CASECLUSTER_FAULTS"] == "1" ? [.define("CASECLUSTER_FAULTS")] : []
 for target in pureTargets + shellTargets + programs + tests { target.swiftSettings = settings }
 
-// Deploy/check sets this variable to build only some test targets, so that a small change is tested
-// in seconds.
-let chosen = Context.environment["CASECLUSTER_TESTS"]?.split(separator: ",").map(String.init)
-let chosenTests = tests.filter { $0.type != .test || chosen?.contains($0.name) ?? true }
-
 let package = Package(
     name: "CaseCluster",
     platforms: [.macOS(.v15)],
@@ -361,6 +356,26 @@ let package = Package(
             exact: "2.28.1"
         ),
     ],
-    targets: systemLibraries + pureTargets + shellTargets + programs + chosenTests,
+    targets: systemLibraries + pureTargets + shellTargets + programs + tests,
     swiftLanguageModes: [.v6]
 )
+
+// Deploy/check names test targets here. The package shrinks to them and their dependencies, which
+// is what makes a build after one changed line take seconds.
+if let names = Context.environment["CASECLUSTER_TESTS"]?.split(separator: ",") {
+    var needed = names.map(String.init)
+    var kept: Set<String> = []
+    var needsPackages = false
+    while let name = needed.popLast() {
+        guard kept.insert(name).inserted else { continue }
+        for dependency in package.targets.first(where: { $0.name == name })?.dependencies ?? [] {
+            if case .byNameItem(let next, _) = dependency {
+                needed.append(next)
+            } else {
+                needsPackages = true
+            }
+        }
+    }
+    package.targets.removeAll { !kept.contains($0.name) && (!needsPackages || $0.isTest) }
+    if !needsPackages { (package.dependencies, package.products) = ([], []) }
+}

@@ -174,7 +174,7 @@ struct ConsoleRoutes: Sendable {
         }
     }
 
-    // MARK: Who looks
+    // MARK: Sessions
 
     private func phrases(_ request: Request) -> Phrases { .of(request.headers[.acceptLanguage]) }
 

@@ -148,7 +148,7 @@ struct NaiveDirectory {
         return true
     }
 
-    // MARK: What can be asked
+    // MARK: Queries
 
     func who(hash: String) -> String? {
         tokens.values.first { $0.hash == hash && $0.isLive }?.principal

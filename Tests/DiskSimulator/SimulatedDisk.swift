@@ -91,7 +91,7 @@ package final class SimulatedDisk {
     /// All file paths, sorted.
     package var paths: [String] { names.keys.sorted() }
 
-    // MARK: What the faces call
+    // MARK: File operations
 
     package func check(_ life: UInt64) throws(DiskFault) {
         guard !isOff, life == self.life else { throw .off }

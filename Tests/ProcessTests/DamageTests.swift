@@ -85,7 +85,7 @@ struct DamageTests {
         )
     }
 
-    // MARK: What was being written
+    // MARK: Torn writes
 
     /// A crash can leave any part of the last writes on disk.
     ///
@@ -154,7 +154,7 @@ struct DamageTests {
         try await scene.agent.history(scene.caseID).entries.filter { $0.kind == .comment }.count
     }
 
-    // MARK: What was durable
+    // MARK: Damage to durable data
 
     @Test(arguments: [UInt64(1)])
     func damageBelowTheMarkIsNamedAndLeftAlone(seed: UInt64) async throws {

@@ -113,7 +113,7 @@ struct FiguresTests {
         #expect(outcome.status == 0, "\(outcome.output)\(outcome.errors)")
     }
 
-    // MARK: Who does what
+    // MARK: The workload
 
     /// Performs random actions on an agent's cases. An action may be refused because a colleague or
     /// a timer acted first.

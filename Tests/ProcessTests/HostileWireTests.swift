@@ -68,7 +68,7 @@ struct HostileWireTests {
         print("hostile wire: \(wrongs.count) wrong calls, each answered by name")
     }
 
-    // MARK: What is asked
+    // MARK: Requests
 
     @Test func wrongContentsNameTheirField() async throws {
         try await withNode { scene in

@@ -157,7 +157,7 @@ struct LifecycleProcessTests {
         try await script.act(kim, .withdraw, on: fifth, to: .closed)
     }
 
-    // MARK: What a requester gets
+    // MARK: The requester's view
 
     @Test func noRequesterSeesWhatStaffWrite() async throws {
         var scene = try await begin()

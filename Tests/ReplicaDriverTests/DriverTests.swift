@@ -215,7 +215,7 @@ import Testing
         #expect(replica.driver.currentLeadership.isReady)
     }
 
-    // MARK: What nobody waits for
+    // MARK: Deferred messages and writes
 
     private func notices(_ replica: DrivenDriver) -> [Message] {
         replica.ports.sent.filter { $0.kind == .append && $0.entries.isEmpty }

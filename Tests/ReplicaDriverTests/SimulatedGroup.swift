@@ -150,7 +150,7 @@ final class SimulatedGroup {
         take(number)
     }
 
-    // MARK: What came of it
+    // MARK: Results
 
     func take(_ number: Int) {
         let notices = nodes[number].ports.notices

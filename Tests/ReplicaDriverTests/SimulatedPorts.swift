@@ -170,7 +170,7 @@ final class SimulatedPorts: ReplicaPorts {
 
     func leadershipChanged(_ leadership: Leadership) {}
 
-    // MARK: What is let happen
+    // MARK: Completing pending work
 
     /// Makes the oldest write durable. Returns its receipt if the write requires one.
     func persist() -> StorageReceipt? {

@@ -156,7 +156,7 @@ struct CaseRow {
         String(50_000_000_000_000 + milliseconds)
     }
 
-    // MARK: What matters about it now
+    // MARK: The row's status line
 
     /// Renders the next service-level deadline for the case page.
     static func promise(_ record: CaseDetails, _ phrases: Phrases, at now: Date) -> HTML {

@@ -16,7 +16,7 @@ extension ServiceContext {
     /// The response trailer in which a non-leader gives the address of the shard's leader.
     static let leaderTrailer = "casecluster-leader"
 
-    // MARK: Who calls
+    // MARK: Authentication
 
     /// Returns the authenticated caller, or throws the error to respond with.
     package func authenticate(_ call: RPCContext) throws(WireError) -> Actor {
@@ -100,7 +100,7 @@ extension ServiceContext {
         }
     }
 
-    // MARK: Who answers
+    // MARK: Routing to the leader
 
     /// Returns a node's client address, or nil if the node has not reported it yet.
     package func clientAddress(of node: NodeID) -> String? {

@@ -27,7 +27,7 @@ package final class NodePresence: Sendable {
         state = Mutex(State(log: PresenceLog(times)))
     }
 
-    // MARK: What happens here
+    // MARK: Local activity
 
     /// Records activity: the person typed or clicked, or a program made a change on their behalf.
     package func acted(_ actor: Actor, on caseID: CaseID? = nil) {
@@ -69,7 +69,7 @@ package final class NodePresence: Sendable {
         state.withLock { $0.log.talked(id, in: contact, hasEnded: hasEnded, at: now) }
     }
 
-    // MARK: What the coordinator hears and says
+    // MARK: Reports to and from the coordinator
 
     func begin(telling tell: @escaping @Sendable (PresenceReport) -> Void) {
         state.withLock { $0.tell = tell }

@@ -165,7 +165,7 @@ struct Dispatcher: Sendable {
         AttemptID(epoch: epoch, planner: planner, attempt: attempt)
     }
 
-    // MARK: What shards say
+    // MARK: Shard reads
 
     /// Schedules a read of a shard whose cases started waiting or changed owner.
     mutating func changed(_ shard: ShardID, _ attempts: inout UInt64) -> [CoordinatorEffect] {
@@ -285,7 +285,7 @@ struct Dispatcher: Sendable {
         inHand[TextKey(owner.rawValue)] = theirs.isEmpty ? nil : theirs
     }
 
-    // MARK: Who waits
+    // MARK: Waiting cases
 
     private mutating func join(_ item: DispatchCase) {
         let lane = DispatchLane(item)

@@ -316,7 +316,7 @@ package final class LogWriter: @unchecked Sendable {
         }
     }
 
-    // MARK: What holds the log
+    // MARK: Log retention
 
     /// Whether the log has too many segments and `group` pins the oldest one. Its replica should
     /// then checkpoint the store and compact the log. Thread-safe.

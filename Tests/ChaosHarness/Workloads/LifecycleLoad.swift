@@ -198,7 +198,7 @@ final class LifecycleLoad: Workload {
         )
     }
 
-    // MARK: What a requester gets
+    // MARK: The requester's view
 
     /// Reads the case and its history as the requester, and checks that no staff-only text leaks.
     private func spy(_ stage: Stage) async {
