@@ -135,7 +135,7 @@ let shellTargets: [Target] = [
             logging, nio, nioPosix,
         ],
         resources: [
-            "alerts.js", "console.css", "console.js", "drafts.js", "keys.js", "list.js",
+            "alerts.js", "console.css", "console.js", "drafts.js", "files.js", "keys.js", "list.js",
             "presence.js", "regions.js", "sending.js", "stream.js", "times.js", "visits.js",
         ].map { .embedInCode("Assets/\($0)") }
     ),

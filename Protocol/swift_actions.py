@@ -105,6 +105,7 @@ class Action:
         if "verb" in self.row.custom:
             return block(f"extension {self.command} {{", body)
         body += [line for a in self.arguments for line in a.declaration()]
+        body += ["@OptionGroup var attached: FileOptions", "var files: [String] { attached.file }"] * self.row.files
         body += ["@OptionGroup var copies: CopyOptions"] * self.row.copies + ["@OptionGroup var target: VerbOptions"]
         if len(texts := [a.name for a in self.arguments if a.is_text]) > 1:
             body += [f"func validate() throws {{ try Texts.checkStandardInput({', '.join(texts)}) }}"]

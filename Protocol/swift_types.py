@@ -46,7 +46,7 @@ def option(described, name):
 
 def camel(name):
     first, *rest = name.lower().split("_")
-    return first + "".join(word.upper() if word in ("id", "ai") else word.capitalize() for word in rest)
+    return first + "".join(word.upper() if word in ("id", "ai", "url") else word.capitalize() for word in rest)
 
 
 def block(head, lines, end="}"):

@@ -48,13 +48,38 @@ static inline bool cgmime_iconv_is_open(GIConv converter) {
     return converter != (GIConv)-1;
 }
 
-static inline GMimeObject *cgmime_text_part_as_object(GMimeTextPart *part) {
-    return (GMimeObject *)part;
-}
-
 // Sets the text as quoted-printable UTF-8, which every mail server accepts.
-static inline void cgmime_set_text(GMimeTextPart *part, const char *text) {
+static inline GMimeObject *cgmime_text_part(const char *subtype, const char *text) {
+    GMimeTextPart *part = g_mime_text_part_new_with_subtype(subtype);
     g_mime_text_part_set_charset(part, "utf-8");
     g_mime_text_part_set_text(part, text);
     g_mime_part_set_content_encoding((GMimePart *)part, GMIME_CONTENT_ENCODING_QUOTEDPRINTABLE);
+    return (GMimeObject *)part;
+}
+
+// A file as a part in base 64. It copies the bytes.
+static inline GMimeObject *cgmime_file_part(const char *name, const char *type, const guint8 *bytes, size_t count) {
+    GMimePart *part = g_mime_part_new();
+    GMimeContentType *parsed = g_mime_content_type_parse(NULL, type);
+    GMimeStream *stream = g_mime_stream_mem_new_with_buffer((const char *)bytes, count);
+    GMimeDataWrapper *content = g_mime_data_wrapper_new_with_stream(stream, GMIME_CONTENT_ENCODING_DEFAULT);
+    g_mime_object_set_content_type((GMimeObject *)part, parsed);
+    g_mime_part_set_content(part, content);
+    g_mime_part_set_content_encoding(part, GMIME_CONTENT_ENCODING_BASE64);
+    g_mime_part_set_filename(part, name);
+    g_object_unref(parsed);
+    g_object_unref(stream);
+    g_object_unref(content);
+    return (GMimeObject *)part;
+}
+
+// Joins parts, and takes over the caller's references. A single part needs no container.
+static inline GMimeObject *cgmime_join(const char *subtype, GMimeObject *const *parts, long count) {
+    if (count == 1) return parts[0];
+    GMimeMultipart *whole = g_mime_multipart_new_with_subtype(subtype);
+    for (long index = 0; index < count; index++) {
+        g_mime_multipart_add(whole, parts[index]);
+        g_object_unref(parts[index]);
+    }
+    return (GMimeObject *)whole;
 }

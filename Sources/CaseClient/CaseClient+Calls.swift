@@ -75,6 +75,7 @@ extension CaseClient {
             ends: .now() + TimeAmount(options.deadline ?? configuration.deadline)
         )
         trial.givesUp = configuration.unreachableDeadline.map { .now() + TimeAmount($0) }
+        trial.isSlow = options.isSlow
         while true {
             // Only a request about a single case has a leader to follow. If that leader is
             // unreachable, other nodes forward the request.
@@ -124,6 +125,7 @@ extension CaseClient {
         trial.attempts += 1
         var ends = min(trial.ends, .now() + trial.patience(configuration.attemptDeadline))
         if let givesUp = trial.givesUp { ends = min(ends, max(givesUp, .now())) }
+        if trial.isSlow { ends = trial.ends }
         let answer: RPCReply
         do {
             answer = try await node.rpc.unary(
@@ -179,6 +181,7 @@ struct Trial {
     /// True after a failed attempt. Later attempts go through other nodes, which learn of a new
     /// leader sooner and may reach a leader that the client cannot.
     var hasLostLeader = false
+    var isSlow = false
     /// The deadline for connecting to any node. Nil once a connection has succeeded.
     var givesUp: NIODeadline?
     /// True if an earlier attempt may have taken effect, or still may.

@@ -143,6 +143,15 @@ public struct CaseCallOptions: Sendable, Hashable {
     /// Overrides the configuration's token, so that a program can act for many users over one
     /// connection.
     public var token: String?
+    /// The call takes long on a healthy node, so a retry after the attempt's deadline would only repeat its work.
+    var isSlow = false
+
+    /// These options for such a call: one attempt may use the whole deadline, which defaults to a minute.
+    var slow: CaseCallOptions {
+        var options = self
+        (options.isSlow, options.deadline) = (true, deadline ?? .seconds(60))
+        return options
+    }
 
     /// Creates call options.
     public init(idempotencyKey: String? = nil, deadline: Duration? = nil, token: String? = nil) {

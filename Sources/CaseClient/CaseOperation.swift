@@ -15,6 +15,13 @@ public struct CaseOperation: Sendable, Hashable {
 }
 
 extension CaseOperation {
+    /// The same action with files attached to its text. The tokens come from `CaseClient.upload`.
+    public func attaching(_ tokens: [String]) -> CaseOperation {
+        var wire = wire
+        wire.files = tokens
+        return CaseOperation(wire)
+    }
+
     /// Changes the CC list of a comment, question or solution. The customer's CC recipients are
     /// included by default.
     /// - Parameters:

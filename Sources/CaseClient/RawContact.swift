@@ -1,7 +1,7 @@
 import CaseProtocol
 import Foundation
 
-/// An unparsed contact from a channel. The limit is 25 MiB for a mail and 1 MiB for a chat or call.
+/// An unparsed contact from a channel. The limit is 36 MiB for a mail and 1 MiB for a chat or call.
 public enum RawContact: Sendable, Hashable {
     /// A message as RFC 5322 bytes.
     case mail([UInt8])
@@ -11,7 +11,7 @@ public enum RawContact: Sendable, Hashable {
     case call([UInt8])
 
     /// The maximum size of a contact, in bytes.
-    public static let bytesMax = 25 * 1_024 * 1_024
+    public static let bytesMax = 36 << 20
 
     var wire: PBSubmitRequest.OneOf_Contact {
         switch self {

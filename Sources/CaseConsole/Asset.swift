@@ -6,7 +6,7 @@ import NIOCore
 /// forever.
 struct Asset: Sendable {
     static let style: Asset = {
-        let bytes = PackageResources.console_css + Array(Icon.styles.utf8)
+        let bytes = withoutRemarks(PackageResources.console_css) + Array(Icon.styles.utf8)
         return Asset("/assets/\(hash(bytes))/console.css", "text/css", bytes)
     }()
 
@@ -15,7 +15,8 @@ struct Asset: Sendable {
     static let scripts: [Asset] = {
         let modules = [
             ("console", PackageResources.console_js), ("alerts", PackageResources.alerts_js),
-            ("drafts", PackageResources.drafts_js), ("keys", PackageResources.keys_js),
+            ("drafts", PackageResources.drafts_js), ("files", PackageResources.files_js),
+            ("keys", PackageResources.keys_js),
             ("list", PackageResources.list_js), ("presence", PackageResources.presence_js),
             ("regions", PackageResources.regions_js),
             ("sending", PackageResources.sending_js), ("stream", PackageResources.stream_js),

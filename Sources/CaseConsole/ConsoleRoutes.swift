@@ -162,6 +162,8 @@ struct ConsoleRoutes: Sendable {
             )
         }
         page(router, "events") { session, request, _ in events(session, request) }
+        addFiles(to: router)
+        addMailboxes(to: router)
         return router
     }
 
@@ -178,10 +180,10 @@ struct ConsoleRoutes: Sendable {
 
     private func phrases(_ request: Request) -> Phrases { .of(request.headers[.acceptLanguage]) }
 
-    private typealias Page =
+    typealias Page =
         @Sendable (Session, Request, BasicRequestContext) async throws -> Response
 
-    private func page(
+    func page(
         _ router: Router<BasicRequestContext>,
         _ path: RouterPath,
         _ body: @escaping Page
@@ -191,7 +193,7 @@ struct ConsoleRoutes: Sendable {
         }
     }
 
-    private func form(
+    func form(
         _ router: Router<BasicRequestContext>,
         _ path: RouterPath,
         _ body:
@@ -216,7 +218,7 @@ struct ConsoleRoutes: Sendable {
         )
     }
 
-    private func signedIn(
+    func signedIn(
         _ request: Request,
         _ body: (Session) async throws -> Response
     ) async throws -> Response {
@@ -401,7 +403,7 @@ struct ConsoleRoutes: Sendable {
         )
     }
 
-    private func html(_ page: HTML, status: HTTPResponse.Status = .ok) -> Response {
+    func html(_ page: HTML, status: HTTPResponse.Status = .ok) -> Response {
         Response(
             status: status,
             headers: [.contentType: "text/html; charset=utf-8"],
@@ -410,11 +412,11 @@ struct ConsoleRoutes: Sendable {
     }
 
     /// Returns true if the error is about the user's input and should be shown beside the form.
-    private static func isForms(_ error: CaseClientError) -> Bool {
+    static func isForms(_ error: CaseClientError) -> Bool {
         error.refused || error.code == .invalidArgument || error.code == .alreadyExists
     }
 
-    private static func status(of error: CaseClientError) -> HTTPResponse.Status {
+    static func status(of error: CaseClientError) -> HTTPResponse.Status {
         switch error.code {
         case .notFound: .notFound
         case .permissionDenied: .forbidden

@@ -9,6 +9,7 @@ import Foundation
 struct Move: Sendable {
     enum Field: String, Sendable {
         case reason, message, note, party
+        case to, entry, text
         case agent, queue, target, until, mark, remarks
         /// A checkbox that confirms an irreversible action.
         case sure
@@ -55,6 +56,9 @@ struct FormValues: Sendable {
         values.filter { $0.key.hasPrefix(prefix) }.sorted { $0.key < $1.key }.map(\.value)
     }
 
+    /// The tokens of the uploaded files.
+    var files: [String] { self["files"].split(separator: " ").map(String.init) }
+
     /// Returns a field's value, or nil if the form has no such field.
     func given(_ name: String) -> String? { values[name] }
 }
@@ -90,7 +94,7 @@ extension CaseOperation {
         case "reject-solution": form["reason"] = form["text"]
         default: break
         }
-        let action = CaseOperation(named: name) { form[$0] }
+        let action = CaseOperation(named: name) { form[$0] }?.attaching(form.files)
         return ["comment", "request-info", "propose-solution"].contains(name)
             ? action?.inCopy(form) : action
     }

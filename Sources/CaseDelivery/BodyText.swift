@@ -12,9 +12,28 @@ struct BodyText {
     private var markupBytesLeft = IntakeLimits.markupBytesMax
     private var tagsLeft = IntakeLimits.tagsMax
 
+    /// The attachments' bytes, by digest.
+    private(set) var files: [SHA256Digest: [UInt8]] = [:]
+    /// Positions in `attachments`, by Content-ID.
+    private var pictures: [String: Int] = [:]
+    private var pages: [(source: String, text: String)] = []
+
     init(_ root: MIMENode) {
         text = TextHygiene.multiline(body(of: root))
         if text.isEmpty { text = TextHygiene.multiline(namedText) }
+    }
+
+    /// The cleaned HTML body, with everything behind `newText` folded. Nil unless it can replace the text without hiding any of it.
+    func html(newText: String) -> String? {
+        guard pages.count == 1, Wording(text).isContained(in: Wording(pages[0].text)) else {
+            return nil
+        }
+        let isWhole = newText.utf8.count >= text.utf8.count
+        guard isWhole || text.utf8.starts(with: newText.utf8) else { return nil }
+        return HTMLText.clean(
+            pages[0].source,
+            with: CleanHTML(pictures: pictures, newText: isWhole ? nil : newText)
+        )
     }
 
     /// Returns the text to show for `node`, and adds any files in it to `attachments`.
@@ -107,12 +126,15 @@ struct BodyText {
 
     private mutating func attach(_ leaf: MIMELeaf) {
         guard attachments.count < IntakeLimits.attachmentsMax else { return }
+        let digest = SHA256Digest(hashing: leaf.content)
+        files[digest] = leaf.content
+        if let id = leaf.contentID { pictures[id] = attachments.count }
         attachments.append(
             MailAttachment(
                 fileName: fileName(of: leaf),
                 mediaType: leaf.mediaType,
                 byteCount: leaf.content.count,
-                digest: SHA256Digest(hashing: leaf.content)
+                digest: digest
             )
         )
     }
@@ -160,7 +182,10 @@ struct BodyText {
         }
         if leaf.isHTML {
             markupBytesLeft -= leaf.content.count
-            return HTMLText.plain(Self.decoded(leaf), tagsLeft: &tagsLeft)
+            let source = Self.decoded(leaf)
+            let text = HTMLText.plain(source, tagsLeft: &tagsLeft)
+            if leaf.isBody { pages.append((source, text)) }
+            return text
         }
         let text = SignedMail.withoutArmour(Self.decoded(leaf))
         return leaf.isFlowed ? FlowedText.joined(text, deletesSpace: leaf.deletesSpace) : text
@@ -208,6 +233,12 @@ private struct Wording {
 
     private var pairs: [String] { zip(words, words.dropFirst()).map { "\($0) \($1)" } }
 
+    /// Whether the page has all words, except the marks that mail programs add to plain text for lists, pictures and links.
+    func isContained(in page: Wording) -> Bool {
+        let known = Set(page.words + ["image", "cid", "mailto", "png", "jpg"])
+        return words.count { !known.contains($0) && UInt8($0) == nil } * 20 <= words.count
+    }
+
     enum Relation {
         /// The plain text has the same content as the HTML.
         case same
@@ -232,7 +263,7 @@ private struct Wording {
 }
 
 /// File name extensions for media types.
-private enum FileEnding {
+enum FileEnding {
     static let byType = [
         "application/gzip": "gz", "application/json": "json", "application/msword": "doc",
         "application/ogg": "ogg", "application/pdf": "pdf", "application/pgp-signature": "asc",

@@ -13,6 +13,14 @@ struct HTMLText {
         return String(decoding: converter.output, as: UTF8.self)
     }
 
+    /// Feeds a document to `cleaner`, and returns its result.
+    static func clean(_ html: String, with cleaner: CleanHTML) -> String? {
+        var reader = HTMLText(Array(html.utf8), IntakeLimits.tagsMax)
+        reader.cleaner = cleaner
+        reader.run()
+        return reader.tagsLeft > 0 ? cleaner.finish() : nil
+    }
+
     /// The number of leading bytes of an HTML page or mail body to search for a charset
     /// declaration.
     static let headBytesMax = 2_048
@@ -31,6 +39,8 @@ struct HTMLText {
 
     private let source: [UInt8]
     private var position = 0
+    /// If set, it gets the text and the tags, and `output` stays empty.
+    private var cleaner: CleanHTML?
     private var tagsLeft: Int
     private var output: [UInt8] = []
     private var pendingLines = 0
@@ -136,6 +146,12 @@ struct HTMLText {
         switch name {
         case "script", "style", "title", "template":
             if !isClosing { skipElement(name) }
+        case _ where cleaner != nil:
+            if isClosing {
+                cleaner?.end(name)
+            } else {
+                cleaner?.start(name) { attribute($0, of: tag) ?? "" }
+            }
         case "br":
             breakLine()
         case "p", "h1", "h2", "h3", "h4", "h5", "h6", "ul", "ol", "table", "dl":
@@ -281,6 +297,7 @@ struct HTMLText {
     }
 
     private mutating func emit(_ byte: UInt8) {
+        if let cleaner { return cleaner.text(byte) }
         if ASCII.isBlank(byte) {
             if preformattedDepth == 0 {
                 wantsSpace = true

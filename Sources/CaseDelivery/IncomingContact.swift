@@ -70,6 +70,10 @@ package struct IncomingContact: Equatable, Sendable {
     package var rawByteCount: Int
     /// The digest of the raw input.
     package var rawDigest: SHA256Digest
+    /// A mail's cleaned HTML; empty if `text` says it all.
+    package var html = ""
+    /// The bytes of attachments, by digest. After `parse(_:centre:keptBytesMax:)`, only those that the kept mail lacks.
+    package var files: [SHA256Digest: [UInt8]] = [:]
 
     /// The title without reply prefixes such as "Re:" and without our case ID tag.
     package var topic: String {

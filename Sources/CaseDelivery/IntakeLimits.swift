@@ -3,9 +3,8 @@
 /// The limits on text, title, name, key and attachments equal those of a case, so an accepted
 /// contact always fits into a case.
 package enum IntakeLimits {
-    /// The maximum size of a raw mail, matching common mail providers. Larger mails are rejected
-    /// permanently.
-    package static let mailBytesMax = 25 * 1_024 * 1_024
+    /// Bytes of a raw mail: 25 MiB of files take 34.3 MiB in base 64.
+    package static let mailBytesMax = 36 << 20
     /// The maximum size of a chat or call record. 2,000 ordinary messages need a tenth of this.
     package static let recordBytesMax = 1_024 * 1_024
 

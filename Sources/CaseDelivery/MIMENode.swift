@@ -37,9 +37,8 @@ struct MIMELeaf {
     var title: String?
     /// The part's original location, from Content-Location.
     var location: String?
-    /// Whether the part has a Content-ID by which other parts can refer to it, like an image in
-    /// HTML.
-    var hasContentID: Bool
+    /// The Content-ID, by which an HTML body shows this part inline.
+    var contentID: String?
     var content: [UInt8]
 
     /// Whether the part is message text rather than a file.
@@ -64,7 +63,7 @@ struct MIMELeaf {
             fileName: nil,
             title: nil,
             location: nil,
-            hasContentID: false,
+            contentID: nil,
             content: content
         )
     }

@@ -147,7 +147,7 @@ private struct MIMEWalk {
             location: rawField("Content-Location", of: object).map {
                 String(TextHygiene.trimmed(EncodedWords.decode($0)))
             },
-            hasContentID: g_mime_object_get_content_id(object) != nil,
+            contentID: string(g_mime_object_get_content_id(object)),
             content: content
         )
     }

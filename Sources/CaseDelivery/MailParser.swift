@@ -95,7 +95,9 @@ package enum MailParser {
             language: language(headers, text: reply),
             details: details(headers, structure),
             rawByteCount: bytes.count,
-            rawDigest: digest
+            rawDigest: digest,
+            html: body.html(newText: reply) ?? "",
+            files: body.files
         )
         assert(contact.externalKey.utf8.count <= IntakeLimits.keyBytesMax)
         assert(contact.text.utf8.count <= IntakeLimits.textBytesMax)
@@ -117,9 +119,13 @@ package enum MailParser {
         keptBytesMax: Int
     ) throws(IntakeError) -> (contact: IncomingContact, kept: [UInt8]) {
         var contact = try parse(bytes, centre: centre)
-        guard bytes.count > keptBytesMax else { return (contact, bytes) }
+        guard bytes.count > keptBytesMax else {
+            contact.files = [:]
+            return (contact, bytes)
+        }
         let kept = LargeMail.reduced(bytes, bytesMax: keptBytesMax)
-        let there = Set(try parse(kept).attachments.map(\.digest))
+        let there = MailFile.contents(in: kept).keys
+        for digest in there { contact.files[digest] = nil }
         let names = contact.attachments.filter { !there.contains($0.digest) }.map(\.fileName)
         contact.details.append(
             ContactDetail(

@@ -30,9 +30,9 @@ package struct MailRelay: Sendable {
     static let wordsBytesMax = 500
 
     private let url: String
-    private let user: String?
-    private let options: String?
-    private let secret: String
+    private let account: MailAccount?
+
+    package init(url: String, account: MailAccount) { (self.url, self.account) = (url, account) }
 
     /// - Parameters:
     ///   - url: `smtp://HOST:PORT`, or `smtps://` for implicit TLS. To authenticate, put `USER@` or
@@ -42,14 +42,18 @@ package struct MailRelay: Sendable {
         let scheme = url.prefix { $0 != "/" } + "//"
         let rest = url.dropFirst(scheme.count)
         guard let at = rest.lastIndex(of: "@") else {
-            (self.url, user, options, self.secret) = (url, nil, nil, secret)
+            (self.url, account) = (url, nil)
             return
         }
         let login = rest[..<at].split(separator: ";", maxSplits: 1)
         self.url = "\(scheme)\(rest[rest.index(after: at)...])"
-        user = login.first.map(String.init)
-        options = login.count > 1 ? String(login[1]) : nil
-        self.secret = secret
+        account = login.first.map {
+            MailAccount(
+                user: String($0),
+                secret: secret,
+                options: login.dropFirst().first.map(String.init)
+            )
+        }
     }
 
     /// Sends a mail and blocks the thread until the relay responds, for at most `secondsMax`.
@@ -69,23 +73,16 @@ package struct MailRelay: Sendable {
         to recipient: String,
         domain: String
     ) -> Outcome {
-        Self.initialize
         let before = uselocale(Self.unicode)
         defer { uselocale(before) }
-        guard let handle = curl_easy_init() else {
-            return .unavailable("no memory for a connection")
-        }
+        let handle = Curl.handle("\(url)/\(domain)", secondsMax: Self.secondsMax)
         defer { curl_easy_cleanup(handle) }
         let recipients = curl_slist_append(nil, "<\(recipient)>")
         defer { curl_slist_free_all(recipients) }
         let exchange = Exchange(mail)
-        ccurl_set_text(handle, CURLOPT_URL, "\(url)/\(domain)")
         ccurl_set_text(handle, CURLOPT_MAIL_FROM, sender.isEmpty ? "" : "<\(sender)>")
         ccurl_set_pointer(handle, CURLOPT_MAIL_RCPT, recipients)
         ccurl_set_number(handle, CURLOPT_UPLOAD, 1)
-        ccurl_set_number(handle, CURLOPT_NOSIGNAL, 1)
-        ccurl_set_number(handle, CURLOPT_CONNECTTIMEOUT, Self.connectSecondsMax)
-        ccurl_set_number(handle, CURLOPT_TIMEOUT, Self.secondsMax)
         signIn(handle)
         let context = Unmanaged.passUnretained(exchange).toOpaque()
         ccurl_set_pointer(handle, CURLOPT_READDATA, context)
@@ -112,11 +109,11 @@ package struct MailRelay: Sendable {
         {
             return send(mail, from: substitute, to: recipient, domain: domain)
         }
-        return Self.outcome(result, exchange)
+        return outcome(result, exchange)
     }
 
     private func signIn(_ handle: UnsafeMutableRawPointer) {
-        guard let user else {
+        guard let account else {
             // `smtps://` verifies the server's certificate. `smtp://` uses TLS if offered, without
             // verification.
             guard !url.hasPrefix("smtps://") else { return }
@@ -125,16 +122,12 @@ package struct MailRelay: Sendable {
             ccurl_set_number(handle, CURLOPT_SSL_VERIFYHOST, 0)
             return
         }
-        ccurl_set_number(handle, CURLOPT_USE_SSL, Int(CURLUSESSL_ALL.rawValue))
-        ccurl_set_text(handle, CURLOPT_USERNAME, user)
-        if let options { ccurl_set_text(handle, CURLOPT_LOGIN_OPTIONS, options) }
-        let isToken = options?.hasSuffix("XOAUTH2") == true || options?.hasSuffix("BEARER") == true
-        ccurl_set_text(handle, isToken ? CURLOPT_XOAUTH2_BEARER : CURLOPT_PASSWORD, secret)
+        account.signIn(handle)
     }
 
     /// Classifies the result. Errors at RCPT or DATA concern only this mail. A rejected greeting,
     /// login or sender would affect all mail, so the relay counts as unavailable.
-    private static func outcome(_ result: CURLcode, _ exchange: Exchange) -> Outcome {
+    private func outcome(_ result: CURLcode, _ exchange: Exchange) -> Outcome {
         guard result != CURLE_OK else { return .taken }
         switch exchange.command {
         case "RCPT", "DATA":
@@ -149,7 +142,7 @@ package struct MailRelay: Sendable {
         default: break
         }
         let reason =
-            curl_easy_strerror(result).map { String(cString: $0) } ?? "error \(result.rawValue)"
+            MailServerError(result, at: url).description
         return .unavailable(exchange.words.isEmpty ? reason : "\(reason): \(exchange.words)")
     }
 
@@ -157,8 +150,6 @@ package struct MailRelay: Sendable {
     /// never changes, so threads can share it.
     private nonisolated(unsafe) static let unicode = newlocale(1 << LC_CTYPE, "C.UTF-8", nil)
 
-    /// Initialises libcurl once per process, before any connection.
-    private static let initialize: Void = { _ = curl_global_init(Int(CURL_GLOBAL_SSL)) }()
 }
 
 /// The state of one SMTP session: the mail to upload and the relay's error response.

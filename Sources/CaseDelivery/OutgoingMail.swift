@@ -38,6 +38,11 @@ package struct OutgoingMail: Equatable, Sendable {
     package var date: Timestamp
     /// Marks the mail as machine-generated, so that autoresponders do not reply to it (RFC 3834).
     package var isAutomatic: Bool
+    /// The text as HTML, which is sent beside it; nil for none.
+    package var html: String?
+    package var files: [MailFile] = []
+    /// The address for replies, if it is not the sender's.
+    package var replyTo: String?
 
     package init(
         sender: Mailbox,
@@ -87,7 +92,7 @@ package struct OutgoingMail: Equatable, Sendable {
     /// The serialised mail, with CRLF line endings.
     package var bytes: [UInt8] {
         MIMEReader.initialize
-        guard let message = g_mime_message_new(1), let part = g_mime_text_part_new() else {
+        guard let message = g_mime_message_new(1) else {
             preconditionFailure("GMime makes a message unless memory is gone")
         }
         defer { cgmime_unref(message) }
@@ -123,8 +128,21 @@ package struct OutgoingMail: Equatable, Sendable {
             let unwanted = "DR, RN, NRN, OOF, AutoReply"
             g_mime_object_set_header(object, "X-Auto-Response-Suppress", unwanted, nil)
         }
-        cgmime_set_text(part, text)
-        g_mime_message_set_mime_part(message, cgmime_text_part_as_object(part))
+        if let replyTo {
+            g_mime_message_add_mailbox(
+                message,
+                GMIME_ADDRESS_TYPE_REPLY_TO,
+                nil,
+                Self.line(replyTo)
+            )
+        }
+        var texts = [cgmime_text_part("plain", text)]
+        if let html { texts.append(cgmime_text_part("html", html)) }
+        let parts =
+            [cgmime_join("alternative", texts, texts.count)]
+            + files.map { cgmime_file_part($0.name, $0.mediaType, $0.content, $0.content.count) }
+        let part = cgmime_join("mixed", parts, parts.count)
+        g_mime_message_set_mime_part(message, part)
         cgmime_unref(part)
         return Self.written(object)
     }

@@ -15,6 +15,7 @@ package final class Features: Sendable {
     /// The services that need a token.
     package static let services = [
         CasesService.name, IntakeService.name, DirectoryService.name, ClusterService.name,
+        MailboxService.name,
     ]
 
     private let context: ServiceContext
@@ -22,6 +23,9 @@ package final class Features: Sendable {
     private let cluster: ClusterService
     private let watch: WatchService
     private let mail: MailSender
+    private let accounts: MailAccounts
+    private let intake: IntakeService
+    private let mailboxes: MailboxReaders
     private let rules: ServiceRules
     private let upgrades: Upgrades
     private let absent: AbsentOwners<ShardMachine>
@@ -46,8 +50,18 @@ package final class Features: Sendable {
         self.cluster = cluster
         assignments = Assignments(context: context, coordinator: coordinator)
         watch = WatchService(context: context)
+        accounts = MailAccounts(context)
+        intake = IntakeService(context: context)
+        mailboxes = MailboxReaders(
+            accounts: accounts,
+            intake: intake,
+            meters: meters,
+            log: SparseLog(logger)
+        )
+        coordinator.awaitsMail.withLock { [mailboxes] in $0 = { mailboxes.awaitsMail } }
         mail = MailSender(
             context: context,
+            accounts: accounts,
             secretPath: mailSecretPath,
             meters: meters,
             logger: logger
@@ -91,8 +105,10 @@ package final class Features: Sendable {
         ChangesService(context: context, directory: directory).register(in: &router)
         cluster.register(in: &router)
         upgrades.register(in: &router)
+        MailboxService(accounts: accounts).register(in: &router)
         router.messageBytesMax = Self.contactBytesMax
-        IntakeService(context: context).register(in: &router)
+        intake.register(in: &router)
+        context.serve(&router, CasesMethods.upload, FilesService(cases: cases).upload)
     }
 
     /// Runs the background jobs until the task is cancelled. Then waits for mail in flight, so that
@@ -101,8 +117,9 @@ package final class Features: Sendable {
         mail.start()
         absent.start()
         async let spreading: Void = upgrades.run()
+        async let reading: Void = mailboxes.run()
         await rules.run()
-        await spreading
+        _ = await (spreading, reading)
         absent.stop()
         await mail.stop()
     }

@@ -17,22 +17,51 @@ extension CaseEvent {
     package var raw: [UInt8] { interaction?.raw ?? [] }
 
     /// The event without its raw message.
-    package var withoutRaw: CaseEvent {
+    package var withoutRaw: CaseEvent { changingInteraction { $0?.raw = [] } }
+
+    fileprivate func changingInteraction(_ change: (inout Interaction?) -> Void) -> CaseEvent {
+        var changed = interaction
+        change(&changed)
         switch self {
         case .created(var new):
-            new.firstMessage.interaction?.raw = []
+            new.firstMessage.interaction = changed
             return .created(new)
         case .commentAdded(var message, let byThirdParty):
-            message.interaction?.raw = []
+            message.interaction = changed
             return .commentAdded(message, byThirdParty: byThirdParty)
-        case .noteAdded(let text, var interaction):
-            interaction?.raw = []
-            return .noteAdded(text: text, interaction: interaction)
-        case .interactionAttached(var interaction, let text):
-            interaction.raw = []
-            return .interactionAttached(interaction, text: text)
-        default:
-            return self
+        case .noteAdded(let text, _): return .noteAdded(text: text, interaction: changed)
+        case .interactionAttached(let old, let text):
+            return .interactionAttached(changed ?? old, text: text)
+        default: return self
         }
+    }
+}
+
+extension CaseCommand {
+    /// Attaches the command's files to the last text among its events: a solution's message rather than its note.
+    func attachingFiles(to events: [CaseEvent]) throws(CaseRefusal) -> [CaseEvent] {
+        // An incoming mail lists its files itself.
+        guard !files.isEmpty, events.allSatisfy({ $0.interaction?.attachments.isEmpty ?? true })
+        else { return events }
+        let last = events.lastIndex {
+            switch $0 {
+            case .created, .commentAdded, .noteAdded: true
+            default: false
+            }
+        }
+        guard let last else { throw .invalid(field: "files", reason: "need a text to go with") }
+        var events = events
+        events[last] = events[last].changingInteraction {
+            $0 = $0 ?? Interaction(channel: .api)
+            $0?.attachments = files
+        }
+        return events
+    }
+}
+
+extension Attachment {
+    /// The number of chunks in which the file is stored; an empty file has one.
+    package var chunkCount: Int {
+        max(1, (Int(byteCount) + CaseLimits.chunkBytes - 1) / CaseLimits.chunkBytes)
     }
 }

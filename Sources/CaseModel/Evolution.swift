@@ -29,7 +29,7 @@ extension CaseRecord {
         if actor.id == next.owner { next.backSince = nil }
         next.version += 1
         if next.status != status || !action.isMark { next.changeVersion = next.version }
-        if next.silence != nil, !next.isForged,
+        if next.silence != nil, !next.isForged, action != .forward,
             let sent = events.compactMap(\.outgoingMail).last?.mail
         {
             next.silence?.mailDomain = String(sent.externalKey.drop { $0 != "@" }.dropFirst())

@@ -122,6 +122,7 @@ extension CaseEvent {
 
     /// The text and metadata of the mail that this event sends, or nil if it sends none.
     package var outgoingMail: (text: String, mail: Interaction)? {
+        if case .noteAdded(let text, let mail?) = self, !mail.sentTo.isEmpty { return (text, mail) }
         guard case .commentAdded(let message, false) = self, let mail = message.interaction,
             !mail.sentTo.isEmpty
         else { return nil }

@@ -42,6 +42,8 @@ extension ShardCommand {
         switch self {
         case .onCase(let command, _): command.clusterVersion
         case .raiseVersion(let version): version
+        // Nodes propose these only once the cluster has their version.
+        case .putChunk, .sweepBeforeMail: versionNeeded
         default: nil
         }
     }

@@ -65,6 +65,12 @@ package enum CaseLimits {
     package static let textBytesMax = 256 * 1_024
     /// The maximum size of a raw message stored with a case.
     package static let rawBytesMax = 4 * 1_024 * 1_024
+    /// Bytes of the files that one text can have: most mail servers take no more.
+    package static let fileBytesMax = 25 << 20
+    /// Uploaded files of one text.
+    package static let filesMax = 20
+    /// Bytes of a file's chunk, which is one log entry. Stored files depend on this number.
+    package static let chunkBytes = 1 << 20
     /// The maximum number of tags per case.
     package static let tagsMax = 64
     /// The maximum number of custom fields per case.

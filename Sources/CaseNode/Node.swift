@@ -180,6 +180,7 @@ package final class Node: Service, Sendable {
             system: system,
             clock: parts.clock,
             readers: parts.readers,
+            secretKeys: try parts.directory.secretKeys(),
             isAlive: { network?.links.isAlive($0) ?? ($0 == node) }
         )
         network?.serve(context)

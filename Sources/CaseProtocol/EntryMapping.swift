@@ -171,6 +171,7 @@ extension PBEntry {
     }
 
     private mutating func set(_ found: Interaction) {
+        html = found.html
         attachments = found.attachments.map(PBAttachment.init)
         interaction = [PBNamedValue(NamedValue("channel", found.channel.label))]
         if !found.externalKey.isEmpty {

@@ -45,7 +45,21 @@ enum ShardSchema {
             CREATE INDEX cases_of_queue ON cases (queue, team, id)
                 WHERE status BETWEEN 1 AND 7 OR status = 10 AND requester <> ''
             """
-        )
+        ),
+        (
+            3,
+            """
+            CREATE TABLE chunks (
+                file BLOB NOT NULL, number INTEGER NOT NULL, bytes BLOB NOT NULL,
+                UNIQUE (file, number)
+            );
+            CREATE TABLE file_uses (
+                case_id INTEGER NOT NULL, file BLOB NOT NULL, at INTEGER NOT NULL,
+                PRIMARY KEY (case_id, file)
+            ) WITHOUT ROWID;
+            CREATE INDEX file_uses_of_file ON file_uses (file)
+            """
+        ),
     ]
 
     /// The tables of the first version.
@@ -203,5 +217,6 @@ enum ShardSchema {
         ("automatic", "address"), ("refused", "seq"), ("tallies", "queue, team, status"),
         ("service", "id"),
         ("figures", "quarter, queue, team, agent, channel"),
+        ("chunks", "file, number"), ("file_uses", "case_id, file"),
     ]
 }

@@ -24,6 +24,13 @@ extension ShardWriter {
         if case .reserved(let reservation) = command.assignment?.room, !isKept(reservation) {
             return .answered(.refused(.staleEpoch), remembered: false)
         }
+        // Not remembered: the same command works once the file is uploaded again.
+        for file in command.files where try files?.isComplete(file) != true {
+            return .answered(
+                .refused(.invalid(field: "files", reason: "one has expired: upload it again")),
+                remembered: false
+            )
+        }
         let time = memory.state.shardTime
         let result: ShardResult
         switch try carryOut(command, &changes) {
@@ -105,6 +112,7 @@ extension ShardWriter {
             if isErasure, let stored {
                 memory.hasErased = true
                 try history.erase(stored.record.id)
+                try files?.erase(stored.record.id)
                 try deliveries.removeAll(of: stored.record.id)
                 memory.state.nextDeliveryAt = try deliveries.first()
             }
@@ -163,8 +171,16 @@ extension ShardWriter {
         memory.state.feedPosition += 1
         try history.append(step, at: memory.state.feedPosition)
         if memory.oldestFeedItem == nil { memory.oldestFeedItem = step.audit.at }
+        // A case that was split off has its message's files, though its command names none.
+        if !command.files.isEmpty || stored == nil {
+            for file in step.events.flatMap({ $0.interaction?.attachments ?? [] }) {
+                try files?.use(file, in: step.record.id, at: step.audit.at)
+            }
+        }
         if command.mail != nil {
-            let isAwaited = command.actor.role.isStaff || step.audit.action == .noAnswer
+            let isAwaited =
+                command.actor.role.isStaff && step.audit.action != .forward
+                || step.audit.action == .noAnswer
             try sendMails(of: step, isAwaited: isAwaited, after: count)
         }
         memory.state.recount(from: stored?.record.status, to: step.record.status)

@@ -16,8 +16,16 @@ extension ShardWriter {
         case .sweep(let epoch, let asOf, let limit):
             guard admit(epoch) else { return .refused(.staleEpoch) }
             return try sweep(asOf: asOf, limit: limit, &changes)
+        case .sweepBeforeMail(let epoch, let asOf, let limit):
+            guard admit(epoch) else { return .refused(.staleEpoch) }
+            return try sweep(asOf: asOf, limit: limit, awaitsMail: true, &changes)
+        case .putChunk(let file, let number, let bytes):
+            try files?.put(bytes, as: number, of: file, at: memory.state.shardTime)
+            try files?.expire(at: memory.state.shardTime, limit: 1)
+            return try answer(count: 1, more: false)
         case .beginNight(let epoch, let night, let boundary):
             guard admit(epoch) else { return .refused(.staleEpoch) }
+            try files?.expire(at: memory.state.shardTime, limit: StoreLimits.uploadsExpiredMax)
             return try beginNight(night, boundary: boundary)
         case .archivePage(let epoch, let night, let boundary, let limit):
             guard admit(epoch) else { return .refused(.staleEpoch) }
@@ -77,6 +85,7 @@ extension ShardWriter {
     private func sweep(
         asOf: Timestamp,
         limit: UInt32,
+        awaitsMail: Bool = false,
         _ changes: inout [FeedItem]
     ) throws(StoreError) -> ShardResult {
         guard let limit = pageLimit(limit) else { return Self.badLimit }
@@ -89,7 +98,7 @@ extension ShardWriter {
         #else
         let horizon = asOf
         #endif
-        for (timer, id) in try timers.due(asOf: horizon, limit: limit) {
+        for (timer, id) in try timers.due(asOf: horizon, limit: limit, awaitsMail: awaitsMail) {
             try timers.remove(timer, of: id)
             if timer.kind.isByQueue { try renewTimes(of: id) }
             guard let record = try load(id)?.record else { continue }
@@ -106,6 +115,13 @@ extension ShardWriter {
                 let later = memory.state.shardTime + StoreLimits.timerPause
                 try timers.add(CaseTimer(at: later, kind: timer.kind), of: id)
             }
+        }
+        if awaitsMail {
+            return .swept(
+                count: count,
+                more: count == limit,
+                nextDueAt: memory.state.shardTime + .seconds(1)
+            )
         }
         let next = try timers.first()
         // Continue only after progress, so that a timer whose action is refused can't make the

@@ -71,6 +71,7 @@ final class ShardWriter {
     let service: ServiceTable
     let tallies: TallyTable
     private let states: StateTable
+    var files: FileTable? { memory.state.version >= 3 ? FileTable(db: db) : nil }
 
     init(
         _ db: Database,

@@ -39,6 +39,8 @@ package enum StoreLimits {
     /// The maximum size of a claimed key in bytes. It fits the longest legal Message-ID line (998
     /// bytes, RFC 5322).
     package static let claimKeyBytesMax = 1_000
+    /// Abandoned uploads that a shard removes each night, beside one for each chunk that it stores.
+    static let uploadsExpiredMax: Int64 = 64
     /// The retry delay for a timer whose queue is being removed. A removal takes at most this long.
     static let timerPause = TimeSpan.seconds(60)
     /// The delay before copies of a reply are sent, so that the customer's own mail goes first on a

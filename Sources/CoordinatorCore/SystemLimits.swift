@@ -50,6 +50,10 @@ package enum SystemLimits {
     /// The number of directory and settings changes kept in the audit chain. It allows ten per day
     /// for five years.
     package static let changesKept = 20_000
+    /// Mailboxes, and also OAuth providers. The coordinator has a thread and a connection for each mailbox.
+    package static let mailboxesMax = 50
+    /// Bytes of a mailbox or provider record. Refresh tokens have up to 4 kB.
+    package static let mailboxBytesMax = 16 << 10
     /// The maximum number of canned replies. Agents pick them from a list.
     package static let repliesMax = 500
     /// The maximum size of a canned reply in bytes.

@@ -69,36 +69,40 @@ package struct HTTP1Connection: Sendable {
     /// - Throws: an HTTP error: 413 if the body is too long, 503 if the memory budget is exhausted,
     ///   or 400 if the body is incomplete or malformed.
     package static func body(of request: Request, upTo bytesMax: Int) async throws -> ByteBuffer {
+        try await withBody(of: request, upTo: bytesMax) { $0 }
+    }
+
+    /// Like `body`, and counts the bytes against the memory budget until `use` returns.
+    package static func withBody<Value>(
+        of request: Request,
+        upTo bytesMax: Int,
+        _ use: (ByteBuffer) async throws -> Value
+    ) async throws -> Value {
         let bytes = request.headers[.contentLength].flatMap { Int($0) } ?? bytesMax
         guard bytes <= bytesMax else { throw HTTPError(.contentTooLarge) }
+        guard let current else { return try await use(request.body.collect(upTo: bytesMax)) }
+        let needed = bytes > smallBodyBytes ? bytes : 0
+        // Half of the budget is reserved for staff.
+        let reserve =
+            current.connections.caller(current.channel) == .staff ? 0 : current.memory.bytesMax / 2
+        guard needed == 0 || current.memory.hasRoom(for: needed + reserve) else {
+            throw HTTPError(.serviceUnavailable)
+        }
+        current.memory.change(by: needed)
+        defer { current.memory.change(by: -needed) }
+        return try await use(current.collect(request, upTo: bytesMax))
+    }
+
+    /// A connection that is sending its body can be evicted, so that slow senders hold no slots.
+    private func collect(_ request: Request, upTo bytesMax: Int) async throws -> ByteBuffer {
+        connections.keepsPlace(channel, false)
+        defer { connections.keepsPlace(channel, connections.caller(channel) != .stranger) }
         do {
-            guard let current else { return try await request.body.collect(upTo: bytesMax) }
-            return try await current.body(of: request, bytes, upTo: bytesMax)
+            return try await request.body.collect(upTo: bytesMax)
         } catch let error as any HTTPResponseError {
             throw error
         } catch {
-            // The client disconnected or sent invalid HTTP, so this is not a server error.
             throw HTTPError(.badRequest)
         }
-    }
-
-    private func body(
-        of request: Request,
-        _ bytes: Int,
-        upTo bytesMax: Int
-    ) async throws -> ByteBuffer {
-        let caller = connections.caller(channel)
-        let needed = bytes > Self.smallBodyBytes ? bytes : 0
-        let reserve = caller == .staff ? 0 : memory.bytesMax / 2
-        guard needed == 0 || memory.hasRoom(for: needed + reserve) else {
-            throw HTTPError(.serviceUnavailable)
-        }
-        memory.change(by: needed)
-        connections.keepsPlace(channel, false)
-        defer {
-            memory.change(by: -needed)
-            connections.keepsPlace(channel, caller != .stranger)
-        }
-        return try await request.body.collect(upTo: bytesMax)
     }
 }

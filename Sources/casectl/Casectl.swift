@@ -28,7 +28,7 @@ struct Casectl: AsyncParsableCommand {
         version: "casectl 0.1.0",
         subcommands: [
             CaseCommand.self, BoardCommand.self, StatsCommand.self, ExportCommand.self,
-            IntakeCommand.self, MailCommand.self, WatchCommand.self,
+            IntakeCommand.self, MailCommand.self, MailboxCommand.self, WatchCommand.self,
             AgentCommand.self,
             RequesterCommand.self, TeamCommand.self, QueueCommand.self, ReplyCommand.self,
             TokenCommand.self, AuditCommand.self,

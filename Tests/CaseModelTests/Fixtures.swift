@@ -169,6 +169,7 @@ enum Fixture {
         case .helped: return .helped
         case .takeBack: return .takeBack
         case .markSender: return .markSender(Sender(address: "ben@example.net", kind: .participant))
+        case .forward: return .forward(to: "lab@example.net", text: "Can you look?", entry: 1)
         case .split: return .split(entry: 2, defaultQueue: queue)
         case .review: return .review(Review(mark: 4, remarks: "Kind."))
         case .followQueue: return .followQueue(billing)
@@ -238,7 +239,8 @@ enum Fixture {
     static func command(_ action: CaseAction, by actor: Actor) -> CaseCommand {
         var target: CaseID? = id
         if case .create = action { target = nil }
-        return CaseCommand(actor: actor, target: target, action: action, salt: salt)
+        let mail = action.name == .forward ? MailFacts(domain: "example.com") : nil
+        return CaseCommand(actor: actor, target: target, action: action, salt: salt, mail: mail)
     }
 
     static func command(_ action: CaseAction, by who: Who) -> CaseCommand {

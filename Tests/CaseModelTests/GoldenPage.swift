@@ -55,6 +55,7 @@ enum GoldenPage {
           mark-sender         A= S=
           split               A= S=
           review              REV=
+          forward             A= S=
 
         escalated
           assign              S>assigned SYS>assigned
@@ -83,6 +84,7 @@ enum GoldenPage {
           mark-sender         A= S=
           split               A= S=
           review              REV=
+          forward             A= S=
 
         assigned
           assign-to-me        A>open S>open
@@ -114,6 +116,7 @@ enum GoldenPage {
           mark-sender         A= O= B= S=
           split               A= O= B= S=
           review              REV=
+          forward             A= O= B= S=
 
         open
           assign-to-me        A>open S>open
@@ -148,6 +151,7 @@ enum GoldenPage {
           mark-sender         A= O= B= S=
           split               A= O= B= S=
           review              REV=
+          forward             A= O= B= S=
 
         parked
           escalate            O>escalated B>escalated S>escalated AIO>escalated
@@ -181,6 +185,7 @@ enum GoldenPage {
           mark-sender         A= O= B= S=
           split               A= O= B= S=
           review              REV=
+          forward             A= O= B= S=
 
         pending
           assign-to-me        A>open S>open
@@ -215,6 +220,7 @@ enum GoldenPage {
           mark-sender         A= O= B= S=
           split               A= O= B= S=
           review              REV=
+          forward             A= O= B= S=
 
         resolved
           assign-to-me        A>open S>open
@@ -239,6 +245,7 @@ enum GoldenPage {
           mark-sender         A= O= B= S=
           split               A= O= B= S=
           review              REV=
+          forward             A= O= B= S=
 
         closed
           archive             SYS>archived

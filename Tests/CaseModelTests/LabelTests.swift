@@ -11,7 +11,7 @@ import Testing
             release delete update add-tag remove-tag link attach-interaction submit-survey \
             close-by-timer archive delivered delivery-failed service-level restore erase withdraw \
             draft thanks answer-without-taking remind no-answer mark-read helped take-back \
-            follow-queue mark-sender split review
+            follow-queue mark-sender split review forward
             """
         #expect(ActionName.allCases.map(\.label).joined(separator: " ") == expected)
         for action in ActionName.allCases { #expect(ActionName(label: action.label) == action) }

@@ -304,6 +304,7 @@ struct RandomValues {
         case .helped: .helped
         case .takeBack: .takeBack
         case .markSender: .markSender(Sender(address: text(), kind: pick(SenderKind.allCases)))
+        case .forward: .forward(to: text(), text: text(), entry: number())
         case .split: .split(entry: number(), defaultQueue: Fixture.queue)
         case .review: .review(Review(mark: limit(), remarks: text()))
         case .followQueue: .followQueue(team())

@@ -294,7 +294,7 @@ import Testing
         #expect(first.text == "Water comes in!")
         #expect(first.attachments.map(\.fileName) == ["ceiling.jpg", "small.png"])
         #expect(first.attachments.first?.byteCount == 5 << 20)
-        #expect(first.interaction.first { $0.name == "left-out" }?.value == "ceiling.jpg")
+        #expect(!first.interaction.contains { $0.name == "left-out" })
         try await node.stop()
     }
 

@@ -35,7 +35,7 @@ import Testing
             .noAnswer,
         ]
         // A split returns a different case, so `SplitTests` covers it.
-        #expect(seen.union(byCoordinator).union([.split]) == Set(ActionName.allCases))
+        #expect(seen.union(byCoordinator).union([.split, .forward]) == Set(ActionName.allCases))
         for id in ids {
             let verdict = try fixture.store.read { reader throws(StoreError) in
                 try reader.verify(id)

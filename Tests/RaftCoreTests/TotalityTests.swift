@@ -16,7 +16,8 @@ struct TotalityTests {
             }
             do throws(DecodingFault) {
                 let message = try Message(decoding: bytes)
-                #expect(message.encodedBytes == bytes || !message.encodedBytes.isEmpty)
+                let again = try Message(decoding: message.encodedBytes)
+                #expect(again == message)
             } catch {
                 #expect(error.offset <= bytes.count, "SIM_SEED=\(seed)")
             }

@@ -45,6 +45,17 @@ extension CaseOperation {
         }))
     }
 
+    /// Mail a message of the case, with its files, to a third party.
+    ///
+    /// The mail is kept as a note. Replies come back into the case; the customer sees neither.
+    public static func forward(to: String, text: String, entry: UInt64 = 0) -> CaseOperation {
+        CaseOperation(.forward(.with {
+            $0.to = to
+            $0.text = text
+            $0.entry = entry
+        }))
+    }
+
     /// As the customer, rate a case that has ended. Works once.
     public static func submitSurvey(rating: UInt32, text: String = "") -> CaseOperation {
         CaseOperation(.submitSurvey(.with {
@@ -269,6 +280,7 @@ extension CaseOperation {
         case "note": self = .note(value("text"))
         case "draft": self = .draft(value("text"))
         case "request-info": self = .requestInfo(value("text"), keepOpen: !value("keep_open").isEmpty)
+        case "forward": self = .forward(to: value("to"), text: value("text"), entry: UInt64(value("entry")) ?? 0)
         case "submit-survey": self = .submitSurvey(rating: UInt32(value("rating")) ?? 0, text: value("text"))
         case "assign": self = .assign(to: value("agent"), reason: value("reason"))
         case "accept": self = .accept

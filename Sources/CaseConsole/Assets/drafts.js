@@ -15,7 +15,7 @@ const isText = field => field.matches("textarea, input") && !isTicked(field);
 const fieldsOf = form => [...form.elements].filter(field =>
   field.name && field.matches("textarea, select, input:not([type=hidden], [type=password], [type=file])"));
 const isWritten = form => fieldsOf(form).some(field => isText(field) && field.value !== field.defaultValue);
-const isKept = form => reader && form.method === "post" && fieldsOf(form).some(isText);
+const isKept = form => reader && form.method === "post" && !form.matches("[data-plain]") && fieldsOf(form).some(isText);
 const nameOf = form => form.getAttribute("action");
 const formsIn = root => [...root.querySelectorAll("form")].filter(isKept);
 

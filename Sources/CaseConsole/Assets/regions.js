@@ -1,4 +1,5 @@
 // Replaces regions of the page with fresh markup from the server, and preserves the user's input.
+import { showFiles } from "./files.js";
 import { carry, composer, isBegun } from "./drafts.js";
 import { merge } from "./list.js";
 import { writeTitle } from "./alerts.js";
@@ -51,6 +52,7 @@ export function show(page, sent) {
   }
   if (version) for (const form of document.querySelectorAll("form")) follow(form, before, version, wasInSight);
   exchangeComposer(next);
+  showFiles();
 }
 
 function replace(old, fresh, isOwn) {

@@ -1,5 +1,6 @@
 // Submits forms, and retries until a node responds. The idempotency key makes retries safe. Typed text is cleared only
 // after the server has confirmed it.
+import { drop, filesOf } from "./files.js";
 import { composer, keep, received, renewKey, textOf } from "./drafts.js";
 import { parse, pause, say, show, whileUnderWay } from "./regions.js";
 import { arrive, visit } from "./visits.js";
@@ -14,6 +15,11 @@ async function send(form, button) {
   body.set("seen", form.dataset.seen ?? "");
   const sent = { form, body, target: button?.getAttribute("formaction") ?? form.getAttribute("action"), text: textOf(form) };
   sent.texts = [...form.querySelectorAll(texts)].map(field => [field, field.value]);
+  sent.chosen = filesOf(form);
+  sent.files = [...sent.chosen];
+  for (const name of ["text", "message"]) {
+    if (body.get(name)?.trim() === "" && sent.files.length) body.set(name, sent.files.map(file => file.name).join(", "));
+  }
   keep(form, true);
   form.dataset.underWay = "";
   // Keep the focus in a text field, so that further typing starts the next message instead of triggering shortcuts.
@@ -23,12 +29,29 @@ async function send(form, button) {
   await whileUnderWay(() => deliver(sent, buttons));
 }
 
+// Uploads the files that have no token yet, then sends the form. A refused upload is the form's answer.
+async function post({ target, body, files }) {
+  const tokens = body.get("files")?.split(" ") ?? [];
+  for (const file of files.slice(tokens.length)) {
+    say(`↑ ${file.name}`);
+    const query = `case=${target.split("/")[2] ?? ""}&key=${body.get("key")}&name=${encodeURIComponent(file.name)}`;
+    // A file that was moved since it was chosen must not look like a node that is down.
+    const bytes = await file.arrayBuffer().catch(() => null);
+    if (!bytes) return new Response("<h1>The file can't be read. Choose it again.</h1>", { status: 400 });
+    const answer = await fetch(`/files?${query}`, { method: "POST", body: bytes });
+    if (!answer.ok || answer.redirected) return answer;
+    tokens.push(await answer.text());
+    body.set("files", tokens.join(" "));
+  }
+  return fetch(target, { method: "POST", body });
+}
+
 async function deliver(sent, buttons) {
   const fields = sent.texts.map(([field]) => field);
   let answer;
   while (!answer) {
     try {
-      const found = await fetch(sent.target, { method: "POST", body: sent.body });
+      const found = await post(sent);
       if (found.status !== 503) answer = found;
     } catch {
       // The node is unreachable. Retry below.
@@ -43,7 +66,7 @@ async function deliver(sent, buttons) {
   for (const button of buttons) button.disabled = false;
   delete sent.form.dataset.underWay;
   if (answer.status < 500) renewKey(sent.form);
-  const isSignIn = new URL(answer.url).pathname === "/signin";
+  const isSignIn = new URL(answer.url, location).pathname === "/signin";
   if (answer.ok && !isSignIn) accepted(sent, answer, parse(text));
   else refused(sent, answer, parse(text));
 }
@@ -53,7 +76,8 @@ const isHere = page => {
   return now !== undefined && now === next;
 };
 
-function accepted({ form, text, texts }, answer, page) {
+function accepted({ form, text, texts, chosen, files }, answer, page) {
+  drop(chosen, files);
   const field = form.contains(document.activeElement) && document.activeElement.name;
   for (const [field, value] of texts) {
     const isLonger = field.matches("textarea") && field.value.startsWith(value);
@@ -105,7 +129,7 @@ function link(form, page) {
 
 // This script submits only forms that contain typed text or act on a case. The browser submits the others, such as
 // "Sign out".
-const isOurs = form => form.matches("[data-live]") || ("begun" in form.dataset);
+const isOurs = form => form.matches("[data-live]") || ("begun" in form.dataset) || filesOf(form).length;
 
 document.addEventListener("submit", event => {
   if (!isOurs(event.target) || event.defaultPrevented) return;

@@ -1,4 +1,5 @@
 // Opens another case from the same list. Only the case pane is replaced, so the list keeps its scroll position.
+import { showFiles } from "./files.js";
 import { writeTitle } from "./alerts.js";
 import { restore } from "./drafts.js";
 import { opened, parse, whileUnderWay } from "./regions.js";
@@ -53,6 +54,7 @@ function put(page) {
 export function arrive(root) {
   writeTimes(document);
   restore(root);
+  showFiles();
 }
 
 // Returns the event's target link if it leads to a case in this list.

@@ -17,6 +17,7 @@ extension Move {
         Move(action: "transfer-to-queue", english: "Transfer", swedish: "Flytta", icon: .move, key: "T", fields: [.queue, .reason], isNext: false, leavesDesk: false),
         Move(action: "escalate", english: "Escalate", swedish: "Eskalera", icon: .up, key: "E", fields: [.target, .reason], isNext: false, leavesDesk: true),
         Move(action: "transfer-to-agent", english: "To a colleague", swedish: "Till en kollega", icon: .person, key: "", fields: [.agent, .reason], isNext: false, leavesDesk: true),
+        Move(action: "forward", english: "Forward", swedish: "Vidarebefordra", icon: .mail, key: "", fields: [.to, .entry, .text], isNext: false, leavesDesk: false),
         Move(action: "wait-for-external", english: "Wait for somebody else", swedish: "Invänta någon annan", icon: .clock, key: "", fields: [.party, .reason], isNext: false, leavesDesk: false),
         Move(action: "reassign", english: "Assign", swedish: "Tilldela", icon: .person, key: "", fields: [.agent, .reason], isNext: false, leavesDesk: true),
         Move(action: "review", english: "Review", swedish: "Granska", icon: .eye, key: "", fields: [.mark, .remarks], isNext: true, leavesDesk: false),

@@ -89,17 +89,11 @@ struct ConversationLog {
     private func text(of entry: CaseEntry, _ hasArrived: Bool) -> HTML {
         let side = side(of: entry)
         let author = author(entry)
-        let facts = entry.interaction
-        let folded = facts.first { $0.name == "folded" }?.value
-        let fold: HTML = folded.map { #"<small>\#($0) \#(phrases.folded)</small>"# } ?? .nothing
-        let files: HTML =
-            entry.attachments.isEmpty
-            ? .nothing
-            : "<small>\(phrases.files): \(entry.attachments.map(\.fileName).joined(separator: ", "))</small>"
+        let body = MessageBody(phrases: phrases, caseID: record.id, entry: entry)
         return """
             <li class="entry\(side.looks)">\(Frame.face(author, isOurs: side != .theirs))<header><b>\(author)</b>\(Frame.time(entry.at))
             \(channel(of: entry))<span>\(remarks(entry, side).joined(separator: " · "))</span>\(delivery(of: entry, hasArrived))</header>
-            <p class="text">\(entry.text)</p>\(fold)\(files)\(senders?.html(below: entry) ?? .nothing)</li>
+            \(body.html)\(senders?.html(below: entry) ?? .nothing)</li>
             """
     }
 
@@ -171,6 +165,8 @@ struct ConversationLog {
             + entry.interaction.compactMap { fact -> String? in
                 switch (fact.name, fact.value) {
                 case ("through", let address): "\(phrases.through) \(address)"
+                case ("to", let address) where side == .notes:
+                    "\(phrases("forwarded to", "vidarebefordrat till")) \(address)"
                 case ("sender", "forged"): phrases.forged
                 case ("sender", _): phrases.notProved
                 case ("answers-our-mail", "no"): phrases.uninvited

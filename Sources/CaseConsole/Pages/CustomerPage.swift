@@ -12,6 +12,7 @@ struct CustomerDesk: Sendable {
         let new = CaseDraft.with {
             $0.title = form["title"]
             $0.message = form["text"]
+            $0.files = form.files
         }
         let options = CaseCallOptions(idempotencyKey: form["key"], token: session.token)
         return try await client.create(new, options: options).caseID
@@ -65,7 +66,7 @@ struct CustomerDesk: Sendable {
         """
         <form class="composer ask-you" method="post" action="/my">\(Frame.hidden("key", client.makeKey()))
         <h2>\(phrases.newCase)</h2><label>\(phrases.subject)<input name="title" required></label>
-        <label>\(phrases.matter)<textarea name="text" required></textarea></label>
+        <label>\(phrases.matter)<textarea name="text" required></textarea></label>\(MessageBody.filePicker(phrases, takesPhotos: true))
         <footer><button class="primary">\(phrases.send)</button></footer></form>
         """
     }
@@ -83,13 +84,13 @@ struct CustomerDesk: Sendable {
             """
             <header><h1 id="title">\(record.title)</h1><p class="row soft" id="moves" data-case="\(record.id)">
             \(Frame.status(record.status, phrases))\(closes)</p></header><p id="notice" class="late" role="alert" hidden></p>
-            \(answer(to: record))<ol id="log" class="said">\(talk.reversed().map { said($0) })</ol>
+            \(answer(to: record))<ol id="log" class="said">\(talk.reversed().map { said($0, in: record.id) })</ol>
             <footer class="row"><small>\(phrases.number) \(record.id)</small>\(withdrawal(of: record))</footer>
             """
         )
     }
 
-    private func said(_ entry: CaseEntry) -> HTML {
+    private func said(_ entry: CaseEntry, in caseID: String) -> HTML {
         guard entry.chat.isEmpty else { return "\(entry.chat.reversed().map { said($0) })" }
         // The first message is the customer's if it arrived through a channel, but not if staff
         // created the case.
@@ -102,14 +103,26 @@ struct CustomerDesk: Sendable {
             ? isLinks ? "\(phrases.byLink) \(entry.linkSentTo)" : phrases.you
             : entry.role == .intake ? "" : entry.actorName.isEmpty ? entry.actor : entry.actorName
         let program = entry.role == .aiAgent ? phrases.program : ""
-        return line(isMine, author, program, entry.at, entry.text)
+        return line(
+            isMine,
+            author,
+            program,
+            entry.at,
+            MessageBody(phrases: phrases, caseID: caseID, entry: entry).html
+        )
     }
 
     /// Renders one chat message.
     private func said(_ line: CaseChatLine) -> HTML {
         let isMine = line.role == .requester
         let program = line.role == .aiAgent ? phrases.program : ""
-        return self.line(isMine, isMine ? phrases.you : line.name, program, line.at, line.text)
+        return self.line(
+            isMine,
+            isMine ? phrases.you : line.name,
+            program,
+            line.at,
+            "<p>\(line.text)</p>"
+        )
     }
 
     private func line(
@@ -117,11 +130,11 @@ struct CustomerDesk: Sendable {
         _ author: String,
         _ mark: String,
         _ at: Int64,
-        _ text: String
+        _ text: HTML
     ) -> HTML {
         """
         <li class="\(isMine ? "me" : "")"><header><b>\(author)</b><span>\(mark) \(Frame.time(at))</span></header>
-        <p>\(text)</p></li>
+        \(text)</li>
         """
     }
 
@@ -145,7 +158,7 @@ struct CustomerDesk: Sendable {
         }
         let field: HTML = """
             <textarea name="text" aria-label="\(phrases.writeAnswer)" placeholder="\(phrases.writeAnswer)"
-            required></textarea><footer><button class="primary">\(phrases.send)</button></footer>
+            required></textarea>\(MessageBody.filePicker(phrases, takesPhotos: true))<footer><button class="primary">\(phrases.send)</button></footer>
             """
         var parts: [HTML] = []
         if record.actions.contains("accept-solution") {

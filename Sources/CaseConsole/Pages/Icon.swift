@@ -9,7 +9,7 @@ enum Icon: String, CaseIterable {
     // Navigation
     case inbox, people, clock, board, gear, changes, person
     // Indicators
-    case eye, program, warning, bell
+    case clip, eye, program, warning, bell
 
     /// Renders the icon. Without a `label`, screen readers ignore it, so pass one unless adjacent
     /// text has the same meaning.
@@ -31,6 +31,7 @@ enum Icon: String, CaseIterable {
 
     private var drawing: String {
         switch self {
+        case .clip: line("M11.5 5v5.5a3.5 3.5 0 0 1-7 0V4a2.2 2.2 0 0 1 4.4 0v6.3a1 1 0 0 1-2 0V5")
         case .mail: line("M2 4.5h12v8H2zM2.5 5 8 9.2 13.5 5")
         case .chat:
             line(

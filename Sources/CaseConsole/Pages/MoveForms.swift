@@ -6,6 +6,8 @@ import Foundation
 struct MoveForms {
     /// The number of buttons shown directly. The rest are in the "More" menu.
     private static let shown = 4
+    /// The latest incoming messages among which "Forward" lets the agent choose.
+    private static let forwardChoicesMax = 10
 
     let phrases: Phrases
     let content: Desk.Content
@@ -135,7 +137,8 @@ struct MoveForms {
                 typed: typed
             )
             let text = area(phrases.message, isRequired: !record.messageIsOptional)
-            return record.noWay ? .nothing : "\(text)\(people.html(id: .nothing))"
+            return record.noWay
+                ? .nothing : "\(text)\(people.html(id: .nothing))\(MessageBody.filePicker(phrases))"
         case .note:
             let isOnly = record.noWay || !move.fields.contains(.message)
             return area(phrases.solutionNote, isRequired: isOnly)
@@ -143,6 +146,27 @@ struct MoveForms {
             let title = field == .party ? phrases.whom : phrases.reason
             return
                 #"<label>\#(title)<input name="\#(field.rawValue)" value="\#(value)" required></label>"#
+        case .to:
+            return
+                #"<label>\#(phrases.address)<input name="to" type="email" value="\#(value)" required></label>"#
+        case .text:
+            return area(
+                phrases("Your text; the customer does not see it", "Din text; kunden ser den inte"),
+                isRequired: true
+            )
+        case .entry:
+            let incoming =
+                content.opened?.entries.filter {
+                    $0.kind == .created
+                        || $0.kind == .comment && ($0.role == .requester || !$0.from.isEmpty)
+                } ?? []
+            let choices = incoming.suffix(Self.forwardChoicesMax).reversed().map {
+                ("\($0.number)", String($0.text.prefix(40)))
+            }
+            return select(
+                phrases("With this message and its files", "Med detta meddelande och dess filer"),
+                choices + [("0", phrases("None", "Inget"))]
+            )
         case .mark:
             return select(phrases.reviewMark, (1...5).reversed().map { ("\($0)", "\($0) / 5") })
         case .remarks:

@@ -6,7 +6,7 @@ struct Navigation {
     /// A navigation target: a list of cases or another page.
     enum Place: Hashable {
         case view(DeskView)
-        case new, board, people, changes
+        case new, board, people, mailboxes, changes
     }
 
     let session: Session
@@ -77,7 +77,7 @@ struct Navigation {
     private var places: HTML {
         let admins: HTML =
             role == .admin
-            ? "\(link(.people, phrases.people, .gear))\(link(.changes, phrases.changes, .changes))"
+            ? "\(link(.people, phrases.people, .gear))\(link(.mailboxes, phrases("Mailboxes", "Brevlådor"), .mail))\(link(.changes, phrases.changes, .changes))"
             : .nothing
         return "<h2>\(phrases.team)</h2>\(link(.board, phrases.board, .board))\(admins)"
     }
@@ -95,6 +95,7 @@ struct Navigation {
             case .new: ("/new", .nothing)
             case .board: ("/board", .nothing)
             case .people: ("/people", .nothing)
+            case .mailboxes: ("/mailboxes", .nothing)
             case .changes: ("/changes", .nothing)
             }
         let mark: HTML = place == self.place ? #" aria-current="page""# : .nothing

@@ -20,6 +20,7 @@ struct NewCasePage: Sendable {
             $0.requester.name = form["name"]
             $0.requester.address = form["address"]
             $0.requester.phone = form["phone"]
+            $0.files = form.files
             $0.asOwner = isOwn
         }
         let options = CaseCallOptions(idempotencyKey: form["key"], token: session.token)
@@ -57,7 +58,7 @@ struct NewCasePage: Sendable {
                 \(field("phone", phrases.phone, "tel"))\(field("address", phrases.address, "email"))
                 <label>\(phrases.queue)<select name="queue">\(options)</select></label>
                 <label>\(phrases.subject)<input name="title" value="\(form["title"])" required></label>
-                <label>\(phrases.matter)<textarea name="text" required>\(form["text"])</textarea></label>
+                <label>\(phrases.matter)<textarea name="text" required>\(form["text"])</textarea></label>\(MessageBody.filePicker(phrases))
                 <footer><small id="draft" hidden>\(phrases.draftKept)</small><button type="reset" class="bare">\(phrases.clear)</button>
                 <a class="button" href="/desk/mine">\(phrases.cancel)</a>
                 <button class="primary">\(phrases.newCase)</button></footer></form></main>

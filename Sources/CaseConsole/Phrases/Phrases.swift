@@ -90,13 +90,19 @@ struct Phrases: Sendable {
         return first == "sv" ? .swedish : .english
     }
 
+    /// Chooses between the two versions of a text that only one page uses.
+    func callAsFunction(_ english: String, _ swedish: String) -> String {
+        isSwedish ? swedish : english
+    }
+
     /// Translates the protocol's name for a kind of directory entry.
     func subject(_ name: String) -> String {
         let words = [
             "settings": ("Settings", "Inställningar"), "team": ("Team", "Team"),
             "queue": ("Queue", "Kö"), "principal": ("Person", "Person"),
             "token": ("Access", "Åtkomst"), "reply": ("Reply", "Svarsmall"),
-            "node": ("Node", "Nod"),
+            "node": ("Node", "Nod"), "mailbox": ("Mailbox", "Brevlåda"),
+            "provider": ("Provider", "Leverantör"),
         ][name]
         return words.map { isSwedish ? $0.1 : $0.0 } ?? name
     }

@@ -13,7 +13,7 @@ import Synchronization
 final class CallRates: Sendable {
     /// The burst size, in seconds' worth of calls. It allows for a page load or a program's
     /// start-up.
-    static let burstSeconds: Int64 = 10
+    private let burstSeconds: Int64
     /// The maximum number of tracked principals. When the table is full, idle principals are
     /// evicted.
     static let principalsMax = 16_384
@@ -24,6 +24,8 @@ final class CallRates: Sendable {
     /// For each principal, the monotonic time in nanoseconds at which its allowance is fully
     /// refilled.
     private let paidUntil = Mutex<[PrincipalID: Int64]>([:])
+
+    init(burstSeconds: Int64 = 10) { self.burstSeconds = burstSeconds }
 
     /// Charges a call against the principal's rate limit.
     /// - Parameters:
@@ -37,7 +39,7 @@ final class CallRates: Sendable {
         return paidUntil.withLock { paidUntil in
             let price = cost * second / perSecond
             let end = max(paidUntil[principal] ?? 0, now) + price
-            let wait = end - now - Self.burstSeconds * second
+            let wait = end - now - burstSeconds * second
             guard wait <= 0 else { return wait / 1_000_000 + 1 }
             if paidUntil.count >= Self.principalsMax, paidUntil[principal] == nil {
                 paidUntil = paidUntil.filter { $0.value > now }

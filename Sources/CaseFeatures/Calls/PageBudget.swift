@@ -32,6 +32,7 @@ extension PBEntry {
     /// The estimated encoded size: the text fields plus a fixed allowance.
     var pageBytes: Int {
         var bytes = 256 + text.utf8.count + from.utf8.count + to.utf8.count + field.utf8.count
+        bytes += html.utf8.count
         for file in attachments {
             bytes += 64 + file.fileName.utf8.count + file.mediaType.utf8.count
         }

@@ -19,9 +19,9 @@ extension ServiceContext {
     }
 
     /// Proposes to the system group on behalf of the cluster itself, and waits for the result.
-    func proposeSystem(_ command: SystemCommand) async throws {
+    func proposeSystem(_ command: SystemCommand, by actor: Actor? = nil) async throws {
         _ = try await withCheckedThrowingContinuation { continuation in
-            proposeSystem(command, by: nil, scope: nil) { continuation.resume(with: $0) }
+            proposeSystem(command, by: actor, scope: nil) { continuation.resume(with: $0) }
         }
     }
 

@@ -35,6 +35,21 @@ extension ServiceContext {
         }
     }
 
+    /// A method whose handler runs as a task, for the authenticated caller.
+    func serve<Request, Response>(
+        _ router: inout RPCRouter,
+        _ method: ProtocolMethod<Request, Response>,
+        _ handler: @escaping @Sendable (Request, Actor) async throws -> Response
+    ) {
+        router.unary(method) { [self] (request, call: RPCContext) in
+            do {
+                return try await handler(request, authenticated(call))
+            } catch let error as WireError {
+                throw RPCStatus(error)
+            }
+        }
+    }
+
     /// Registers a method that reads the directory linearizably. `read` validates the request
     /// first.
     func lookUp<Request, Response>(

@@ -81,6 +81,11 @@ extension ServiceContext {
         reply: @escaping @Sendable (Result<[UInt8], ReplicaFailure>) -> Void
     ) throws(DecodingFault) {
         let query = try ForeignQuery(question)
+        if query.query is ReadSecretKeys {
+            var writer = ProtoWriter()
+            ReadSecretKeys.write(secretKeys.all, to: &writer)
+            return reply(.success(writer.bytes))
+        }
         guard Int(shard.rawValue) < shards.count else {
             return reply(.failure(.notLeader(leader: nil)))
         }

@@ -28,6 +28,7 @@ package final class ServiceContext: Sendable {
     let callers = KnownCallers()
     let rates = CallRates()
     let seal: TokenSeal
+    let secretKeys: SecretKeys
     /// Tracks the staff who are active on this node.
     package let presence: NodePresence
 
@@ -37,6 +38,7 @@ package final class ServiceContext: Sendable {
         system: GroupRoute<SystemMachine>,
         clock: SystemClock,
         readers: NIOThreadPool,
+        secretKeys: SecretKeys,
         isAlive: @escaping @Sendable (NodeID) -> Bool
     ) {
         precondition(!shards.isEmpty && shards.count <= ShardID.countMax)
@@ -45,6 +47,7 @@ package final class ServiceContext: Sendable {
         self.system = system
         self.clock = clock
         self.readers = readers
+        self.secretKeys = secretKeys
         self.isAlive = isAlive
         presence = NodePresence(node: node, clock: clock)
         seal = TokenSeal { system.machine.version.state.cluster?.secret ?? [] }

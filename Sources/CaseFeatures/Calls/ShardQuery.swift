@@ -87,7 +87,7 @@ extension ShardQuery {
 
 /// A query that came from another node.
 struct ForeignQuery: Sendable {
-    private let query: any ShardQuery
+    let query: any ShardQuery
 
     /// - Throws: a `DecodingFault` that names the unknown query or field.
     init(_ question: [UInt8]) throws(DecodingFault) {

@@ -38,6 +38,9 @@ extension PBEntry {
                 hasRaw: entry.hasRaw
             )
         )
+        if entry.role.isStaff, html.isEmpty, kind == .comment || kind == .note {
+            html = AnswerFormat.html(text) ?? ""
+        }
     }
 }
 

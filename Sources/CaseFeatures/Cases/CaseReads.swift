@@ -30,7 +30,7 @@ extension CaseRead {
 
 /// All single-case queries that clients can call.
 let caseReads: [any CaseRead.Type] = [
-    GetCase.self, GetHistory.self, VerifyCase.self, GetRawMessage.self,
+    GetCase.self, GetHistory.self, VerifyCase.self, GetRawMessage.self, GetFile.self,
 ]
 
 /// A request about one case.
@@ -86,7 +86,10 @@ extension GetCase: CaseRead {
 
 extension GetCase {
     static func finish(_ answer: inout PBCase, _ state: SystemState) {
-        if state.mailFacts == nil { (answer.answersTo, answer.copies) = ("", []) }
+        if state.mailFacts == nil {
+            (answer.answersTo, answer.copies) = ("", [])
+            answer.actions.removeAll { $0 == ActionName.forward.label }
+        }
         answer.nameLastSpeaker(state)
         guard state.clusterVersion < .newest else { return }
         answer.actions.removeAll {

@@ -36,9 +36,10 @@ struct CasesService: Sendable {
                 new = try request.newCase(by: actor, directory: context.directory)
             } catch { throw WireError(error) }
             let scope = try context.scope(actor, CasesMethods.create.path, request)
-            let command = context.command(actor, target: nil, action: .create(new))
+            var command = context.command(actor, target: nil, action: .create(new))
             let shard = context.shard(of: scope)
             try context.follow(shard, reply.context)
+            command.files = try context.files(request.files, of: actor, in: shard)
             finish(command, scope, shard, reply)
         }
     }
@@ -64,6 +65,14 @@ struct CasesService: Sendable {
             {
                 throw WireError.invalid("copy_to", "\(address) is an address of the centre")
             }
+            if case .forward(let address, _, _) = action,
+                context.system.machine.state.isOwn(address: address)
+            {
+                throw WireError.invalid(
+                    "forward.to",
+                    "is an address of the centre: transfer the case"
+                )
+            }
             if case .markSender(let sender) = action { try check(sender) }
             if case .assignToMe(let take)? = request.action, !take.from.isEmpty {
                 guard take.from.utf8.count <= SystemLimits.idBytesMax else {
@@ -73,6 +82,7 @@ struct CasesService: Sendable {
                 let owner = OwnerFacts(id: PrincipalID(take.from), isThere: true)
                 command.assignment = AssignmentFacts(owner: owner)
             }
+            command.files = try context.files(request.files, of: actor, in: shard)
             finish(command, scope, shard, reply)
         }
     }

@@ -194,6 +194,8 @@ extension DirectoryContent {
             case .principal(let entry):
                 try PBPrincipal(entry).values
             case .token(let token): try PBToken(token).values
+            case .mailbox(let mailbox): try PBMailbox(mailbox).values
+            case .provider(let provider): try PBMailProvider(provider).values
             case .reply(let reply): try PBReply(reply).values
             }
         }

@@ -29,7 +29,9 @@ enum ShardQuestion {
         16: ReadLetter.self,
         17: ListMails.self,
         18: ReadDispatch.self,
-        19: ReadFigures.self
+        19: ReadFigures.self,
+        20: GetFile.self,
+        21: ReadSecretKeys.self
     ]
 }
 
@@ -52,6 +54,8 @@ extension ReadLetter { static let fieldNumber: UInt64 = 16 }
 extension ListMails { static let fieldNumber: UInt64 = 17 }
 extension ReadDispatch { static let fieldNumber: UInt64 = 18 }
 extension ReadFigures { static let fieldNumber: UInt64 = 19 }
+extension GetFile { static let fieldNumber: UInt64 = 20 }
+extension ReadSecretKeys { static let fieldNumber: UInt64 = 21 }
 
 /// The error that the client receives instead of a result.
 package struct QueryFailure: Hashable, Sendable, ProtoMessage {
@@ -538,6 +542,8 @@ package struct Letter: Hashable, Sendable, ProtoMessage {
     package var solves: Bool
     /// The customer's language, if their first contact indicates it.
     package var language: String?
+    /// For a forward to a third party: the message that goes along.
+    package var forwarded: ForwardedMessage?
 
     package init(
         record: CaseRecord,
@@ -550,7 +556,8 @@ package struct Letter: Hashable, Sendable, ProtoMessage {
         isAutomatic: Bool = false,
         notice: String? = nil,
         solves: Bool = false,
-        language: String? = nil
+        language: String? = nil,
+        forwarded: ForwardedMessage? = nil
     ) {
         self.record = record
         self.text = text
@@ -563,9 +570,11 @@ package struct Letter: Hashable, Sendable, ProtoMessage {
         self.notice = notice
         self.solves = solves
         self.language = language
+        self.forwarded = forwarded
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(12, self.forwarded)
         writer.optional(11, self.language)
         writer.plain(10, self.solves)
         writer.optional(9, self.notice)
@@ -591,6 +600,7 @@ package struct Letter: Hashable, Sendable, ProtoMessage {
         self.notice = try reader.optional(9)
         self.solves = try reader.plain(10)
         self.language = try reader.optional(11)
+        self.forwarded = try reader.optional(12)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -605,12 +615,14 @@ package struct Letter: Hashable, Sendable, ProtoMessage {
         guard left.notice.hasSameBytes(as: right.notice) else { return false }
         guard left.solves == right.solves else { return false }
         guard left.language.hasSameBytes(as: right.language) else { return false }
+        guard left.forwarded == right.forwarded else { return false }
         return true
     }
 
     package var versionNeeded: ClusterVersion {
         var needed = ClusterVersion.first
         needed = max(needed, self.record.versionNeeded)
+        needed = max(needed, self.mail.versionNeeded)
         return needed
     }
 }
@@ -693,5 +705,157 @@ package struct FigureRow: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(DecodingFault) {
         self.group = try reader.plain(1)
         self.figures = try reader.plain(2)
+    }
+}
+
+package struct ForwardedMessage: Hashable, Sendable, ProtoMessage {
+    /// 0 if the case has no such message.
+    package var entry: UInt64
+    package var text: String
+    package var files: [Attachment]
+
+    package init(
+        entry: UInt64 = 0,
+        text: String = "",
+        files: [Attachment] = []
+    ) {
+        self.entry = entry
+        self.text = text
+        self.files = files
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(3, self.files)
+        writer.plain(2, self.text)
+        writer.plain(1, self.entry)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.entry = try reader.plain(1)
+        self.text = try reader.plain(2)
+        self.files = try reader.repeated(3)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.entry == right.entry else { return false }
+        guard left.text.hasSameBytes(as: right.text) else { return false }
+        guard left.files == right.files else { return false }
+        return true
+    }
+}
+
+/// Reads a chunk of an entry's file.
+package struct GetFile: Hashable, Sendable, ProtoMessage {
+    package var caller: Actor
+    package var id: CaseID
+    package var request: PBGetFileRequest
+
+    package init(
+        caller: Actor,
+        id: CaseID,
+        request: PBGetFileRequest
+    ) {
+        self.caller = caller
+        self.id = id
+        self.request = request
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.request)
+        writer.plain(2, self.id)
+        writer.plain(1, self.caller)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.caller = try reader.plain(1)
+        self.id = try reader.plain(2)
+        self.request = try reader.plain(3)
+    }
+}
+
+/// Asks a node for the keys that seal mailboxes' secrets. The node answers itself, without a store.
+package struct ReadSecretKeys: Hashable, Sendable, ProtoMessage {
+    package var asker: NodeID
+
+    package init(
+        asker: NodeID
+    ) {
+        self.asker = asker
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.asker)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.asker = try reader.plain(1)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.asker.isProtoDefault { needed = max(needed, 3) }
+        return needed
+    }
+}
+
+/// The contents of a node's file `secret.keys`.
+package struct SecretKeyList: Hashable, Sendable, ProtoMessage {
+    package var keys: [[UInt8]]
+
+    package init(
+        keys: [[UInt8]] = []
+    ) {
+        self.keys = keys
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.keys)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.keys = try reader.repeated(1)
+    }
+}
+
+/// An OAuth sign-in in progress. It travels sealed, as the parameter `state`.
+package struct PendingSignIn: Hashable, Sendable, ProtoMessage {
+    package var admin: PrincipalID
+    package var request: PBPutMailboxRequest
+    /// The PKCE code verifier (RFC 7636).
+    package var verifier: String
+    package var expiresAt: Timestamp
+
+    package init(
+        admin: PrincipalID,
+        request: PBPutMailboxRequest,
+        verifier: String = "",
+        expiresAt: Timestamp
+    ) {
+        self.admin = admin
+        self.request = request
+        self.verifier = verifier
+        self.expiresAt = expiresAt
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.expiresAt)
+        writer.plain(3, self.verifier)
+        writer.plain(2, self.request)
+        writer.plain(1, self.admin)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.admin = try reader.plain(1)
+        self.request = try reader.plain(2)
+        self.verifier = try reader.plain(3)
+        self.expiresAt = try reader.plain(4)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.admin == right.admin else { return false }
+        guard left.request == right.request else { return false }
+        guard left.verifier.hasSameBytes(as: right.verifier) else { return false }
+        guard left.expiresAt == right.expiresAt else { return false }
+        return true
     }
 }

@@ -107,7 +107,7 @@ extension ReadLatestMail: ShardQuery {
 
 extension CaseEvent {
     /// The event's message text, or an empty string if it has none.
-    fileprivate var message: String {
+    var message: String {
         switch self {
         case .created(let new): new.firstMessage.text
         case .commentAdded(let message, _): message.text

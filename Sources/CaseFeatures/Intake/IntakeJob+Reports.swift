@@ -35,7 +35,7 @@ extension IntakeJob {
             recipient: letter.recipient,
             failure: "it came back: \(report.reason.prefix(Self.reasonCharactersMax))",
             isAwaited: false,
-            isAnswer: letter.isAnswer && sent.copy == 0
+            isAnswer: letter.isAnswer && sent.copy == 0 && letter.forwarded == nil
         )
         var actor = intakeActor
         actor.onlyCase = id

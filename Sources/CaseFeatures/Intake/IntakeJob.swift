@@ -85,8 +85,8 @@ struct IntakeJob: Sendable {
         guard context.system.machine.version.state.clusterVersion >= 3, contact.references.isEmpty,
             contact.caseIDHint == nil, contact.report == nil
         else { return nil }
-        // A duplicate must not count against the limit of acknowledgements.
-        if acknowledgedAddress != nil,
+        // A duplicate must not count as an acknowledgement, nor store its files again.
+        if acknowledgedAddress != nil || !contact.files.isEmpty,
             try await context.query(ReadClaim(key: key, channel: channel), of: home) != nil
         {
             return nil
@@ -96,7 +96,7 @@ struct IntakeJob: Sendable {
             key: ShardCommand.digest(ofName: key),
             contentHash: contact.contentHash
         )
-        switch try await context.propose(.onCase(command, scope(key)), to: home) {
+        switch try await propose(command, scope(key), to: home) {
         case .accepted(let receipt):
             return .with {
                 $0.caseID = receipt.id.description
@@ -107,6 +107,26 @@ struct IntakeJob: Sendable {
         case .claimed, .swept, .refused(.keyReused): return nil
         case .refused(let refusal): throw WireError(refusal)
         }
+    }
+
+    /// Stores the contact's large files in a shard, and then proposes the command that names them.
+    private func propose(
+        _ command: CaseCommand,
+        _ scope: IdempotencyScope,
+        to shard: GroupRoute<ShardMachine>
+    ) async throws -> ShardResult {
+        var command = command
+        for file in contact.attachments.prefix(CaseLimits.attachmentsMax).map(Attachment.init) {
+            guard let content = contact.files[file.sha256] else { continue }
+            try await context.store(content, as: file, in: shard)
+            command.files.append(file)
+        }
+        let result = try await context.propose(.onCase(command, scope), to: shard)
+        // Another case's erasure removed the same file just now: the channel must retry.
+        if case .refused(.invalid("files", _)) = result {
+            throw WireError(ReplicaFailure.outcomeUnknown)
+        }
+        return result
     }
 
     // MARK: The claim
@@ -326,8 +346,9 @@ struct IntakeJob: Sendable {
         default: break
         }
         let (actor, action, outcome) = command(on: record, by: speaker, saying: text)
-        let result = try await context.propose(
-            .onCase(context.command(actor, target: record.id, action: action), joined),
+        let result = try await propose(
+            context.command(actor, target: record.id, action: action),
+            joined,
             to: shard
         )
         switch result {
@@ -484,7 +505,7 @@ struct IntakeJob: Sendable {
     ) async throws -> PBSubmitResponse {
         let old = ended.flatMap { Self.link(to: $0, by: speaker) }
         let command = await creation(after: ended, by: speaker)
-        let result = try await context.propose(.onCase(command, scope(key)), to: home)
+        let result = try await propose(command, scope(key), to: home)
         switch result {
         case .accepted(let receipt):
             try await settle(receipt.id, linkedTo: old)

@@ -21,13 +21,7 @@ struct IntakeService: Sendable {
     let gate = KeyedLock()
 
     func register(in router: inout RPCRouter) {
-        router.unary(IntakeMethods.submit) { (request, call: RPCContext) in
-            do {
-                return try await submit(request, call)
-            } catch let error as WireError {
-                throw RPCStatus(error)
-            }
-        }
+        context.serve(&router, IntakeMethods.submit, submit)
         router.unary(IntakeMethods.refused, calling: refused)
     }
 
@@ -54,24 +48,46 @@ struct IntakeService: Sendable {
         }
     }
 
-    private func submit(
+    @Sendable private func submit(
         _ request: PBSubmitRequest,
-        _ call: RPCContext
+        _ actor: Actor
     ) async throws -> PBSubmitResponse {
-        let actor = try await context.authenticated(call)
         guard [.intake, .supervisor, .admin].contains(actor.role) else {
             throw WireError.forbidden(actor.role, needs: "intake, a supervisor or an admin")
         }
-        var (contact, kept) = try await parse(request)
-        contact.copies.removeAll { context.system.machine.state.isOwn(address: $0) }
-        let (queue, alsoFor) = try queues(request.queue, contact)
+        guard let (way, data) = request.contact?.parts else {
+            throw WireError.invalid("contact", "is required: mail, chat or call")
+        }
+        let (contact, kept) = try await parse(data, as: way)
+        return try await take(
+            contact,
+            raw: kept,
+            queue: request.queue,
+            via: "\(actor.id) \(actor.origin)"
+        )
+    }
+
+    /// Brings a parsed contact to its case. An empty `queue` lets the recipients choose.
+    func take(
+        _ contact: IncomingContact,
+        raw: [UInt8],
+        queue: String = "",
+        via origin: String
+    ) async throws -> PBSubmitResponse {
+        var contact = contact
+        let state = context.system.machine.state
+        contact.copies.removeAll { state.isOwn(address: $0) }
+        if state.clusterVersion < 3 { (contact.html, contact.files) = ("", [:]) }
+        // The files that the raw mail lacks are stored beside it.
+        if !contact.files.isEmpty { contact.details.removeAll { $0.name == "left-out" } }
+        let (queue, alsoFor) = try queues(queue, contact)
         var job = IntakeJob(
             context: context,
             contact: contact,
-            raw: kept,
+            raw: raw,
             queue: queue,
             alsoFor: alsoFor,
-            origin: "\(contact.channel.rawValue) via \(actor.id) \(actor.origin)"
+            origin: "\(contact.channel.rawValue) via \(origin)"
         )
         await gate.enter(contact.externalKey)
         defer { gate.leave(contact.externalKey) }
@@ -88,24 +104,26 @@ struct IntakeService: Sendable {
     private static let largeOnesWaitingMax = 3
 
     /// Returns the parsed contact and the raw bytes to store with its case.
-    private func parse(
-        _ request: PBSubmitRequest
+    func parse(
+        _ given: some Collection<UInt8> & Sendable,
+        as way: IncomingContact.Way
     ) async throws -> (contact: IncomingContact, kept: [UInt8]) {
-        guard let given = request.contact else {
-            throw WireError.invalid("contact", "is required: mail, chat or call")
+
+        guard given.count > CaseLimits.rawBytesMax else {
+            return try await parseOnThread(Array(given), as: way)
         }
-        guard given.byteCount > CaseLimits.rawBytesMax else { return try await parse(given) }
         let waiting = Self.largeOnesWaitingMax
         guard await gate.enter(Self.largeOnes, waitingMax: waiting) else {
             throw WireError(ReplicaFailure.overloaded(inFlight: waiting, limit: waiting))
         }
         defer { gate.leave(Self.largeOnes) }
-        return try await parse(given)
+        return try await parseOnThread(Array(given), as: way)
     }
 
     /// Parses on a reader thread: a large mail takes milliseconds.
-    private func parse(
-        _ given: PBSubmitRequest.OneOf_Contact
+    private func parseOnThread(
+        _ bytes: [UInt8],
+        as way: IncomingContact.Way
     ) async throws -> (contact: IncomingContact, kept: [UInt8]) {
         let state = context.system.machine.state
         let code = state.settings.countryCode
@@ -116,9 +134,8 @@ struct IntakeService: Sendable {
         )
         do {
             return try await context.readers.runIfActive {
-                let bytes = given.bytes
-                switch given {
-                case .mail:
+                switch way {
+                case .email:
                     return try MailParser.parse(
                         bytes,
                         centre: centre,
@@ -166,13 +183,11 @@ struct IntakeService: Sendable {
 }
 
 extension PBSubmitRequest.OneOf_Contact {
-    /// The contact's raw bytes.
-    fileprivate var bytes: [UInt8] { [UInt8](data) }
-    fileprivate var byteCount: Int { data.count }
-
-    private var data: Data {
+    fileprivate var parts: (IncomingContact.Way, Data) {
         switch self {
-        case .mail(let data), .chat(let data), .call(let data): data
+        case .mail(let data): (.email, data)
+        case .chat(let data): (.chat, data)
+        case .call(let data): (.call, data)
         }
     }
 }
@@ -244,15 +259,20 @@ extension IncomingContact {
             externalKey: externalKey,
             sentAt: sentAt ?? .zero,
             info: info,
-            attachments: attachments.prefix(CaseLimits.attachmentsMax).map {
-                Attachment(
-                    fileName: $0.fileName,
-                    mediaType: $0.mediaType,
-                    byteCount: UInt64($0.byteCount),
-                    sha256: $0.digest
-                )
-            },
-            raw: raw
+            attachments: attachments.prefix(CaseLimits.attachmentsMax).map(Attachment.init),
+            raw: raw,
+            html: html
+        )
+    }
+}
+
+extension Attachment {
+    init(_ file: MailAttachment) {
+        self.init(
+            fileName: file.fileName,
+            mediaType: file.mediaType,
+            byteCount: UInt64(file.byteCount),
+            sha256: file.digest
         )
     }
 }

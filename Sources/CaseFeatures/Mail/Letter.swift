@@ -47,6 +47,17 @@ extension Letter {
             date: mail.sentAt,
             isAutomatic: isAutomatic
         )
+        if let forwarded {
+            // The third party joins no thread of the customer's.
+            composed.recipient.name = ""
+            composed.subject = "Fwd: \(record.title) [Case \(record.id)]"
+            composed.references = []
+            for line in forwarded.text.split(separator: "\n", omittingEmptySubsequences: false)
+            where forwarded.entry > 0 { composed.text += "\n> \(line)" }
+        }
+        if isAnswer, AnswerFormat.html(text) != nil {
+            composed.html = AnswerFormat.html(composed.text)
+        }
         if !isAnswer {
             // The original sender may be forged, so an acknowledgement repeats nothing that they
             // chose, not even a Message-ID.
@@ -107,7 +118,23 @@ extension ReadLetter: ShardQuery {
             isAutomatic: !found.role.isPerson,
             notice: found.role == .aiAgent ? ProgramNotice.text(in: language) : nil,
             solves: solution?.number == entry,
-            language: language
+            language: language,
+            forwarded: try forwarded(by: mail, shard)
+        )
+    }
+
+    private func forwarded(by mail: Interaction, _ shard: ShardReader) throws -> ForwardedMessage? {
+        guard let mark = mail.info.first(where: { $0.name == Interaction.forwards }) else {
+            return nil
+        }
+        guard let number = UInt64(mark.value), number > 0,
+            let found = try shard.entries(of: id, after: number - 1, limit: 1, includeStaff: true)
+                .first
+        else { return ForwardedMessage() }
+        return ForwardedMessage(
+            entry: number,
+            text: found.event.message,
+            files: found.event.interaction?.attachments ?? []
         )
     }
 

@@ -1,5 +1,6 @@
 import CaseDelivery
 import CaseModel
+import CaseProtocol
 import CaseStore
 import ClusterPrimitives
 import CoordinatorCore
@@ -20,13 +21,23 @@ final class MailSender: ShardListener, MailCarrier {
 
     private let context: ServiceContext
     private let secretPath: String
+    private let accounts: MailAccounts
+    /// Bytes of the files that are being sent. A mail takes four times its files in memory.
+    private let fileBytesInFlight = Atomic<UInt64>(0)
     private let meters: NodeMeters
     private let log: SparseLog
     private let senders = NIOThreadPool(numberOfThreads: MailRounds<MailSender>.mailsMax)
     private let rounds = Mutex<MailRounds<MailSender>?>(nil)
 
-    init(context: ServiceContext, secretPath: String, meters: NodeMeters, logger: Logger) {
+    init(
+        context: ServiceContext,
+        accounts: MailAccounts,
+        secretPath: String,
+        meters: NodeMeters,
+        logger: Logger
+    ) {
         self.context = context
+        self.accounts = accounts
         self.secretPath = secretPath
         self.meters = meters
         log = SparseLog(logger)
@@ -125,11 +136,15 @@ final class MailSender: ShardListener, MailCarrier {
                     return reply(nil, false)
                 }
                 recipient = letter.recipient
-                (outcome, isClosed) = await give(
+                (outcome, isClosed) = try await give(
                     letter,
+                    of: delivery,
+                    shard,
                     attempt: attempt,
                     by: begunAt + Self.patience
                 )
+            } catch let error as WireError where error.code == WireError.Code.notFound {
+                outcome = .refused("one of its files was not kept")
             } catch {
                 let pause = Self.pause(after: attempt)
                 outcome = .postponed("its text can't be read now", pause: pause)
@@ -151,43 +166,61 @@ final class MailSender: ShardListener, MailCarrier {
 
     private func give(
         _ letter: Letter,
+        of delivery: Delivery,
+        _ shard: GroupRoute<ShardMachine>,
         attempt: UInt32,
         by deadline: NIODeadline
-    ) async -> (DeliveryResult.Outcome, isClosed: Bool) {
+    ) async throws -> (DeliveryResult.Outcome, isClosed: Bool) {
         let state = context.system.machine.state
-        guard letter.mail.sentTo == letter.record.mailAddress else {
+        guard letter.mail.sentTo == letter.record.mailAddress || letter.forwarded != nil else {
             return (.refused("the case has another address for its customer by now"), false)
         }
         let desk = state.settings.deskAddress
         // Only the customer's mail includes the access link. Cc recipients get no access.
         let access = CaseAccess(to: letter.record, from: letter.mail.sentAt)
         let link =
-            desk.isEmpty || letter.copy > 0
+            desk.isEmpty || letter.copy > 0 || letter.forwarded != nil
             ? "" : access.map { "\(desk)/case#\($0.token(context.seal))" } ?? ""
-        guard !state.settings.mailRelay.isEmpty else {
+        guard !state.settings.mailRelay.isEmpty || !state.mailboxes.isEmpty else {
             return Self.closed("the setting mail-relay is empty")
         }
-        guard let mail = letter.composed(state, link: link, lastDay: lastDay(of: letter.record))
+        guard var mail = letter.composed(state, link: link, lastDay: lastDay(of: letter.record))
         else {
             return Self.closed("no queue has a mail address to send from")
         }
+        let forwarded = letter.forwarded ?? ForwardedMessage()
+        let bytes = (letter.mail.attachments + forwarded.files).reduce(0) { $0 + $1.byteCount }
+        let others = fileBytesInFlight.add(bytes, ordering: .relaxed).oldValue
+        defer { fileBytesInFlight.subtract(bytes, ordering: .relaxed) }
+        guard bytes == 0 || others == 0 || others + bytes <= CaseLimits.fileBytesMax else {
+            return (.postponed("other large mails are being sent", pause: .seconds(2)), false)
+        }
+        for (entry, files) in [
+            (delivery.entry, letter.mail.attachments), (forwarded.entry, forwarded.files),
+        ] {
+            mail.files += try await context.contents(
+                files,
+                of: delivery.caseID,
+                entry: entry,
+                in: shard
+            )
+        }
+        let mailbox = state.mailbox(mail.sender.address)
         let outcome: MailRelay.Outcome
         do {
-            outcome = try await senders.runIfActive { [secretPath] in
+            let relay = try await relay(of: mailbox, state)
+            outcome = try await senders.runIfActive { [mail] in
                 // Do not send after a long delay, because the attempt could expire before it
                 // finishes.
                 guard NIODeadline.now() < deadline else {
                     return .unavailable("this node was too busy")
                 }
-                let relay = MailRelay(
-                    url: state.settings.mailRelay,
-                    secret: try Self.secret(secretPath)
-                )
+
                 // Acknowledgements have no return address, to prevent loops between autoresponders.
                 // An AI agent's reply has one, because a bounce must reach the case.
                 let address = OutgoingMail.ascii(mail.sender.address)
                 let comesBackTo =
-                    state.settings.mailReturnTags
+                    mailbox?.takesTags ?? state.settings.mailReturnTags
                     ? SentMail.returnAddress(address, messageID: mail.messageID) : address
                 return relay.send(
                     mail.bytes,
@@ -198,7 +231,7 @@ final class MailSender: ShardListener, MailCarrier {
                 )
             }
         } catch {
-            outcome = .unavailable("--mail-secret-file can't be read: \(error)")
+            outcome = .unavailable("\(error)")
         }
         switch outcome {
         case .taken:
@@ -213,6 +246,10 @@ final class MailSender: ShardListener, MailCarrier {
         case .unavailable(let reason):
             meters.mailsPostponed.add()
             log.notice("the mail relay takes no mail just now: it is tried again")
+            // One mailbox that fails must not hold up the mail of the others.
+            if mailbox != nil {
+                return (.postponed(reason, pause: Self.pause(after: attempt)), false)
+            }
             return Self.closed(reason)
         }
     }
@@ -226,10 +263,21 @@ final class MailSender: ShardListener, MailCarrier {
         return (ZoneFiles.rules(named: zone) ?? .utc).days(2, through: closes).first?.name
     }
 
-    private static func secret(_ path: String) throws -> String {
-        guard !path.isEmpty else { return "" }
-        return try String(contentsOfFile: path, encoding: .utf8)
-            .trimmingCharacters(in: .whitespacesAndNewlines)
+    /// The mailbox's own SMTP server, or else the cluster's relay.
+    private func relay(of mailbox: Mailbox?, _ state: SystemState) async throws -> MailRelay {
+        if let mailbox {
+            return MailRelay(url: mailbox.smtp, account: try await accounts.account(of: mailbox))
+        }
+        do {
+            let secret =
+                secretPath.isEmpty ? "" : try String(contentsOfFile: secretPath, encoding: .utf8)
+            return MailRelay(
+                url: state.settings.mailRelay,
+                secret: secret.trimmingCharacters(in: .whitespacesAndNewlines)
+            )
+        } catch {
+            throw MailServerError("--mail-secret-file can't be read: \(error)")
+        }
     }
 
     /// The outcome when the transport is down. The mail is due again soon, but `MailRounds` limits

@@ -103,12 +103,14 @@ package enum ActionName: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case markSender = 49
     case split = 50
     case review = 51
+    case forward = 52
 
     package var versionNeeded: ClusterVersion {
         switch self {
         case .markSender: 2
         case .split: 2
         case .review: 2
+        case .forward: 3
         default: .first
         }
     }
@@ -144,6 +146,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
     /// For a create by a contact: the shard claims the contact's key, creates the case and records it
     /// in one step. If the key is claimed already, it answers as `ShardCommand.claim` does.
     package var claim: ContactClaim?
+    /// Files that were uploaded to this shard. They are attached to the command's last text.
+    package var files: [Attachment]
 
     package init(
         actor: Actor,
@@ -159,7 +163,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
         assignment: AssignmentFacts? = nil,
         copies: CopyChoice = CopyChoice(),
         clusterVersion: ClusterVersion = .first,
-        claim: ContactClaim? = nil
+        claim: ContactClaim? = nil,
+        files: [Attachment] = []
     ) {
         self.actor = actor
         self.target = target
@@ -175,9 +180,11 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
         self.copies = copies
         self.clusterVersion = clusterVersion
         self.claim = claim
+        self.files = files
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(15, self.files)
         writer.optional(14, self.claim)
         writer.plain(13, self.clusterVersion)
         writer.plain(12, self.copies)
@@ -209,12 +216,14 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
         self.copies = try reader.plain(12)
         self.clusterVersion = try reader.plain(13)
         self.claim = try reader.optional(14)
+        self.files = try reader.repeated(15)
     }
 
     package var versionNeeded: ClusterVersion {
         var needed = ClusterVersion.first
         needed = max(needed, self.action.versionNeeded)
         if self.claim != nil { needed = max(needed, 3) }
+        if !self.files.isEmpty { needed = max(needed, 3) }
         return needed
     }
 }
@@ -353,6 +362,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case split(entry: UInt64, defaultQueue: QueueFacts)
     /// Records a reviewer's rating and remarks.
     case review(Review)
+    /// Mails a message of the case to a third party.
+    case forward(to: String, text: String, entry: UInt64)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -407,6 +418,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .markSender: 49
         case .split: 50
         case .review: 51
+        case .forward: 52
         }
     }
 
@@ -587,6 +599,12 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             writer.nest(50, since: end)
         case .review(let value51):
             writer.put(51, value51)
+        case .forward(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(52, since: end)
         }
     }
 
@@ -803,6 +821,11 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 51:
             self = .review(try reader.take())
+        case 52:
+            let outer = try reader.enter()
+            self = .forward(to: try reader.plain(1), text: try reader.plain(2), entry: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -849,6 +872,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case (.markSender(let left49), .markSender(let right49)): return left49 == right49
         case (.split(let left1, let left2), .split(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.review(let left51), .review(let right51)): return left51 == right51
+        case (.forward(let left1, let left2, let left3), .forward(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2) && left3 == right3
         default: return true
         }
     }
@@ -858,12 +882,12 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         switch self {
         case .create(let value1):
             needed = max(needed, value1.versionNeeded)
-        case .comment(_):
-            break
+        case .comment(let value3):
+            needed = max(needed, value3.versionNeeded)
         case .answerWithoutTaking(_):
             break
-        case .automaticReply(_):
-            break
+        case .automaticReply(let value4):
+            needed = max(needed, value4.versionNeeded)
         case .note(_):
             break
         case .draft(_):
@@ -932,8 +956,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             break
         case .link(let value29):
             needed = max(needed, value29.versionNeeded)
-        case .attachInteraction(_, _):
-            break
+        case .attachInteraction(let value1, _):
+            needed = max(needed, value1.versionNeeded)
         case .submitSurvey(_):
             break
         case .closeByTimer(_):
@@ -956,6 +980,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             needed = 2
         case .review(_):
             needed = 2
+        case .forward(_, _, _):
+            needed = 3
         }
         return needed
     }
@@ -1169,6 +1195,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage {
 
     package var versionNeeded: ClusterVersion {
         var needed = ClusterVersion.first
+        needed = max(needed, self.firstMessage.versionNeeded)
         for item in self.links { needed = max(needed, item.versionNeeded) }
         if !self.senders.isEmpty { needed = max(needed, 2) }
         return needed
@@ -1272,6 +1299,12 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage {
         guard left.from.hasSameBytes(as: right.from) else { return false }
         return true
     }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if let item = self.interaction { needed = max(needed, item.versionNeeded) }
+        return needed
+    }
 }
 
 /// One communication event: an e-mail, a chat, a call.
@@ -1288,6 +1321,8 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
     package var raw: [UInt8]
     /// The recipient of an outgoing message. Empty for incoming messages.
     package var sentTo: String
+    /// An incoming mail's formatting, cleaned by `CleanHTML`; empty if the plain text says it all.
+    package var html: String
 
     package init(
         channel: Channel,
@@ -1296,7 +1331,8 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
         info: [NamedValue] = [],
         attachments: [Attachment] = [],
         raw: [UInt8] = [],
-        sentTo: String = ""
+        sentTo: String = "",
+        html: String = ""
     ) {
         self.channel = channel
         self.externalKey = externalKey
@@ -1305,9 +1341,11 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
         self.attachments = attachments
         self.raw = raw
         self.sentTo = sentTo
+        self.html = html
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(8, self.html)
         writer.plain(7, self.sentTo)
         writer.plain(6, self.raw)
         writer.repeated(5, self.attachments)
@@ -1325,6 +1363,7 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
         self.attachments = try reader.repeated(5)
         self.raw = try reader.plain(6)
         self.sentTo = try reader.plain(7)
+        self.html = try reader.plain(8)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -1335,7 +1374,14 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
         guard left.attachments == right.attachments else { return false }
         guard left.raw == right.raw else { return false }
         guard left.sentTo.hasSameBytes(as: right.sentTo) else { return false }
+        guard left.html.hasSameBytes(as: right.html) else { return false }
         return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.html.isProtoDefault { needed = max(needed, 3) }
+        return needed
     }
 }
 

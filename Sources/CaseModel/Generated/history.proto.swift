@@ -712,10 +712,10 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             break
         case .queueChanged(_, _):
             break
-        case .commentAdded(_, _):
-            break
-        case .noteAdded(_, _):
-            break
+        case .commentAdded(let value1, _):
+            needed = max(needed, value1.versionNeeded)
+        case .noteAdded(_, let value2):
+            if let item = value2 { needed = max(needed, item.versionNeeded) }
         case .drafted(_):
             break
         case .escalated(_):
@@ -738,8 +738,8 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             break
         case .linked(let value17):
             needed = max(needed, value17.versionNeeded)
-        case .interactionAttached(_, _):
-            break
+        case .interactionAttached(let value1, _):
+            needed = max(needed, value1.versionNeeded)
         case .surveySubmitted(_):
             break
         case .erased(_):

@@ -85,6 +85,10 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// Switches the shard to the format, rules and columns of this cluster version, starting at this
     /// entry. A lower version is ignored.
     case raiseVersion(ClusterVersion)
+    /// Stores one chunk of a file. A file that no command attaches within a day is removed.
+    case putChunk(file: SHA256Digest, number: UInt64, bytes: [UInt8])
+    /// A sweep that skips closings and reminders: the customer's reply may be in a mailbox that is not read yet.
+    case sweepBeforeMail(epoch: Epoch, asOf: Timestamp, limit: UInt32)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -107,6 +111,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case .allowAutomatic: 16
         case .refuseMail: 17
         case .raiseVersion: 18
+        case .putChunk: 19
+        case .sweepBeforeMail: 20
         }
     }
 
@@ -209,6 +215,18 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             writer.nest(17, since: end)
         case .raiseVersion(let value18):
             writer.put(18, value18)
+        case .putChunk(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(19, since: end)
+        case .sweepBeforeMail(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(20, since: end)
         }
     }
 
@@ -298,6 +316,16 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 18:
             self = .raiseVersion(try reader.take())
+        case 19:
+            let outer = try reader.enter()
+            self = .putChunk(file: try reader.plain(1), number: try reader.plain(2), bytes: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 20:
+            let outer = try reader.enter()
+            self = .sweepBeforeMail(epoch: try reader.plain(1), asOf: try reader.plain(2), limit: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -323,6 +351,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case (.allowAutomatic(let left1, let left2), .allowAutomatic(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
         case (.refuseMail(let left1, let left2), .refuseMail(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
         case (.raiseVersion(let left18), .raiseVersion(let right18)): return left18 == right18
+        case (.putChunk(let left1, let left2, let left3), .putChunk(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.sweepBeforeMail(let left1, let left2, let left3), .sweepBeforeMail(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         default: return true
         }
     }
@@ -366,6 +396,10 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             break
         case .raiseVersion(_):
             break
+        case .putChunk(_, _, _):
+            needed = 3
+        case .sweepBeforeMail(_, _, _):
+            needed = 3
         }
         return needed
     }

@@ -41,7 +41,7 @@ package enum CaseMachine {
                 guard let newID else { throw .missing(field: "id") }
                 let events = try create(new, command, id: newID, at: at)
                 try check(events, facts)
-                return .success(events)
+                return .success(try command.attachingFiles(to: events))
             }
             guard let record, command.target == record.id else { throw .notFound }
             let situation = Situation(
@@ -57,7 +57,7 @@ package enum CaseMachine {
             let events = try situation.mailed(try situation.events(of: row))
             assert(!events.isEmpty, "an accepted command leaves something")
             try check(events, facts)
-            return .success(events)
+            return .success(try command.attachingFiles(to: events))
         } catch {
             return .failure(error)
         }

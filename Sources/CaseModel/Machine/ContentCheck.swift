@@ -70,6 +70,13 @@ enum ContentCheck {
             }
         case .delivered(let report), .deliveryFailed(let report):
             try name(report.recipient, "recipient")
+        case .forward(let address, _, let entry):
+            guard ContactURI.mail(address) != nil else {
+                throw .invalid(field: "to", reason: "not a mail address")
+            }
+            guard entry <= record.entryCount else {
+                throw .invalid(field: "entry", reason: "not in this case")
+            }
         case .markSender(let sender):
             try record.check(sender)
         case .split(let entry, _):
@@ -173,6 +180,7 @@ enum ContentCheck {
                 reason: "is for what the cluster sends itself"
             )
         }
+        try size(interaction.html, "interaction.html", CaseLimits.textBytesMax)
         try pairs(interaction.info, "interaction.info")
         let attachments = interaction.attachments
         try count(attachments.count, "interaction.attachments", CaseLimits.attachmentsMax)

@@ -171,6 +171,18 @@ extension Situation {
             return [.calledForHelp(reason)]
         case .helped:
             return [.helped]
+        case .forward(let address, let text, let entry):
+            guard let facts = command.mail else {
+                throw .invalid(field: "to", reason: "can't be reached: the cluster sends no mail")
+            }
+            var mail = facts.interaction(
+                to: address,
+                of: record.id,
+                entry: record.entryCount + 1,
+                at: at
+            )
+            mail.info = [NamedValue(Interaction.forwards, "\(entry)")]
+            return [.noteAdded(text: text, interaction: mail)]
         case .markSender(let sender):
             return [.senderMarked(sender)]
         case .review(let review):

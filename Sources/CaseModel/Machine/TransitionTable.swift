@@ -490,6 +490,7 @@ extension CaseMachine {
                 guards: $0 == .note ? [.carries(.note)] : $0 == .update ? [.contactStays] : []
             )
         } + [
+            Transition(beforeClosed, .forward, by: [.teamAgent, .supervisor], to: .same),
             Transition(beforeClosed, .markSender, by: [.teamAgent, .supervisor], to: .same),
             Transition(beforeClosed + ended, .split, by: [.teamAgent, .supervisor], to: .same),
             Transition(beforeClosed + ended, .review, by: .reviewer, to: .same),

@@ -322,7 +322,13 @@ extension MetricFamily {
         ["outcome"],
         "Mails to customers that this node gave to the relay: taken, refused for good, or postponed."
     )
-    static let mail = [mails]
+    static let mailboxProblems = MetricFamily(
+        "casecluster_mailbox_problems_total",
+        .counter,
+        ["kind"],
+        "Failed reads of a mailbox (unreadable), and mails that became no case (refused)."
+    )
+    static let mail = [mails, mailboxProblems]
 
     // MARK: Peers
 

@@ -37,6 +37,8 @@ struct MetricSources: Sendable {
         page.add(.mails, "taken", value: meters.mailsTaken.value)
         page.add(.mails, "refused", value: meters.mailsRefused.value)
         page.add(.mails, "postponed", value: meters.mailsPostponed.value)
+        page.add(.mailboxProblems, "unreadable", value: meters.mailboxFailures.value)
+        page.add(.mailboxProblems, "refused", value: meters.mailboxRefusals.value)
         addPeers(&page)
         addProcess(&page)
         return page.text

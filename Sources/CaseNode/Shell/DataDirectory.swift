@@ -1,3 +1,4 @@
+import CaseFeatures
 import ClusterPrimitives
 import Foundation
 import Glibc
@@ -163,6 +164,22 @@ final class DataDirectory: Sendable {
             newNodeID: .none,
             newClusterID: [UInt8](repeating: 0, count: 16)
         )
+    }
+
+    func secretKeys() throws(DataDirectoryError) -> SecretKeys {
+        let file = path + "/secret.keys"
+        do {
+            let stored =
+                access(file, F_OK) == 0 ? try Data(contentsOf: URL(filePath: file)) : Data()
+            return try SecretKeys(stored: Array(stored)) {
+                try Self.writeDurably($0, to: file, mode: 0o600)
+            }
+        } catch {
+            throw .damaged(
+                path: file,
+                reason: "can't be read: remove it, and the node fetches the keys from its peers"
+            )
+        }
     }
 
     /// The node and cluster that a directory belongs to.

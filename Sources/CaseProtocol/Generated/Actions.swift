@@ -13,6 +13,7 @@ extension PBExecuteRequest {
         case .note(let body): try .note(Check.name(body.text, "note.text", bytesMax: CaseLimits.textBytesMax))
         case .draft(let body): try .draft(Check.name(body.text, "draft.text", bytesMax: CaseLimits.textBytesMax))
         case .requestInfo(let body): try .requestInfo(question: Check.name(body.text, "request_info.text", bytesMax: CaseLimits.textBytesMax), keepsOpen: body.keepOpen)
+        case .forward(let body): try .forward(to: Check.name(body.to, "forward.to", bytesMax: CaseLimits.nameBytesMax), text: Check.name(body.text, "forward.text", bytesMax: CaseLimits.textBytesMax), entry: body.entry)
         case .submitSurvey(let body): try body.action(directory)
         case .assign(let body): try .assign(directory.resolve(Check.name(body.agent, "assign.agent", bytesMax: CaseLimits.nameBytesMax), "assign.agent"), reason: Check.length(body.reason, "assign.reason", bytesMax: CaseLimits.textBytesMax))
         case .accept: .accept

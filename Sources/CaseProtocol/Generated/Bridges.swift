@@ -180,3 +180,30 @@ extension PBObstacle: SharedEnumeration {
 extension PBTokenKind: SharedEnumeration {
     package init(_ value: TokenKind) { self = Self(rawValue: Int(value.rawValue)) ?? .unspecified }
 }
+
+extension PBMailbox {
+    package init(_ value: Mailbox) {
+        self.init()
+        self.address = value.address
+        self.imap = value.imap
+        self.smtp = value.smtp
+        self.user = value.user
+        self.provider = value.provider
+        self.connectedAt = value.connectedAt.rawValue
+        self.problem = value.problem
+        self.takesTags = value.takesTags
+    }
+}
+
+extension PBMailProvider {
+    package init(_ value: MailProvider) {
+        self.init()
+        self.name = value.name
+        self.authorizeURL = value.authorizeURL
+        self.tokenURL = value.tokenURL
+        self.scopes = value.scopes
+        self.imap = value.imap
+        self.smtp = value.smtp
+        self.clientID = value.clientID
+    }
+}

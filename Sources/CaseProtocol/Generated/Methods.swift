@@ -46,6 +46,14 @@ package enum CasesMethods {
     package static let getRaw = ProtocolMethod<PBGetRawRequest, PBGetRawResponse>(
         path: "/casecluster.v1.Cases/GetRaw"
     )
+    /// `Upload`.
+    package static let upload = ProtocolMethod<PBUploadRequest, PBUploadResponse>(
+        path: "/casecluster.v1.Cases/Upload"
+    )
+    /// `GetFile`.
+    package static let getFile = ProtocolMethod<PBGetFileRequest, PBGetFileResponse>(
+        path: "/casecluster.v1.Cases/GetFile"
+    )
     /// `Mails`.
     package static let mails = ProtocolMethod<PBMailsRequest, PBMailsResponse>(
         path: "/casecluster.v1.Cases/Mails"
@@ -217,6 +225,34 @@ package enum IntakeMethods {
     /// `Refused`.
     package static let refused = ProtocolMethod<PBRefusedRequest, PBRefusedResponse>(
         path: "/casecluster.v1.Intake/Refused"
+    )
+}
+
+/// The methods of `casecluster.v1.Mailboxes`.
+package enum MailboxesMethods {
+    /// `List`.
+    package static let list = ProtocolMethod<PBListMailboxesRequest, PBListMailboxesResponse>(
+        path: "/casecluster.v1.Mailboxes/List"
+    )
+    /// `Put`.
+    package static let put = ProtocolMethod<PBPutMailboxRequest, PBPutMailboxResponse>(
+        path: "/casecluster.v1.Mailboxes/Put"
+    )
+    /// `Authorize`.
+    package static let authorize = ProtocolMethod<PBAuthorizeRequest, PBPutMailboxResponse>(
+        path: "/casecluster.v1.Mailboxes/Authorize"
+    )
+    /// `Remove`.
+    package static let remove = ProtocolMethod<PBNameRequest, PBDirectoryReceipt>(
+        path: "/casecluster.v1.Mailboxes/Remove"
+    )
+    /// `PutProvider`.
+    package static let putProvider = ProtocolMethod<PBPutProviderRequest, PBDirectoryReceipt>(
+        path: "/casecluster.v1.Mailboxes/PutProvider"
+    )
+    /// `Test`.
+    package static let test = ProtocolMethod<PBTestMailboxRequest, PBTestMailboxResponse>(
+        path: "/casecluster.v1.Mailboxes/Test"
     )
 }
 

@@ -205,6 +205,9 @@ public nonisolated struct PBCreateRequest: Sendable {
   /// agent does.
   public var asOwner: Bool = false
 
+  /// Tokens from `Upload`, made for this idempotency key: at most 20 files, of 25 MiB in all.
+  public var files: [String] = []
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -242,6 +245,9 @@ public nonisolated struct PBExecuteRequest: Sendable {
 
   /// The addresses to remove from the CC list.
   public var without: [String] = []
+
+  /// Tokens from `Upload`, for an action with a text: at most 20 files, of 25 MiB in all.
+  public var files: [String] = []
 
   /// The action. Required. This is the table of actions: casectl's verbs, the desk's buttons, the Swift
   /// client's functions and the nodes' checks are generated from it (see `Action` in options.proto).
@@ -296,6 +302,17 @@ public nonisolated struct PBExecuteRequest: Sendable {
       return PBQuestionAction()
     }
     set {action = .requestInfo(newValue)}
+  }
+
+  /// Mail a message of the case, with its files, to a third party.
+  ///
+  /// The mail is kept as a note. Replies come back into the case; the customer sees neither.
+  public var forward: PBForwardAction {
+    get {
+      if case .forward(let v)? = action {return v}
+      return PBForwardAction()
+    }
+    set {action = .forward(newValue)}
   }
 
   /// As the customer, rate a case that has ended. Works once.
@@ -634,6 +651,10 @@ public nonisolated struct PBExecuteRequest: Sendable {
     case draft(PBTextAction)
     /// Ask the customer a question; the case waits for the answer.
     case requestInfo(PBQuestionAction)
+    /// Mail a message of the case, with its files, to a third party.
+    ///
+    /// The mail is kept as a note. Replies come back into the case; the customer sees neither.
+    case forward(PBForwardAction)
     /// As the customer, rate a case that has ended. Works once.
     case submitSurvey(PBSurvey)
     /// Offer a waiting case to an agent.
@@ -1852,6 +1873,118 @@ public nonisolated struct PBQueueCount: Sendable {
   public init() {}
 }
 
+/// A mail to a third party.
+public nonisolated struct PBForwardAction: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// The third party's mail address. Required.
+  public var to: String = String()
+
+  /// Your own text, above the forwarded message. Required.
+  public var text: String = String()
+
+  /// The number of the message to forward; 0 sends only your text.
+  public var entry: UInt64 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// A file to attach.
+public nonisolated struct PBUploadRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// The case that gets the file; empty for a case that is yet to be created.
+  public var caseID: String = String()
+
+  /// For a new case: the idempotency key that `Create` will use. It chooses the shard.
+  public var createKey: String = String()
+
+  /// The name that readers see. Required.
+  public var fileName: String = String()
+
+  /// At most 25 MiB.
+  public var content: Data = Data()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// A stored file.
+public nonisolated struct PBUploadResponse: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// For `files` of the caller's own command.
+  public var token: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// A chunk of a file.
+public nonisolated struct PBGetFileRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 13 characters. Required.
+  public var caseID: String = String()
+
+  /// The entry's number. Required.
+  public var number: UInt64 = 0
+
+  /// The index into the entry's attachments, from 0.
+  public var index: UInt32 = 0
+
+  /// The chunk's number, from 0. Each but the last has 1 MiB.
+  public var chunk: UInt32 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// A chunk of a file.
+public nonisolated struct PBGetFileResponse: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// The file's name, size and digest. Its media type is the sender's claim.
+  public var file: PBAttachment {
+    get {_file ?? PBAttachment()}
+    set {_file = newValue}
+  }
+  /// Returns true if `file` has been explicitly set.
+  public var hasFile: Bool {self._file != nil}
+  /// Clears the value of `file`. Subsequent reads from it will return its default value.
+  public mutating func clearFile() {self._file = nil}
+
+  /// The chunk's bytes.
+  public var content: Data = Data()
+
+  /// Another chunk follows.
+  public var more: Bool = false
+
+  /// With chunk 0: the type of a picture or PDF, checked against its bytes. Empty: offer only a download.
+  public var viewableType: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _file: PBAttachment? = nil
+}
+
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
 
 fileprivate nonisolated let _protobuf_package = "casecluster.v1"
@@ -1866,7 +1999,7 @@ nonisolated extension PBListOrder: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension PBCreateRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".CreateRequest"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}idempotency_key\0\u{1}title\0\u{1}requester\0\u{1}channel\0\u{3}channel_info\0\u{1}message\0\u{1}queue\0\u{1}priority\0\u{1}tags\0\u{1}fields\0\u{1}links\0\u{3}as_owner\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}idempotency_key\0\u{1}title\0\u{1}requester\0\u{1}channel\0\u{3}channel_info\0\u{1}message\0\u{1}queue\0\u{1}priority\0\u{1}tags\0\u{1}fields\0\u{1}links\0\u{3}as_owner\0\u{1}files\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1886,6 +2019,7 @@ nonisolated extension PBCreateRequest: SwiftProtobuf.Message, SwiftProtobuf._Mes
       case 10: try { try decoder.decodeRepeatedMessageField(value: &self.fields) }()
       case 11: try { try decoder.decodeRepeatedMessageField(value: &self.links) }()
       case 12: try { try decoder.decodeSingularBoolField(value: &self.asOwner) }()
+      case 13: try { try decoder.decodeRepeatedStringField(value: &self.files) }()
       default: break
       }
     }
@@ -1932,6 +2066,9 @@ nonisolated extension PBCreateRequest: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if self.asOwner != false {
       try visitor.visitSingularBoolField(value: self.asOwner, fieldNumber: 12)
     }
+    if !self.files.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.files, fieldNumber: 13)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1948,6 +2085,7 @@ nonisolated extension PBCreateRequest: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if lhs.fields != rhs.fields {return false}
     if lhs.links != rhs.links {return false}
     if lhs.asOwner != rhs.asOwner {return false}
+    if lhs.files != rhs.files {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1955,7 +2093,7 @@ nonisolated extension PBCreateRequest: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension PBExecuteRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".ExecuteRequest"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}idempotency_key\0\u{3}case_id\0\u{3}expected_version\0\u{3}copy_to\0\u{1}without\0\u{2}\u{5}comment\0\u{1}note\0\u{1}assign\0\u{1}accept\0\u{1}decline\0\u{3}assign_to_me\0\u{1}escalate\0\u{1}park\0\u{3}request_info\0\u{3}wait_for_external\0\u{1}resume\0\u{3}propose_solution\0\u{3}accept_solution\0\u{3}reject_solution\0\u{1}reopen\0\u{1}close\0\u{3}transfer_to_queue\0\u{3}transfer_to_agent\0\u{1}reassign\0\u{1}delete\0\u{1}update\0\u{3}add_tag\0\u{3}remove_tag\0\u{1}link\0\u{3}submit_survey\0\u{2}\u{6}restore\0\u{1}erase\0\u{1}withdraw\0\u{1}draft\0\u{1}thanks\0\u{3}answer_without_taking\0\u{3}mark_read\0\u{1}helped\0\u{3}take_back\0\u{3}mark_sender\0\u{1}split\0\u{1}review\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}idempotency_key\0\u{3}case_id\0\u{3}expected_version\0\u{3}copy_to\0\u{1}without\0\u{1}files\0\u{2}\u{4}comment\0\u{1}note\0\u{1}assign\0\u{1}accept\0\u{1}decline\0\u{3}assign_to_me\0\u{1}escalate\0\u{1}park\0\u{3}request_info\0\u{3}wait_for_external\0\u{1}resume\0\u{3}propose_solution\0\u{3}accept_solution\0\u{3}reject_solution\0\u{1}reopen\0\u{1}close\0\u{3}transfer_to_queue\0\u{3}transfer_to_agent\0\u{1}reassign\0\u{1}delete\0\u{1}update\0\u{3}add_tag\0\u{3}remove_tag\0\u{1}link\0\u{3}submit_survey\0\u{2}\u{6}restore\0\u{1}erase\0\u{1}withdraw\0\u{1}draft\0\u{1}thanks\0\u{3}answer_without_taking\0\u{3}mark_read\0\u{1}helped\0\u{3}take_back\0\u{3}mark_sender\0\u{1}split\0\u{1}review\0\u{1}forward\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1968,6 +2106,7 @@ nonisolated extension PBExecuteRequest: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 3: try { try decoder.decodeSingularUInt64Field(value: &self._expectedVersion) }()
       case 4: try { try decoder.decodeRepeatedStringField(value: &self.copyTo) }()
       case 5: try { try decoder.decodeRepeatedStringField(value: &self.without) }()
+      case 6: try { try decoder.decodeRepeatedStringField(value: &self.files) }()
       case 10: try {
         var v: PBTextAction?
         var hadOneofValue = false
@@ -2449,6 +2588,19 @@ nonisolated extension PBExecuteRequest: SwiftProtobuf.Message, SwiftProtobuf._Me
           self.action = .review(v)
         }
       }()
+      case 52: try {
+        var v: PBForwardAction?
+        var hadOneofValue = false
+        if let current = self.action {
+          hadOneofValue = true
+          if case .forward(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.action = .forward(v)
+        }
+      }()
       default: break
       }
     }
@@ -2473,6 +2625,9 @@ nonisolated extension PBExecuteRequest: SwiftProtobuf.Message, SwiftProtobuf._Me
     }
     if !self.without.isEmpty {
       try visitor.visitRepeatedStringField(value: self.without, fieldNumber: 5)
+    }
+    if !self.files.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.files, fieldNumber: 6)
     }
     switch self.action {
     case .comment?: try {
@@ -2623,6 +2778,10 @@ nonisolated extension PBExecuteRequest: SwiftProtobuf.Message, SwiftProtobuf._Me
       guard case .review(let v)? = self.action else { preconditionFailure() }
       try visitor.visitSingularMessageField(value: v, fieldNumber: 51)
     }()
+    case .forward?: try {
+      guard case .forward(let v)? = self.action else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 52)
+    }()
     case nil: break
     }
     try unknownFields.traverse(visitor: &visitor)
@@ -2634,6 +2793,7 @@ nonisolated extension PBExecuteRequest: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs._expectedVersion != rhs._expectedVersion {return false}
     if lhs.copyTo != rhs.copyTo {return false}
     if lhs.without != rhs.without {return false}
+    if lhs.files != rhs.files {return false}
     if lhs.action != rhs.action {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -4553,6 +4713,215 @@ nonisolated extension PBQueueCount: SwiftProtobuf.Message, SwiftProtobuf._Messag
   public static func ==(lhs: PBQueueCount, rhs: PBQueueCount) -> Bool {
     if lhs.queue != rhs.queue {return false}
     if lhs.count != rhs.count {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PBForwardAction: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".ForwardAction"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}to\0\u{1}text\0\u{1}entry\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.to) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.text) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.entry) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.to.isEmpty {
+      try visitor.visitSingularStringField(value: self.to, fieldNumber: 1)
+    }
+    if !self.text.isEmpty {
+      try visitor.visitSingularStringField(value: self.text, fieldNumber: 2)
+    }
+    if self.entry != 0 {
+      try visitor.visitSingularUInt64Field(value: self.entry, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PBForwardAction, rhs: PBForwardAction) -> Bool {
+    if lhs.to != rhs.to {return false}
+    if lhs.text != rhs.text {return false}
+    if lhs.entry != rhs.entry {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PBUploadRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".UploadRequest"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}case_id\0\u{3}create_key\0\u{3}file_name\0\u{1}content\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.caseID) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.createKey) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.fileName) }()
+      case 4: try { try decoder.decodeSingularBytesField(value: &self.content) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.caseID.isEmpty {
+      try visitor.visitSingularStringField(value: self.caseID, fieldNumber: 1)
+    }
+    if !self.createKey.isEmpty {
+      try visitor.visitSingularStringField(value: self.createKey, fieldNumber: 2)
+    }
+    if !self.fileName.isEmpty {
+      try visitor.visitSingularStringField(value: self.fileName, fieldNumber: 3)
+    }
+    if !self.content.isEmpty {
+      try visitor.visitSingularBytesField(value: self.content, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PBUploadRequest, rhs: PBUploadRequest) -> Bool {
+    if lhs.caseID != rhs.caseID {return false}
+    if lhs.createKey != rhs.createKey {return false}
+    if lhs.fileName != rhs.fileName {return false}
+    if lhs.content != rhs.content {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PBUploadResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".UploadResponse"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}token\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.token) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.token.isEmpty {
+      try visitor.visitSingularStringField(value: self.token, fieldNumber: 1)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PBUploadResponse, rhs: PBUploadResponse) -> Bool {
+    if lhs.token != rhs.token {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PBGetFileRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".GetFileRequest"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}case_id\0\u{1}number\0\u{1}index\0\u{1}chunk\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.caseID) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.number) }()
+      case 3: try { try decoder.decodeSingularUInt32Field(value: &self.index) }()
+      case 4: try { try decoder.decodeSingularUInt32Field(value: &self.chunk) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.caseID.isEmpty {
+      try visitor.visitSingularStringField(value: self.caseID, fieldNumber: 1)
+    }
+    if self.number != 0 {
+      try visitor.visitSingularUInt64Field(value: self.number, fieldNumber: 2)
+    }
+    if self.index != 0 {
+      try visitor.visitSingularUInt32Field(value: self.index, fieldNumber: 3)
+    }
+    if self.chunk != 0 {
+      try visitor.visitSingularUInt32Field(value: self.chunk, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PBGetFileRequest, rhs: PBGetFileRequest) -> Bool {
+    if lhs.caseID != rhs.caseID {return false}
+    if lhs.number != rhs.number {return false}
+    if lhs.index != rhs.index {return false}
+    if lhs.chunk != rhs.chunk {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PBGetFileResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".GetFileResponse"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}file\0\u{1}content\0\u{1}more\0\u{3}viewable_type\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularMessageField(value: &self._file) }()
+      case 2: try { try decoder.decodeSingularBytesField(value: &self.content) }()
+      case 3: try { try decoder.decodeSingularBoolField(value: &self.more) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.viewableType) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    try { if let v = self._file {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+    } }()
+    if !self.content.isEmpty {
+      try visitor.visitSingularBytesField(value: self.content, fieldNumber: 2)
+    }
+    if self.more != false {
+      try visitor.visitSingularBoolField(value: self.more, fieldNumber: 3)
+    }
+    if !self.viewableType.isEmpty {
+      try visitor.visitSingularStringField(value: self.viewableType, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PBGetFileResponse, rhs: PBGetFileResponse) -> Bool {
+    if lhs._file != rhs._file {return false}
+    if lhs.content != rhs.content {return false}
+    if lhs.more != rhs.more {return false}
+    if lhs.viewableType != rhs.viewableType {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

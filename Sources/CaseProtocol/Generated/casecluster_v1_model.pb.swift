@@ -1373,6 +1373,13 @@ public nonisolated struct PBEntry: @unchecked Sendable {
     set {_uniqueStorage()._chat = newValue}
   }
 
+  /// The text with its formatting, safe to embed; empty for plain text. An `img` has no `src`, but
+  /// `data-file` (an index into `attachments`) or `data-src` (a remote address).
+  public var html: String {
+    get {_storage._html}
+    set {_uniqueStorage()._html = newValue}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -2497,7 +2504,7 @@ nonisolated extension PBAttachment: SwiftProtobuf.Message, SwiftProtobuf._Messag
 
 nonisolated extension PBEntry: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Entry"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}number\0\u{1}version\0\u{1}kind\0\u{1}at\0\u{1}actor\0\u{1}role\0\u{1}action\0\u{3}staff_only\0\u{1}text\0\u{1}field\0\u{1}from\0\u{1}to\0\u{1}attachments\0\u{1}interaction\0\u{3}has_raw\0\u{3}actor_name\0\u{4}\u{9}link_sent_to\0\u{1}chat\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}number\0\u{1}version\0\u{1}kind\0\u{1}at\0\u{1}actor\0\u{1}role\0\u{1}action\0\u{3}staff_only\0\u{1}text\0\u{1}field\0\u{1}from\0\u{1}to\0\u{1}attachments\0\u{1}interaction\0\u{3}has_raw\0\u{3}actor_name\0\u{4}\u{9}link_sent_to\0\u{1}chat\0\u{1}html\0")
 
   fileprivate class _StorageClass {
     var _number: UInt64 = 0
@@ -2518,6 +2525,7 @@ nonisolated extension PBEntry: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
     var _actorName: String = String()
     var _linkSentTo: String = String()
     var _chat: [PBChatLine] = []
+    var _html: String = String()
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -2546,6 +2554,7 @@ nonisolated extension PBEntry: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
       _actorName = source._actorName
       _linkSentTo = source._linkSentTo
       _chat = source._chat
+      _html = source._html
     }
   }
 
@@ -2582,6 +2591,7 @@ nonisolated extension PBEntry: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
         case 16: try { try decoder.decodeSingularStringField(value: &_storage._actorName) }()
         case 25: try { try decoder.decodeSingularStringField(value: &_storage._linkSentTo) }()
         case 26: try { try decoder.decodeRepeatedMessageField(value: &_storage._chat) }()
+        case 27: try { try decoder.decodeSingularStringField(value: &_storage._html) }()
         default: break
         }
       }
@@ -2644,6 +2654,9 @@ nonisolated extension PBEntry: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
       if !_storage._chat.isEmpty {
         try visitor.visitRepeatedMessageField(value: _storage._chat, fieldNumber: 26)
       }
+      if !_storage._html.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._html, fieldNumber: 27)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -2671,6 +2684,7 @@ nonisolated extension PBEntry: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
         if _storage._actorName != rhs_storage._actorName {return false}
         if _storage._linkSentTo != rhs_storage._linkSentTo {return false}
         if _storage._chat != rhs_storage._chat {return false}
+        if _storage._html != rhs_storage._html {return false}
         return true
       }
       if !storagesAreEqual {return false}

@@ -22,7 +22,10 @@ struct TimerTable {
         )
         selectDue = try PreparedStatement(
             db,
-            "SELECT at, case_id, kind FROM timers WHERE at <= ? ORDER BY at, case_id, kind LIMIT ?"
+            """
+            SELECT at, case_id, kind FROM timers WHERE at <= ?1 AND (1 << kind) & ?3 = 0
+            ORDER BY at, case_id, kind LIMIT ?2
+            """
         )
         selectFirst = try PreparedStatement(db, Self.firstSQL)
     }
@@ -56,10 +59,14 @@ struct TimerTable {
     /// Returns up to `limit` timers that are due, earliest first.
     func due(
         asOf instant: Timestamp,
-        limit: Int
+        limit: Int,
+        awaitsMail: Bool
     ) throws(StoreError) -> [(timer: CaseTimer, id: CaseID)] {
         selectDue.bind(1, instant)
         selectDue.bind(2, Int64(limit))
+        // These timers assume that the customer has not written.
+        let held: [CaseTimer.Kind] = awaitsMail ? [.close, .remind, .silence] : []
+        selectDue.bind(3, held.reduce(Int64(0)) { $0 | 1 << $1.rawValue })
         var found: [(timer: CaseTimer, id: CaseID)] = []
         while try selectDue.step() {
             guard let kind = CaseTimer.Kind(rawValue: UInt8(clamping: selectDue.integer(2))) else {

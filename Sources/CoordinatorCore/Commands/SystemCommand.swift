@@ -11,7 +11,8 @@ extension SystemCommand {
             epoch
         case .initialize, .addMember, .updateMember, .removeMember, .replaceMember, .reportShard,
             .setSettings,
-            .putTeam, .removeTeam, .putQueue, .removeQueue, .putReply, .putPrincipal,
+            .putTeam, .removeTeam, .putQueue, .removeQueue, .putReply, .putMailbox, .removeMailbox,
+            .updateMailbox, .putProvider, .putPrincipal,
             .removePrincipal,
             .setPresence, .issueToken, .revokeToken, .beginSession, .endSession,
             .beginIncarnation, .raiseClusterVersion, .reportVersion:
@@ -36,7 +37,8 @@ package enum SystemAccess {
         case .addMember, .updateMember, .removeMember, .replaceMember, .setSettings,
             .raiseClusterVersion,
             .putTeam, .removeTeam, .putQueue, .removeQueue,
-            .putPrincipal, .removePrincipal, .issueToken, .revokeToken:
+            .putPrincipal, .removePrincipal, .putMailbox, .removeMailbox, .putProvider, .issueToken,
+            .revokeToken:
             role == .admin
         case .putReply: role == .admin || role == .supervisor
         case .setPresence(let subject, _):
@@ -46,7 +48,8 @@ package enum SystemAccess {
             TextKey(token.principal.rawValue) == TextKey(principal.rawValue)
         case .endSession(let subject, _): TextKey(subject.rawValue) == TextKey(principal.rawValue)
         case .initialize, .placeShards, .reportShard, .beginEpoch, .beginIncarnation,
-            .planNight, .nightShardDone, .nightFinished, .noticeShardDone, .reportVersion:
+            .planNight, .nightShardDone, .nightFinished, .noticeShardDone, .reportVersion,
+            .updateMailbox:
             false
         }
     }

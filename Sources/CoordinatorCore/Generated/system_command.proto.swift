@@ -61,6 +61,12 @@ package struct StampedSystemCommand: Hashable, Sendable, ProtoMessage {
         guard left.command == right.command else { return false }
         return true
     }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.command.versionNeeded)
+        return needed
+    }
 }
 
 /// A command of the system group's log.
@@ -125,6 +131,12 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     case raiseClusterVersion(ClusterVersion)
     /// Reports the highest cluster version that a member supports.
     case reportVersion(NodeID, known: ClusterVersion)
+    /// Adds or replaces a mailbox, and gives its address to the queue.
+    case putMailbox(Mailbox, queue: QueueID)
+    case removeMailbox(String)
+    /// A node records a renewed token, a problem or a test's result, unless the record has changed since it read `old`.
+    case updateMailbox(old: Mailbox, new: Mailbox)
+    case putProvider(MailProvider)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -157,6 +169,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .noticeShardDone: 26
         case .raiseClusterVersion: 27
         case .reportVersion: 28
+        case .putMailbox: 29
+        case .removeMailbox: 30
+        case .updateMailbox: 31
+        case .putProvider: 32
         }
     }
 
@@ -256,6 +272,20 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(28, since: end)
+        case .putMailbox(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(29, since: end)
+        case .removeMailbox(let value30):
+            writer.put(30, value30)
+        case .updateMailbox(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(31, since: end)
+        case .putProvider(let value32):
+            writer.put(32, value32)
         }
     }
 
@@ -350,6 +380,20 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .reportVersion(try reader.plain(1), known: try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
+        case 29:
+            let outer = try reader.enter()
+            self = .putMailbox(try reader.plain(1), queue: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 30:
+            self = .removeMailbox(try reader.take())
+        case 31:
+            let outer = try reader.enter()
+            self = .updateMailbox(old: try reader.plain(1), new: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 32:
+            self = .putProvider(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -385,8 +429,83 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.noticeShardDone(let left1, let left2, let left3, let left4), .noticeShardDone(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
         case (.raiseClusterVersion(let left27), .raiseClusterVersion(let right27)): return left27 == right27
         case (.reportVersion(let left1, let left2), .reportVersion(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.putMailbox(let left1, let left2), .putMailbox(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.removeMailbox(let left30), .removeMailbox(let right30)): return left30.hasSameBytes(as: right30)
+        case (.updateMailbox(let left1, let left2), .updateMailbox(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.putProvider(let left32), .putProvider(let right32)): return left32 == right32
         default: return true
         }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .initialize(_):
+            break
+        case .addMember(_):
+            break
+        case .updateMember(_):
+            break
+        case .removeMember(_):
+            break
+        case .replaceMember(_, _):
+            break
+        case .placeShards(_, _):
+            break
+        case .reportShard(_, _, _, _):
+            break
+        case .setSettings(_):
+            break
+        case .putTeam(_):
+            break
+        case .removeTeam(_):
+            break
+        case .putQueue(_):
+            break
+        case .removeQueue(_):
+            break
+        case .putReply(_):
+            break
+        case .putPrincipal(_):
+            break
+        case .removePrincipal(_):
+            break
+        case .setPresence(_, _):
+            break
+        case .issueToken(_):
+            break
+        case .revokeToken(_):
+            break
+        case .beginSession(_):
+            break
+        case .endSession(_, _):
+            break
+        case .beginEpoch(_):
+            break
+        case .beginIncarnation(_):
+            break
+        case .planNight(_, _, _):
+            break
+        case .nightShardDone(_, _, _):
+            break
+        case .nightFinished(_, _):
+            break
+        case .noticeShardDone(_, _, _, _):
+            break
+        case .raiseClusterVersion(_):
+            break
+        case .reportVersion(_, _):
+            break
+        case .putMailbox(_, _):
+            needed = 3
+        case .removeMailbox(_):
+            needed = 3
+        case .updateMailbox(_, _):
+            needed = 3
+        case .putProvider(_):
+            needed = 3
+        }
+        return needed
     }
 }
 

@@ -37,6 +37,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case reply(CannedReply)
     /// A directory change. It is kept only in the store, not in the in-memory state.
     case change(DirectoryChange)
+    case mailbox(Mailbox)
+    case provider(MailProvider)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -57,6 +59,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .formerName: 14
         case .reply: 15
         case .change: 16
+        case .mailbox: 17
+        case .provider: 18
         }
     }
 
@@ -94,6 +98,10 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             writer.put(15, value15)
         case .change(let value16):
             writer.put(16, value16)
+        case .mailbox(let value17):
+            writer.put(17, value17)
+        case .provider(let value18):
+            writer.put(18, value18)
         }
     }
 
@@ -131,8 +139,55 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             self = .reply(try reader.take())
         case 16:
             self = .change(try reader.take())
+        case 17:
+            self = .mailbox(try reader.take())
+        case 18:
+            self = .provider(try reader.take())
         default: throw reader.unexpected
         }
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        switch self {
+        case .meta(_):
+            break
+        case .cluster(_):
+            break
+        case .member(_):
+            break
+        case .shard(_):
+            break
+        case .settings(_):
+            break
+        case .team(_):
+            break
+        case .queue(_):
+            break
+        case .principal(_):
+            break
+        case .presence(_):
+            break
+        case .token(_):
+            break
+        case .notice(_):
+            break
+        case .night(_):
+            break
+        case .result(_):
+            break
+        case .formerName(_):
+            break
+        case .reply(_):
+            break
+        case .change(let value16):
+            needed = max(needed, value16.versionNeeded)
+        case .mailbox(_):
+            needed = 3
+        case .provider(_):
+            needed = 3
+        }
+        return needed
     }
 }
 
@@ -855,6 +910,16 @@ package struct DirectoryChange: Hashable, Sendable, ProtoMessage {
         case principal = 8
         case token = 10
         case reply = 15
+        case mailbox = 17
+        case provider = 18
+
+        package var versionNeeded: ClusterVersion {
+            switch self {
+            case .mailbox: 3
+            case .provider: 3
+            default: .first
+            }
+        }
     }
 
     /// A consecutive number, starting at 1.
@@ -944,6 +1009,12 @@ package struct DirectoryChange: Hashable, Sendable, ProtoMessage {
         guard left.after == right.after else { return false }
         guard left.previous == right.previous else { return false }
         return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.subject.versionNeeded)
+        return needed
     }
 }
 
@@ -1338,5 +1409,145 @@ package struct SettingValues: Hashable, Sendable, ProtoMessage {
 
     package init(fields reader: inout ProtoReader) throws(DecodingFault) {
         self.values = try reader.repeated(1)
+    }
+}
+
+/// A connected mailbox; `v1.Mailbox` explains the fields. Its queue is the one that has its address.
+package struct Mailbox: Hashable, Sendable, ProtoMessage {
+    package var address: String
+    package var imap: String
+    package var smtp: String
+    package var user: String
+    package var provider: String
+    /// The password or refresh token, sealed with a key of the nodes.
+    package var secret: [UInt8]
+    package var connectedAt: Timestamp
+    package var problem: String
+    package var takesTags: Bool
+
+    package init(
+        address: String = "",
+        imap: String = "",
+        smtp: String = "",
+        user: String = "",
+        provider: String = "",
+        secret: [UInt8] = [],
+        connectedAt: Timestamp,
+        problem: String = "",
+        takesTags: Bool = false
+    ) {
+        self.address = address
+        self.imap = imap
+        self.smtp = smtp
+        self.user = user
+        self.provider = provider
+        self.secret = secret
+        self.connectedAt = connectedAt
+        self.problem = problem
+        self.takesTags = takesTags
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(9, self.takesTags)
+        writer.plain(8, self.problem)
+        writer.plain(7, self.connectedAt)
+        writer.plain(6, self.secret)
+        writer.plain(5, self.provider)
+        writer.plain(4, self.user)
+        writer.plain(3, self.smtp)
+        writer.plain(2, self.imap)
+        writer.plain(1, self.address)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.address = try reader.plain(1)
+        self.imap = try reader.plain(2)
+        self.smtp = try reader.plain(3)
+        self.user = try reader.plain(4)
+        self.provider = try reader.plain(5)
+        self.secret = try reader.plain(6)
+        self.connectedAt = try reader.plain(7)
+        self.problem = try reader.plain(8)
+        self.takesTags = try reader.plain(9)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.address.hasSameBytes(as: right.address) else { return false }
+        guard left.imap.hasSameBytes(as: right.imap) else { return false }
+        guard left.smtp.hasSameBytes(as: right.smtp) else { return false }
+        guard left.user.hasSameBytes(as: right.user) else { return false }
+        guard left.provider.hasSameBytes(as: right.provider) else { return false }
+        guard left.secret == right.secret else { return false }
+        guard left.connectedAt == right.connectedAt else { return false }
+        guard left.problem.hasSameBytes(as: right.problem) else { return false }
+        guard left.takesTags == right.takesTags else { return false }
+        return true
+    }
+}
+
+/// An OAuth provider; `v1.MailProvider` explains the fields.
+package struct MailProvider: Hashable, Sendable, ProtoMessage {
+    package var name: String
+    package var authorizeURL: String
+    package var tokenURL: String
+    package var scopes: String
+    package var imap: String
+    package var smtp: String
+    package var clientID: String
+    /// The application's secret, sealed with a key of the nodes; empty for none.
+    package var secret: [UInt8]
+
+    package init(
+        name: String = "",
+        authorizeURL: String = "",
+        tokenURL: String = "",
+        scopes: String = "",
+        imap: String = "",
+        smtp: String = "",
+        clientID: String = "",
+        secret: [UInt8] = []
+    ) {
+        self.name = name
+        self.authorizeURL = authorizeURL
+        self.tokenURL = tokenURL
+        self.scopes = scopes
+        self.imap = imap
+        self.smtp = smtp
+        self.clientID = clientID
+        self.secret = secret
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(8, self.secret)
+        writer.plain(7, self.clientID)
+        writer.plain(6, self.smtp)
+        writer.plain(5, self.imap)
+        writer.plain(4, self.scopes)
+        writer.plain(3, self.tokenURL)
+        writer.plain(2, self.authorizeURL)
+        writer.plain(1, self.name)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.name = try reader.plain(1)
+        self.authorizeURL = try reader.plain(2)
+        self.tokenURL = try reader.plain(3)
+        self.scopes = try reader.plain(4)
+        self.imap = try reader.plain(5)
+        self.smtp = try reader.plain(6)
+        self.clientID = try reader.plain(7)
+        self.secret = try reader.plain(8)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.authorizeURL.hasSameBytes(as: right.authorizeURL) else { return false }
+        guard left.tokenURL.hasSameBytes(as: right.tokenURL) else { return false }
+        guard left.scopes.hasSameBytes(as: right.scopes) else { return false }
+        guard left.imap.hasSameBytes(as: right.imap) else { return false }
+        guard left.smtp.hasSameBytes(as: right.smtp) else { return false }
+        guard left.clientID.hasSameBytes(as: right.clientID) else { return false }
+        guard left.secret == right.secret else { return false }
+        return true
     }
 }

@@ -65,6 +65,8 @@ package enum DirectoryContent: Sendable {
     case principal(DirectoryEntry)
     case token(AccessToken)
     case reply(CannedReply)
+    case mailbox(Mailbox)
+    case provider(MailProvider)
 
     fileprivate init?(_ record: SystemRecord) {
         switch record {
@@ -75,6 +77,8 @@ package enum DirectoryContent: Sendable {
         case .principal(let entry): self = .principal(entry)
         case .token(let token): self = .token(token)
         case .reply(let reply): self = .reply(reply)
+        case .mailbox(let mailbox): self = .mailbox(mailbox)
+        case .provider(let provider): self = .provider(provider)
         default: return nil
         }
     }
@@ -100,6 +104,9 @@ extension SystemState {
         case .removeTeam(let id): return row(.team, id.rawValue)
         case .putQueue(let queue): return row(.queue, queue.id.rawValue)
         case .removeQueue(let id): return row(.queue, id.rawValue)
+        case .putMailbox(let mailbox, _): return row(.mailbox, mailbox.address)
+        case .removeMailbox(let address): return row(.mailbox, address)
+        case .putProvider(let provider): return row(.provider, provider.name)
         case .putReply(let reply): return row(.reply, reply.name)
         case .putPrincipal(let entry): return row(.principal, entry.id.rawValue)
         case .removePrincipal(let id): return row(.principal, id.rawValue)
@@ -119,6 +126,9 @@ extension SystemState {
         case .queue: queue(QueueID(name)).map { .queue($0) }
         case .principal: principal(PrincipalID(name)).map { .principal($0) }
         case .token: token(name).map { .token($0) }
+        // The audit trail outlives a sign-in, so it keeps no secret, not even a sealed one.
+        case .mailbox: mailbox(name).map { .mailbox(Self.without(\.secret, $0)) }
+        case .provider: providerTable[TextKey(name)].map { .provider(Self.without(\.secret, $0)) }
         case .reply: replyTable[TextKey(name)].map { .reply($0) }
         case .member: UInt64(name).flatMap { member(NodeID($0)) }.map { .member($0) }
         }
@@ -152,6 +162,15 @@ extension SystemState {
         guard change.number > SystemLimits.changesKept else { return }
         let oldest = change.number - UInt64(SystemLimits.changesKept)
         mutations.append(SystemMutation(key: SystemRecord.changeKey(oldest), value: nil))
+    }
+
+    private static func without<Value>(
+        _ secret: WritableKeyPath<Value, [UInt8]>,
+        _ value: Value
+    ) -> Value {
+        var value = value
+        value[keyPath: secret] = []
+        return value
     }
 
     private func isOfCustomer(_ record: SystemRecord) -> Bool {

@@ -44,6 +44,8 @@ enum RecordKind: UInt8 {
     case formerName = 14
     case reply = 15
     case change = 16
+    case mailbox = 17
+    case provider = 18
 }
 
 extension SystemRecord {
@@ -63,6 +65,8 @@ extension SystemRecord {
         case .night(let night): Self.key(.night, "\(night.number)")
         case .result(let result): Self.key(.result, "\(result.digest)")
         case .formerName(let id): Self.key(.formerName, id.rawValue)
+        case .mailbox(let mailbox): Self.key(.mailbox, mailbox.address)
+        case .provider(let provider): Self.key(.provider, provider.name)
         case .reply(let reply): Self.key(.reply, reply.name)
         case .change(let change): Self.changeKey(change.number)
         }

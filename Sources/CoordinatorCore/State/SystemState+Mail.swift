@@ -5,7 +5,7 @@ import ClusterPrimitives
 extension SystemState {
     /// The outgoing mail settings attached to case commands. Nil if sending mail is not configured.
     package var mailFacts: MailFacts? {
-        guard !settings.mailRelay.isEmpty, let cluster,
+        guard !settings.mailRelay.isEmpty || mailboxTable.count > 0, let cluster,
             let address = mailSender(for: settings.defaultQueue)?.address,
             let domain = address.split(separator: "@").last
         else { return nil }
@@ -33,7 +33,12 @@ extension SystemState {
         for queue in [queue(id), queue(settings.defaultQueue)].compactMap({ $0 }) + queues {
             let meant = known.first { queue.recipients.contains($0) }
             for recipient in (meant.map { [$0] } ?? []) + queue.recipients {
-                if let address = ContactURI.address(in: recipient) { return (queue, address) }
+                guard let address = ContactURI.address(in: recipient) else { continue }
+                // Without a relay, only a mailbox can send.
+                if !settings.mailRelay.isEmpty || mailboxTable.count == 0 || mailbox(address) != nil
+                {
+                    return (queue, address)
+                }
             }
         }
         return nil

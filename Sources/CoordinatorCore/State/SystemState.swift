@@ -26,6 +26,8 @@ package struct SystemState: Sendable, Equatable {
     var presenceTable = Table<TextKey, PresenceRecord>()
     var tokenTable = Table<TextKey, AccessToken>()
     var noticeTable = Table<TextKey, OwnerNotice>()
+    var mailboxTable = Table<TextKey, Mailbox>()
+    var providerTable = Table<TextKey, MailProvider>()
     var replyTable = Table<TextKey, CannedReply>()
     var results = ResultMemory()
     /// The ids of removed principals.
@@ -95,6 +97,8 @@ package struct SystemState: Sendable, Equatable {
         case .result(let result): results.insert(result)
         case .formerName(let id): formerNames[TextKey(id.rawValue)] = id
         case .reply(let reply): replyTable[TextKey(reply.name)] = reply
+        case .mailbox(let mailbox): mailboxTable[TextKey(mailbox.address)] = mailbox
+        case .provider(let provider): providerTable[TextKey(provider.name)] = provider
         case .change: break
         }
         mutations.append(SystemMutation(key: record.key, value: record.encodedBytes))
@@ -112,8 +116,9 @@ package struct SystemState: Sendable, Equatable {
         case .night(let night): nights.removeAll { $0.number == night.number }
         case .result(let result): results.remove(result.digest)
         case .reply(let reply): replyTable[TextKey(reply.name)] = nil
+        case .mailbox(let mailbox): mailboxTable[TextKey(mailbox.address)] = nil
         case .formerName(let id): formerNames[TextKey(id.rawValue)] = nil
-        case .meta, .cluster, .member, .shard, .settings, .change:
+        case .meta, .cluster, .member, .shard, .provider, .settings, .change:
             preconditionFailure("these rows are never erased")
         }
         mutations.append(SystemMutation(key: record.key, value: nil))

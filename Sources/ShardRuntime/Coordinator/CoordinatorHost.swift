@@ -45,6 +45,9 @@ package final class CoordinatorHost: ShardListener {
     private let eventLoop: any EventLoop
     private let state: NIOLoopBoundBox<LoopState>
 
+    /// True while closings and reminders must wait for a mailbox to be read.
+    package let awaitsMail = Mutex<@Sendable () -> Bool>({ false })
+
     /// - Parameters:
     ///   - node: This node's ID.
     ///   - shards: All shards, indexed by shard number.
@@ -252,10 +255,14 @@ package final class CoordinatorHost: ShardListener {
         case .stop:
             logger.notice("a later coordinator was here", metadata: ["node": "\(node)"])
             state.value.coordinator = nil
-        case .tell(let shard, let command, let attemptID):
+        case .tell(let shard, var command, let attemptID):
+            if case .sweep(let epoch, let asOf, let limit) = command, awaitsMail.withLock({ $0 })()
+            {
+                command = .sweepBeforeMail(epoch: epoch, asOf: asOf, limit: limit)
+            }
             let time = TimeAmount.milliseconds(PlannerLimits.tellMillisecondsMax)
             shards[Int(shard.rawValue)].propose(command, within: time) {
-                [self] outcome in
+                [self, command] outcome in
                 let answer = outcome.value.map { ShardAnswer($0) } ?? .failed
                 eventLoop.execute { [self] in
                     count(answer, of: shard, command)

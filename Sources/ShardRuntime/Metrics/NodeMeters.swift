@@ -28,6 +28,9 @@ package final class NodeMeters: Sendable {
     package let sweptCases = Counter()
     /// The time from a shard's due time to the result of its sweep.
     package let sweepLateness = Histogram()
+    /// Failed reads of mailboxes, and mails that were moved to the folder "Refused".
+    package let mailboxFailures = Counter()
+    package let mailboxRefusals = Counter()
     package let mailsTaken = Counter()
     package let mailsRefused = Counter()
     package let mailsPostponed = Counter()

@@ -55,6 +55,7 @@ struct CreateCommand: AsyncParsableCommand {
     @Flag(help: "Take the case immediately: for an agent on a call, or an AI agent.")
     var asOwner = false
 
+    @OptionGroup var attached: FileOptions
     @OptionGroup var keyOption: KeyOption
     @OptionGroup var global: GlobalOptions
 
@@ -82,7 +83,9 @@ struct CreateCommand: AsyncParsableCommand {
                 $0.phone = requesterPhone
             }
             if who != CaseRequester() { new.requester = who }
-            try session.show(try await session.client.create(new, options: session.call))
+            let options = CaseCallOptions(idempotencyKey: session.key ?? session.client.makeKey())
+            new.files = try await session.upload(attached.file, for: nil, options)
+            try session.show(try await session.client.create(new, options: options))
         }
     }
 

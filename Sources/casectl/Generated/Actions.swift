@@ -6,7 +6,7 @@ import CaseProtocol
 
 extension CaseCommand {
     static let verbs = [
-        CommandGroup(name: "Write", subcommands: [CommentVerb.self, AnswerWithoutTakingVerb.self, NoteVerb.self, DraftVerb.self, RequestInfoVerb.self, SubmitSurveyVerb.self]),
+        CommandGroup(name: "Write", subcommands: [CommentVerb.self, AnswerWithoutTakingVerb.self, NoteVerb.self, DraftVerb.self, RequestInfoVerb.self, ForwardVerb.self, SubmitSurveyVerb.self]),
         CommandGroup(name: "Hand over", subcommands: [AssignVerb.self, AcceptVerb.self, DeclineVerb.self, AssignToMeVerb.self, EscalateVerb.self, TransferToQueueVerb.self, TransferToAgentVerb.self, ReassignVerb.self, TakeBackVerb.self, HelpedVerb.self]),
         CommandGroup(name: "Change status", subcommands: [ParkVerb.self, WaitForExternalVerb.self, ResumeVerb.self, ProposeSolutionVerb.self, AcceptSolutionVerb.self, RejectSolutionVerb.self, ThanksVerb.self, MarkReadVerb.self, ReopenVerb.self, CloseVerb.self, WithdrawVerb.self]),
         CommandGroup(name: "Delete", subcommands: [DeleteVerb.self, RestoreVerb.self, EraseVerb.self]),
@@ -29,6 +29,8 @@ struct AnswerWithoutTakingVerb: CaseVerb {
     )
     @Option(name: .customLong("text"), help: .init("The text. Use - for standard input.", valueName: "text"))
     var text: String
+    @OptionGroup var attached: FileOptions
+    var files: [String] { attached.file }
     @OptionGroup var copies: CopyOptions
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
@@ -43,6 +45,8 @@ struct NoteVerb: CaseVerb {
     )
     @Option(name: .customLong("text"), help: .init("The text. Use - for standard input.", valueName: "text"))
     var text: String
+    @OptionGroup var attached: FileOptions
+    var files: [String] { attached.file }
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
         .note(try Texts.read(text))
@@ -72,10 +76,32 @@ struct RequestInfoVerb: CaseVerb {
     var text: String
     @Flag(name: .customLong("keep-open"), help: .init("Exempts this case from the queue's rule that resolves cases whose customer does not reply.", valueName: "keep_open"))
     var keepOpen: Bool = false
+    @OptionGroup var attached: FileOptions
+    var files: [String] { attached.file }
     @OptionGroup var copies: CopyOptions
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
         .requestInfo(try Texts.read(text), keepOpen: keepOpen).inCopy(copies)
+    }
+}
+
+struct ForwardVerb: CaseVerb {
+    static let configuration = CommandConfiguration(
+        commandName: "forward",
+        abstract: "Mail a message of the case, with its files, to a third party.",
+        discussion: "The mail is kept as a note. Replies come back into the case; the customer sees neither."
+    )
+    @Option(name: .customLong("to"), help: .init("The third party's mail address.", valueName: "to"))
+    var to: String
+    @Option(name: .customLong("text"), help: .init("Your own text, above the forwarded message. Use - for standard input.", valueName: "text"))
+    var text: String
+    @Option(name: .customLong("entry"), help: .init("The number of the message to forward; 0 sends only your text.", valueName: "entry"))
+    var entry: UInt64 = 0
+    @OptionGroup var attached: FileOptions
+    var files: [String] { attached.file }
+    @OptionGroup var target: VerbOptions
+    func action() throws -> CaseOperation {
+        .forward(to: to, text: try Texts.read(text), entry: entry)
     }
 }
 
@@ -274,6 +300,8 @@ struct ProposeSolutionVerb: CaseVerb {
     var note: String
     @Option(name: .customLong("message"), help: .init("The message to the customer. It is optional only if the customer has already had a reply, in writing or by phone, and their last message did not reject a solution. Use - for standard input.", valueName: "message"))
     var message: String = ""
+    @OptionGroup var attached: FileOptions
+    var files: [String] { attached.file }
     @OptionGroup var copies: CopyOptions
     @OptionGroup var target: VerbOptions
     func validate() throws { try Texts.checkStandardInput(note, message) }

@@ -4,6 +4,8 @@ import CaseClient
 /// A command that does one action on one case.
 protocol CaseVerb: AsyncParsableCommand {
     var target: VerbOptions { get }
+    /// Paths of files to attach.
+    var files: [String] { get }
 
     /// Builds the operation from the options, reading standard input if needed.
     func action() throws -> CaseOperation
@@ -37,7 +39,13 @@ extension CaseOperation {
 }
 
 extension CaseVerb {
-    func run() async throws { try await target.perform { _ in try action() } }
+    var files: [String] { [] }
+
+    func run() async throws {
+        try await target.perform { session in
+            try await action().attaching(session.upload(files, for: target.caseID, session.call))
+        }
+    }
 }
 
 extension VerbOptions {

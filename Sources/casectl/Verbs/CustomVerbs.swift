@@ -10,6 +10,8 @@ struct CommentVerb: CaseVerb {
     @Flag(help: "As a supervisor, leave a waiting case in its queue.")
     var withoutTaking = false
 
+    @OptionGroup var attached: FileOptions
+    var files: [String] { attached.file }
     @OptionGroup var copies: CopyOptions
     @OptionGroup var target: VerbOptions
 

@@ -332,7 +332,8 @@ extension ShardCommand {
             .offer(let epoch, _, _, _, _), .endReservations(let epoch, _):
             epoch
         case .onCase, .claim, .recordClaim, .closeQueue, .beginDelivery, .endDelivery,
-            .allowAutomatic, .refuseMail, .setService, .retryDeliveries, .raiseVersion:
+            .allowAutomatic, .refuseMail, .setService, .retryDeliveries, .raiseVersion, .putChunk,
+            .sweepBeforeMail:
             nil
         }
     }

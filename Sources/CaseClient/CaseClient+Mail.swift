@@ -1,0 +1,155 @@
+import CaseModel
+import CaseProtocol
+
+/// Up to 1 MiB of a file.
+public typealias FileChunk = PBGetFileResponse
+/// A mailbox that the cluster reads and sends from.
+public typealias MailboxEntry = PBMailbox
+/// An OAuth provider of mailboxes.
+public typealias MailProviderEntry = PBMailProvider
+/// The steps that a test mail has passed.
+public typealias TestMailProgress = PBTestMailboxResponse
+
+extension CaseClient {
+    /// Bytes of the files that one text can have: 25 MiB.
+    public static let fileBytesMax = CaseLimits.fileBytesMax
+
+    /// Stores a file, and returns its token for `CaseOperation.attaching` or `CaseDraft.files`. The token is valid for a day.
+    ///
+    /// For a new case, pass no `caseID`, and the idempotency key of the coming `create` in `options`.
+    public func upload(
+        _ content: some Collection<UInt8>,
+        named name: String,
+        for caseID: String? = nil,
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) -> String {
+        let request = PBUploadRequest.with {
+            ($0.caseID, $0.createKey) = (caseID ?? "", options.idempotencyKey ?? "")
+            ($0.fileName, $0.content) = (name, .init(content))
+        }
+        return try await read(CasesMethods.upload, request, options.slow).token
+    }
+
+    /// Reads a chunk of an entry's attachment; both count from 0. `more` says whether another chunk follows.
+    public func file(
+        _ caseID: String,
+        entry: UInt64,
+        index: UInt32,
+        chunk: UInt32 = 0,
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) -> FileChunk {
+        let request = PBGetFileRequest.with {
+            ($0.caseID, $0.number, $0.index, $0.chunk) = (caseID, entry, index, chunk)
+        }
+        return try await read(CasesMethods.getFile, request, options)
+    }
+
+    /// Lists mailboxes and OAuth providers. This call and the following ones are for admins.
+    public func mailboxes(
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) -> (mailboxes: [MailboxEntry], providers: [MailProviderEntry]) {
+        let page = try await read(MailboxesMethods.list, .init(), options)
+        return (page.mailboxes, page.providers)
+    }
+
+    /// Connects a mailbox by password. If the IMAP server refuses, the error says why and nothing is stored.
+    public func connect(
+        _ mailbox: MailboxEntry,
+        password: String,
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) {
+        _ = try await call(
+            MailboxesMethods.put,
+            .with { ($0.mailbox, $0.password) = (mailbox, password) },
+            options.slow
+        )
+    }
+
+    /// The address at which the admin signs in to the mailbox's provider, which then sends the browser to `redirect`.
+    public func authorizationURL(
+        for mailbox: MailboxEntry,
+        redirect: String,
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) -> String {
+        try await read(
+            MailboxesMethods.put,
+            .with { ($0.mailbox, $0.redirectUri) = (mailbox, redirect) },
+            options
+        ).authorizeURL
+    }
+
+    /// Connects a mailbox with the two parameters that its provider added to the redirect.
+    public func authorize(
+        code: String,
+        state: String,
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) {
+        _ = try await call(
+            MailboxesMethods.authorize,
+            .with { ($0.code, $0.state) = (code, state) },
+            options.slow
+        )
+    }
+
+    /// Stops reading a mailbox, and forgets its sign-in.
+    public func removeMailbox(
+        _ address: String,
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) {
+        _ = try await command(MailboxesMethods.remove, .with { $0.name = address }, options)
+    }
+
+    /// Adds or changes a provider; empty fields keep their values.
+    public func put(
+        _ provider: MailProviderEntry,
+        clientSecret: String,
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) {
+        _ = try await call(
+            MailboxesMethods.putProvider,
+            .with { ($0.provider, $0.clientSecret) = (provider, clientSecret) },
+            options
+        )
+    }
+
+    /// Sends a test mail that becomes a case of `replyTo`. Repeat the call with the same key until the result is `done`.
+    public func testMailbox(
+        _ address: String,
+        replyTo: String,
+        key: String,
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) -> TestMailProgress {
+        try await read(
+            MailboxesMethods.test,
+            .with { ($0.address, $0.replyTo, $0.key) = (address, replyTo, key) },
+            options
+        )
+    }
+}
+
+extension PBTestStep {
+    /// The step in English and Swedish.
+    public var words: (english: String, swedish: String) {
+        switch name {
+        case "signed-in": ("Signed in to the mailbox", "Inloggad i brevlådan")
+        case "sent": ("Sent", "Skickat")
+        case "arrived": ("Arrived", "Framme")
+        case "tags":
+            (
+                "Takes name+tag@ addresses, so all bounces find their case",
+                "Tar emot namn+tagg@, så alla studsar hittar sitt ärende"
+            )
+        case "no-tags":
+            (
+                "Takes no name+tag@ addresses, so a few bounces may miss their case",
+                "Tar inte emot namn+tagg@, så enstaka studsar kan missa sitt ärende"
+            )
+        case "case":
+            (
+                "Became a case: an agent's answer will reach you",
+                "Blev ett ärende: handläggarens svar når dig"
+            )
+        default: (name, name)
+        }
+    }
+}

@@ -1,0 +1,82 @@
+// Files and formatting: choosing, pasting and dropping; the viewer beside the conversation; folded quotations.
+import { composer } from "./drafts.js";
+import { opened, say } from "./regions.js";
+
+const filesMax = 20, bytesMax = 25 << 20;
+const make = (tag, properties) => Object.assign(document.createElement(tag), properties);
+
+// Chosen files by case, so that they outlive a form that the server replaces. They are uploaded with their text.
+const chosen = new Map();
+
+// "Solve" takes over the files of a reply, as it does the text, but never those of a note.
+export function filesOf(form) {
+  if (!form?.querySelector(".attach")) return [];
+  const isApart = form !== composer() && composer()?.elements.kind.value === "note";
+  const name = `${opened(document).case} ${isApart}`;
+  if (!chosen.has(name)) chosen.set(name, []);
+  return chosen.get(name);
+}
+
+export function showFiles() {
+  for (const place of document.querySelectorAll(".attach")) {
+    const form = place.closest("form"), files = filesOf(form);
+    place.lastChild.replaceChildren(...files.map(file => make("button", {
+      type: "button", textContent: `${file.name} ×`, ariaLabel: `${place.dataset.remove} ${file.name}`, onclick: () => drop(files, [file]),
+    })));
+    if (form.elements.text) form.elements.text.required = !files.length;
+  }
+}
+
+export function drop(files, gone) {
+  files.splice(0, Infinity, ...files.filter(file => !gone.includes(file)));
+  showFiles();
+}
+
+function add(event, added = []) {
+  const place = event.target.closest("form")?.querySelector(".attach") ?? document.querySelector(".composer .attach, .sheet .attach");
+  if (!place || !added.length) return;
+  event.preventDefault();
+  const files = filesOf(place.closest("form")), all = [...files, ...added];
+  if (all.length > filesMax || all.reduce((sum, file) => sum + file.size, 0) > bytesMax) return say(place.dataset.limit);
+  files.push(...added);
+  showFiles();
+}
+
+addEventListener("change", event => {
+  if (!event.target.files) return showFiles();
+  add(event, event.target.files);
+  event.target.value = "";
+});
+// Office programs put a picture of the copied text on the clipboard too.
+addEventListener("paste", event => event.clipboardData.getData("text") || add(event, event.clipboardData.files));
+addEventListener("dragover", event => event.dataTransfer.types.includes("Files") && event.preventDefault());
+addEventListener("drop", event => add(event, event.dataTransfer.files));
+// Drafts keep texts, not files.
+addEventListener("beforeunload", event => { if ([...chosen.values()].flat().length) event.preventDefault(); });
+
+addEventListener("click", event => {
+  const link = event.target.closest("[data-beside]"), { mark } = event.target.dataset;
+  if (mark) {
+    const field = event.target.form.elements.text, words = field.value.slice(field.selectionStart, field.selectionEnd);
+    const marked = words.split("\n").map(line => mark.split("|").join(line)).join("\n");
+    field.setRangeText(marked, field.selectionStart, field.selectionEnd, "end");
+    if (!words) field.selectionEnd -= mark.split("|")[1].length;
+    field.focus();
+    field.dispatchEvent(new Event("input", { bubbles: true }));
+  }
+  if (!link || event.ctrlKey || event.metaKey) return;
+  event.preventDefault();
+  document.querySelector("#viewer")?.remove();
+  const viewer = make("div", { id: "viewer" }), title = link.textContent;
+  const close = make("button", { textContent: `${title} ×`, onclick: () => viewer.remove() });
+  viewer.append(close, make(link.querySelector("img") ? "img" : "iframe", { src: link.href, title }));
+  document.querySelector("main").append(viewer);
+  close.focus();
+});
+
+addEventListener("toggle", async ({ target }) => {
+  const answer = target.open && target.dataset.source && await fetch(target.dataset.source);
+  if (answer?.ok && !answer.redirected) target.lastChild.textContent = await answer.text();
+}, true);
+
+setTimeout(() => document.querySelector("[data-poll]")?.submit(), 1000);

@@ -1,0 +1,181 @@
+import CaseClient
+import Foundation
+import HTTP1Transport
+import Hummingbird
+
+extension ConsoleRoutes {
+    func addFiles(to router: Router<BasicRequestContext>) {
+        router.post("files") { request, _ in
+            try await signedIn(request) { session in
+                let query = request.uri.queryParameters
+                let options = CaseCallOptions(
+                    idempotencyKey: query.get("key"),
+                    token: session.token
+                )
+                let token = try await HTTP1Connection.withBody(
+                    of: request,
+                    upTo: CaseClient.fileBytesMax
+                ) { body in
+                    try await client.upload(
+                        body.readableBytesView,
+                        named: query.get("name") ?? "",
+                        for: query.get("case"),
+                        options: options
+                    )
+                }
+                return Self.plain(token)
+            }
+        }
+        page(router, "cases/:case/entries/:entry/files/:index") { session, _, context in
+            try await download(session, context.parameters)
+        }
+        page(router, "cases/:case/entries/:entry/text") { session, _, context in
+            Self.plain(try await message(session, context.parameters).entry.text)
+        }
+        page(router, "cases/:case/entries/:entry/pictures") { session, _, context in
+            let body = try await message(session, context.parameters).formatted(loadsPictures: true)
+            var response = html(
+                #"<!doctype html><meta charset="utf-8"><link rel="stylesheet" href="\#(Asset.style.path)"><main class="page"><section class="rich">\#(body)</section></main>"#
+            )
+            response.headers[.contentSecurityPolicy] =
+                "\(Self.inert); img-src *; style-src 'self'; sandbox allow-same-origin allow-popups allow-popups-to-escape-sandbox"
+            return response
+        }
+    }
+
+    /// The policy of content that customers made: it loads nothing, and only the desk may frame it.
+    private static let inert = "default-src 'none'; frame-ancestors 'self'"
+
+    private static func plain(_ text: String) -> Response {
+        Response(
+            status: .ok,
+            headers: [.contentType: "text/plain; charset=utf-8"],
+            body: .init(byteBuffer: ByteBuffer(string: text))
+        )
+    }
+
+    private func message(_ session: Session, _ path: Parameters) async throws -> MessageBody {
+        let (id, number) = try (path.require("case"), path.require("entry", as: UInt32.self))
+        let page = try await client.history(
+            id,
+            after: UInt64(max(number, 1) - 1),
+            pageSize: 1,
+            wholeTexts: true,
+            options: CaseCallOptions(token: session.token)
+        )
+        guard let entry = page.entries.first, entry.number == number else {
+            throw HTTPError(.notFound)
+        }
+        return MessageBody(phrases: session.phrases, caseID: id, entry: entry)
+    }
+
+    /// Streams a file. Only pictures and PDFs, as their own bytes prove, are shown; everything else is a download.
+    private func download(_ session: Session, _ path: Parameters) async throws -> Response {
+        let (id, entry, index) = try (
+            path.require("case"), path.require("entry", as: UInt64.self),
+            path.require("index", as: UInt32.self)
+        )
+        let options = CaseCallOptions(token: session.token)
+        let first = try await client.file(id, entry: entry, index: index, options: options)
+        let type = first.viewableType
+        let name =
+            first.file.fileName.addingPercentEncoding(withAllowedCharacters: .alphanumerics)
+            ?? "file"
+        return Response(
+            status: .ok,
+            headers: [
+                .contentType: type.isEmpty ? "application/octet-stream" : type,
+                .contentDisposition:
+                    "\(type.isEmpty ? "attachment" : "inline"); filename*=UTF-8''\(name)",
+                // Browsers' own viewers need inline styles, and refuse to run in a sandbox.
+                .contentSecurityPolicy: Self.inert
+                    + (type.isEmpty ? "; sandbox allow-downloads" : "; style-src 'unsafe-inline'"),
+            ],
+            body: ResponseBody(contentLength: Int(first.file.byteCount)) { [client] writer in
+                var chunk = first
+                for next in UInt32(1)... {
+                    try await writer.write(ByteBuffer(bytes: chunk.content))
+                    guard chunk.more else { break }
+                    chunk = try await client.file(
+                        id,
+                        entry: entry,
+                        index: index,
+                        chunk: next,
+                        options: options
+                    )
+                }
+                try await writer.finish(nil)
+            }
+        )
+    }
+
+    func addMailboxes(to router: Router<BasicRequestContext>) {
+        page(router, "mailboxes") { session, request, _ in
+            try await mailboxes(session, request) { page, options in
+                let query = request.uri.queryParameters
+                guard let code = query.get("code") else {
+                    let problem = session.phrases(
+                        "The provider did not allow the sign-in.",
+                        "Leverantören tillät inte inloggningen."
+                    )
+                    return html(try await page.html(problem: query.has("error") ? problem : ""))
+                }
+                try await client.authorize(
+                    code: code,
+                    state: query.get("state") ?? "",
+                    options: options
+                )
+                return .redirect(to: "/mailboxes")
+            }
+        }
+        form(router, "mailboxes/:what") { session, request, context, form in
+            try await mailboxes(session, request, form) { page, options in
+                switch try context.parameters.require("what") {
+                case "test":
+                    let test = try await client.testMailbox(
+                        form["address"],
+                        replyTo: form["me"],
+                        key: form["key"],
+                        options: options
+                    )
+                    return html(try await page.html(form, test: test))
+                case "remove": try await client.removeMailbox(form["address"], options: options)
+                default:
+                    // The pages' policy lets no form be redirected to another site.
+                    if let next = try await page.connect(form) {
+                        return html(
+                            #"<!doctype html><meta http-equiv="refresh" content="0; url=\#(next)"><a href="\#(next)">\#(session.phrases.goOn)</a>"#
+                        )
+                    }
+                }
+                return .redirect(to: "/mailboxes")
+            }
+        }
+    }
+
+    /// Runs a step of the mailbox page, and shows its refusal on that page.
+    private func mailboxes(
+        _ session: Session,
+        _ request: Request,
+        _ form: FormValues = FormValues(),
+        _ step: (MailboxPage, CaseCallOptions) async throws -> Response
+    ) async throws -> Response {
+        let options = CaseCallOptions(token: session.token)
+        let desk =
+            try await client.settings(options: options).first { $0.name == "desk-address" }?.value
+            ?? ""
+        // The admin must return to the host that has their cookie. Providers accept only the address registered with them.
+        let base =
+            desk.isEmpty
+            ? "\(isSecure ? "https" : "http")://\(request.head.authority ?? host)" : desk
+        let page = MailboxPage(client: client, session: session, redirect: base + "/mailboxes")
+        do {
+            return try await step(page, options)
+        } catch let error as CaseClientError where Self.isForms(error) {
+            return html(
+                try await page.html(form, problem: error.message),
+                status: Self.status(of: error)
+            )
+        }
+    }
+}

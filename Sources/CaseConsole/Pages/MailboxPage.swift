@@ -1,0 +1,166 @@
+import CaseClient
+import Foundation
+
+/// The admin's page for connecting and testing mailboxes.
+struct MailboxPage: Sendable {
+    let client: CaseClient
+    let session: Session
+    /// The address to which an OAuth provider sends the browser back.
+    let redirect: String
+
+    private var options: CaseCallOptions { CaseCallOptions(token: session.token) }
+    private var phrases: Phrases { session.phrases }
+
+    /// Carries out a form, and returns the provider's address if the admin has to sign in there.
+    func connect(_ form: FormValues) async throws -> String? {
+        let mailbox = MailboxEntry.with {
+            ($0.address, $0.queue, $0.user) = (form["address"], form["queue"], form["user"])
+            ($0.imap, $0.smtp, $0.provider) = (form["imap"], form["smtp"], form["provider"])
+        }
+        guard !mailbox.provider.isEmpty else {
+            try await client.connect(mailbox, password: form["password"], options: options)
+            return nil
+        }
+        let provider = MailProviderEntry.with {
+            ($0.name, $0.clientID, $0.scopes) = (mailbox.provider, form["client"], form["scopes"])
+            ($0.authorizeURL, $0.tokenURL) = (form["authorize"], form["token"])
+            ($0.imap, $0.smtp) = (mailbox.imap, mailbox.smtp)
+        }
+        try await client.put(provider, clientSecret: form["secret"], options: options)
+        return try await client.authorizationURL(for: mailbox, redirect: redirect, options: options)
+    }
+
+    /// `typed` refills the form that failed with `problem`, without its secrets.
+    func html(
+        _ typed: FormValues = FormValues(),
+        problem: String = "",
+        test: TestMailProgress? = nil
+    ) async throws -> HTML {
+        let (mailboxes, providers) = try await client.mailboxes(options: options)
+        let usual = try await client.settings(options: options).first {
+            $0.name == "default-queue"
+        }?.value
+        let queues = try await client.queues(options: options).map {
+            #"<option value="\#($0.name)"\#($0.name == typed.given("queue") ?? usual ? " selected" : "")>\#($0.title)</option>"#
+                as HTML
+        }
+        let forms = (providers + [nil, MailProviderEntry()]).map { form($0, queues, typed) }
+        let title = phrases("Mailboxes", "Brevlådor")
+        return Frame.page(
+            phrases,
+            title: title,
+            reader: session.me,
+            body: Navigation(session: session, place: .mailboxes).body(
+                title,
+                """
+                <main class="page narrow"><header><h1>\(title)</h1></header>\(alert(problem))
+                \(mailboxes.map { section($0, typed, $0.address == typed["address"] ? test : nil) })
+                <section><h2>\(phrases("Connect a mailbox", "Anslut en brevlåda"))</h2><p>\(phrases("Every mail in the inbox becomes a case, old ones too, and then moves to the folder “Cases”. Nothing is deleted.", "Varje mejl i inkorgen blir ett ärende, även gamla, och flyttas sedan till mappen ”Cases”. Inget raderas."))</p>
+                \(forms)</section></main>
+                """
+            )
+        )
+    }
+
+    private func alert(_ text: String) -> HTML {
+        text.isEmpty ? .nothing : #"<p class="late" role="alert">\#(text)</p>"#
+    }
+
+    private func section(
+        _ mailbox: MailboxEntry,
+        _ typed: FormValues,
+        _ test: TestMailProgress?
+    ) -> HTML {
+        let steps = test?.steps.map { step -> HTML in
+            #"<li class="row">\#(Icon.check.html())\#(phrases(step.words.english, step.words.swedish)) <small>\#(String(Double(step.milliseconds / 100) / 10)) s</small></li>"#
+        }
+        // While a test runs, files.js sends its form again to get the next steps.
+        let isRunning = test?.done == false
+        return """
+            <section><h2>\(mailbox.address)</h2><p class="soft">\(mailbox.provider.isEmpty ? mailbox.imap : mailbox.provider.capitalized) · \(phrases.queue) \(mailbox.queue) ·
+            \(phrases("connected", "ansluten")) \(Frame.time(mailbox.connectedAt))</p>\(alert(mailbox.problem))
+            <form method="post" action="/mailboxes/test" class="line" data-plain \(isRunning ? "data-poll" : "")>\(Frame.hidden("address", mailbox.address))
+            \(Frame.hidden("key", isRunning ? typed["key"] : client.makeKey()))<label>\(phrases("Your own address", "Din egen adress"))<input name="me" type="email" value="\(typed["me"])" required></label>
+            <button>\(isRunning ? phrases("Testing …", "Testar …") : phrases("Send me a test mail", "Skicka ett testmejl"))</button>
+            <button class="bare" formnovalidate formaction="/mailboxes/remove">\(phrases("Disconnect", "Koppla från"))</button></form>
+            <ol>\(steps ?? [])</ol>\(alert(test?.problem ?? ""))</section>
+            """
+    }
+
+    /// The form for a known provider, for a new one (an empty entry), or for a password (nil).
+    private func form(_ provider: MailProviderEntry?, _ queues: [HTML], _ typed: FormValues) -> HTML
+    {
+        let title =
+            provider.map {
+                $0.name.isEmpty
+                    ? phrases("Other provider (OAuth)", "Annan leverantör (OAuth)")
+                    : $0.name.capitalized
+            } ?? phrases("Other mailbox (IMAP)", "Annan brevlåda (IMAP)")
+        let isTyped = typed["form"] == title
+        func field(
+            _ name: String,
+            _ label: String,
+            _ type: String = "text",
+            value: String = "",
+            isRequired: Bool = true
+        ) -> HTML {
+            #"<label>\#(label)<input name="\#(name)" type="\#(type)" value="\#(isTyped && type != "password" ? typed[name] : value)" autocomplete="off" \#(isRequired ? "required" : "")></label>"#
+        }
+        var fields = [
+            field("address", phrases.address, "email"),
+            #"<label>\#(phrases.queue)<select name="queue">\#(queues)</select></label>"#,
+        ]
+        if provider?.name.isEmpty ?? true {
+            fields += [
+                field("imap", phrases("IMAP server", "IMAP-server")),
+                field("smtp", phrases("SMTP server", "SMTP-server")),
+            ]
+        }
+        if let provider {
+            fields +=
+                provider.name.isEmpty
+                ? [
+                    field("provider", phrases("Provider's name", "Leverantörens namn")),
+                    field("authorize", "Authorization URL", "url"),
+                    field("token", "Token URL", "url"), field("scopes", "Scopes"),
+                ] : [Frame.hidden("provider", provider.name)]
+            fields += [
+                "<p>\(advice(provider.name)) \(phrases("Enter this redirect address there:", "Ange denna omdirigeringsadress där:")) <code>\(redirect)</code></p>",
+                field("client", "Client ID", value: provider.clientID),
+                field("secret", "Client secret", "password", isRequired: provider.clientID.isEmpty),
+            ]
+        } else {
+            fields += [
+                field(
+                    "user",
+                    phrases("User name, if not the address", "Användarnamn, om inte adressen"),
+                    isRequired: false
+                ), field("password", phrases("Password", "Lösenord"), "password"),
+            ]
+        }
+        return """
+            <details name="connect" \(isTyped ? "open" : "")><summary>\(title)</summary><form method="post" action="/mailboxes/connect" class="sheet" data-plain>
+            \(Frame.hidden("form", title))\(fields)<footer><button class="primary">\(provider == nil ? phrases("Connect", "Anslut") : phrases.signIn)</button></footer></form></details>
+            """
+    }
+
+    private func advice(_ provider: String) -> String {
+        switch provider {
+        case "google":
+            phrases(
+                "In the Google Cloud console, create an internal OAuth client of the type “Web application”.",
+                "Skapa en intern OAuth-klient av typen ”Web application” i Google Cloud-konsolen."
+            )
+        case "microsoft":
+            phrases(
+                "In Microsoft Entra, register a multitenant web application, and allow IMAP and authenticated SMTP for the mailbox.",
+                "Registrera en webbapp för flera klientorganisationer i Microsoft Entra, och tillåt IMAP och autentiserad SMTP för brevlådan."
+            )
+        default:
+            phrases(
+                "Register a web application with the provider.",
+                "Registrera en webbapp hos leverantören."
+            )
+        }
+    }
+}

@@ -1,0 +1,96 @@
+import CaseClient
+import Foundation
+
+/// An entry's text with its formatting, its folded quotation and its files.
+struct MessageBody {
+    private static let pictureTypes = [
+        "image/png", "image/jpeg", "image/jpg", "image/gif", "image/webp",
+    ]
+    /// Pictures that one entry shows; further ones are listed as files. Each costs the node a read of the mail.
+    private static let picturesMax = 12
+
+    let phrases: Phrases
+    let caseID: String
+    let entry: CaseEntry
+
+    private var path: String { "/cases/\(caseID)/entries/\(entry.number)" }
+
+    var html: HTML {
+        guard entry.html.isEmpty else {
+            let remote: HTML =
+                entry.html.contains("<img data-src=")
+                ? #"<small><a class="link" href="\#(path)/pictures" data-beside>\#(phrases("Load pictures from the internet (the sender may notice)", "Hämta bilder från internet (avsändaren kan märka det)"))</a></small>"#
+                : .nothing
+            return #"<section class="text rich">\#(formatted())</section>\#(remote)\#(files)"#
+        }
+        let fold = entry.interaction.filter { $0.name == "folded" }.map {
+            #"<details class="quoted" id="quote-\#(entry.number)" data-source="\#(path)/text"><summary>\#($0.value) \#(phrases.folded)</summary><p></p></details>"#
+                as HTML
+        }
+        return #"<p class="text">\#(entry.text)</p>\#(fold)\#(files)"#
+    }
+
+    /// The node cleaned this markup, and escaped each `<` of the mail's own text: only its tags can match.
+    func formatted(loadsPictures: Bool = false) -> HTML {
+        var text = entry.html.replacingOccurrences(
+            of: "<img data-file=\"",
+            with: "<img loading=\"lazy\" src=\"\(path)/files/"
+        )
+        text = text.replacingOccurrences(
+            of: "<details>",
+            with: "<details class=\"quoted\" id=\"quote-\(entry.number)\">"
+        )
+        if loadsPictures {
+            text = text.replacingOccurrences(of: "<img data-src=", with: "<img src=")
+        }
+        return HTML(stringLiteral: text)
+    }
+
+    private var files: HTML {
+        guard !entry.attachments.isEmpty else { return .nothing }
+        let items = entry.attachments.enumerated().map { index, file -> HTML in
+            let address = "\(path)/files/\(index)"
+            let isPicture = Self.pictureTypes.contains(file.mediaType)
+            let isShown =
+                isPicture && index < Self.picturesMax
+                && !entry.html.contains("data-file=\"\(index)\"")
+            let picture: HTML =
+                isShown ? #"<img src="\#(address)" alt="" loading="lazy">"# : .nothing
+            let opens = isPicture || file.fileName.lowercased().hasSuffix(".pdf")
+            let size =
+                file.byteCount < 1_000_000
+                ? "\(file.byteCount / 1_000 + 1) kB" : "\(Double(file.byteCount / 100_000) / 10) MB"
+            return """
+                <li><a href="\(address)" \(opens ? "data-beside" : "download")>\(picture)<span class="cut">\(file.fileName)</span></a>
+                <a class="link" href="\(address)" download aria-label="\(phrases.save) \(file.fileName)">\(phrases.save) · \(size)</a></li>
+                """
+        }
+        return #"<ul class="files">\#(items)</ul>"#
+    }
+
+    /// The buttons with which a form takes files; files.js lists the chosen ones beside them.
+    static func filePicker(
+        _ phrases: Phrases,
+        formats: Bool = false,
+        takesPhotos: Bool = false
+    ) -> HTML {
+        let photo: HTML =
+            takesPhotos
+            ? #"<label class="button bare">\#(phrases("Take a photo", "Ta en bild"))<input class="unseen" type="file" accept="image/*" capture="environment"></label>"#
+            : .nothing
+        let marks = [
+            ("**|**", phrases("Bold", "Fet")), ("- |", phrases("List", "Lista")),
+            ("[|](https://)", phrases("Link", "Länk")),
+        ]
+        let buttons =
+            formats
+            ? marks.map {
+                #"<button type="button" class="bare" tabindex="-1" data-mark="\#($0)">\#($1)</button>"#
+                    as HTML
+            } : []
+        return """
+            <div class="attach" data-remove="\(phrases.remove)" data-limit="\(phrases("At most 20 files, of 25 MB in all.", "Högst 20 filer, på sammanlagt 25 MB."))"><label class="button bare">\(Icon.clip.html())\(phrases.files)<input
+            class="unseen" type="file" multiple></label>\(photo)\(buttons)<span></span></div>
+            """
+    }
+}

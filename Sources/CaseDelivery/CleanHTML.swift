@@ -1,0 +1,170 @@
+/// Writes a mail's HTML anew from an allow list, so that it can be embedded in a page.
+///
+/// No tag or attribute of the input is copied, and all text is escaped. The output is nested as HTML's content model demands:
+/// a browser never closes an element by itself, so no end tag can close an element of the surrounding page. Styles are dropped,
+/// which also reveals hidden text.
+final class CleanHTML {
+    /// Open elements; deeper ones are dropped, and their text is kept.
+    private static let depthMax = 60
+    /// Letters at the end of the new text by which the start of the quotation is found.
+    private static let tailLetters = 20
+
+    /// The output tag for each allowed input tag. Paragraphs become `div`, which browsers never close implicitly.
+    private static let allowed = [
+        "b": "b", "strong": "b", "i": "i", "em": "i", "u": "u", "s": "s", "strike": "s", "del": "s",
+        "sub": "sub", "sup": "sup", "code": "code", "pre": "pre", "blockquote": "blockquote",
+        "ul": "ul", "ol": "ol", "li": "li", "table": "table", "tr": "tr", "td": "td", "th": "th",
+        "a": "a", "div": "div", "center": "div", "section": "div", "dt": "div", "dd": "div",
+        "p": "div", "h1": "div", "h2": "div", "h3": "div", "h4": "div", "h5": "div", "h6": "div",
+    ]
+    private static let parents = ["li": ["ul", "ol"], "tr": ["table"], "td": ["tr"], "th": ["tr"]]
+
+    private let pictures: [String: Int]
+    private var output: [UInt8] = []
+    private var open: [(source: String, tag: String)] = []
+    private var isFormatted = false
+    private var letters: [UInt8] = []
+    /// The letters of the new text, until the quotation behind it is found.
+    private var newLetters: [UInt8]?
+    private var isFolded = false
+
+    /// `pictures` maps Content-IDs to attachments. Everything behind `newText` is folded; nil folds nothing.
+    init(pictures: [String: Int], newText: String?) {
+        self.pictures = pictures
+        // The plain text spells out the targets of links.
+        newLetters = newText?.split(whereSeparator: \.isWhitespace).filter {
+            !$0.contains("://") && !$0.contains("cid:")
+        }.joined().utf8.filter(Self.isLetter)
+    }
+
+    /// Nil where the plain text is better: the mail has no formatting, is too long, or its quotation was not found.
+    func finish() -> String? {
+        close(from: 0)
+        if isFolded { write("</details>") }
+        guard isFormatted, newLetters == nil, output.count <= IntakeLimits.textBytesMax else {
+            return nil
+        }
+        return String(decoding: output, as: UTF8.self)
+    }
+
+    func text(_ byte: UInt8) {
+        guard output.count <= IntakeLimits.textBytesMax else { return }
+        if byte > 32 { enterCell() }
+        if Self.isLetter(byte) { letters.append(byte) }
+        Self.escape(byte, into: &output)
+    }
+
+    func start(_ name: String, _ attribute: (String) -> String) {
+        guard output.count <= IntakeLimits.textBytesMax else { return }
+        if ["div", "p", "blockquote", "hr", "br"].contains(name) { foldAtQuotation() }
+        if ["br", "hr", "img"].contains(name) {
+            enterCell()
+            return write(name == "img" ? picture(attribute) : "<\(name)>")
+        }
+        guard let tag = Self.allowed[name] else { return }
+        if tag == "a" || name == "p" { end(name) }
+        var attributes = ""
+        if tag == "a" {
+            guard let link = Self.linkAttributes(attribute("href")),
+                !open.contains(where: { $0.tag == "a" })
+            else { return }
+            attributes = link
+        } else if tag == "div", name == "p" || name.hasPrefix("h") {
+            attributes = " data-\(name.prefix(1))"
+        } else if tag == "td" || tag == "th" || tag == "ol" {
+            for name in tag == "ol" ? ["start"] : ["colspan", "rowspan"] {
+                if let number = UInt8(attribute(name)) { attributes += " \(name)=\"\(number)\"" }
+            }
+        }
+        if open.count < Self.depthMax { push(name, tag, attributes) }
+        if tag != "div", !isFolded { isFormatted = true }
+    }
+
+    func end(_ name: String) {
+        if let index = nearest({ $0.source == name }) { close(from: index) }
+    }
+
+    /// The innermost open element of a kind. As in browsers, the search ends at a table.
+    private func nearest(_ matches: ((source: String, tag: String)) -> Bool) -> Int? {
+        open.lastIndex { matches($0) || $0.tag == "table" }.flatMap { matches(open[$0]) ? $0 : nil }
+    }
+
+    private func push(_ source: String, _ tag: String, _ attributes: String = "") {
+        if let parents = Self.parents[tag] {
+            if let index = nearest({ parents.contains($0.tag) }) {
+                close(from: index + 1)
+            } else {
+                push(parents[0], parents[0])
+            }
+        } else {
+            enterCell()
+        }
+        open.append((source, tag))
+        write("<\(tag)\(attributes)>")
+    }
+
+    private func enterCell() {
+        if let tag = open.last?.tag, tag == "table" || tag == "tr" { push("td", "td") }
+    }
+
+    private func close(from index: Int) {
+        while open.count > index { write("</\(open.removeLast().tag)>") }
+    }
+
+    private func foldAtQuotation() {
+        guard let new = newLetters, letters.count * 10 >= new.count * 9,
+            letters.suffix(Self.tailLetters) == new.suffix(Self.tailLetters)
+        else { return }
+        close(from: 0)
+        write("<details><summary>…</summary>")
+        (newLetters, isFolded) = (nil, true)
+    }
+
+    /// An `img` without `src`: the page that shows it decides what is loaded.
+    private func picture(_ attribute: (String) -> String) -> String {
+        let (source, description) = (attribute("src"), Self.escaped(attribute("alt")))
+        let place: String
+        if source.hasPrefix("cid:"), let index = pictures[String(source.dropFirst(4))] {
+            place = "data-file=\"\(index)\""
+        } else if Self.isURL(source, schemes: ["https://", "http://"]) {
+            place = "data-src=\"\(Self.escaped(source))\""
+        } else {
+            return description
+        }
+        if !isFolded { isFormatted = true }
+        return "<img \(place) alt=\"\(description)\">"
+    }
+
+    private func write(_ markup: String) { output += markup.utf8 }
+
+    /// Bytes of the no-break space are no letters: plain text has a space in its place.
+    private static func isLetter(_ byte: UInt8) -> Bool {
+        ASCII.isLetter(byte) || ASCII.isDigit(byte) || byte >= 0x80 && byte != 0xC2 && byte != 0xA0
+    }
+
+    private static func isURL(_ text: String, schemes: [String]) -> Bool {
+        text.utf8.count <= IntakeLimits.urlBytesMax
+            && schemes.contains { ASCII.lowercased(text).utf8.starts(with: $0.utf8) }
+    }
+
+    /// The attributes of a link; nil unless its scheme is harmless. The title shows where it really leads.
+    static func linkAttributes(_ target: String) -> String? {
+        guard isURL(target, schemes: ["https://", "http://", "mailto:", "tel:"]) else { return nil }
+        return
+            " href=\"\(escaped(target))\" title=\"\(escaped(target))\" target=\"_blank\" rel=\"noreferrer\""
+    }
+
+    static func escaped(_ text: some StringProtocol) -> String {
+        var bytes: [UInt8] = []
+        for byte in text.utf8 { escape(byte, into: &bytes) }
+        return String(decoding: bytes, as: UTF8.self)
+    }
+
+    private static func escape(_ byte: UInt8, into output: inout [UInt8]) {
+        switch Unicode.Scalar(byte) {
+        case "<", ">", "&", "\"": output += "&#\(byte);".utf8
+        case "\n", "\t", " "...: output.append(byte)
+        default: break
+        }
+    }
+}

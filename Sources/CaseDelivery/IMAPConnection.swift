@@ -1,0 +1,210 @@
+import CCurl
+import Foundation
+
+/// A signed-in connection to an IMAP server (RFC 9051). Every call blocks its thread.
+///
+/// libcurl connects and signs in. The commands are sent by hand, since Debian's libcurl truncates the responses of its own FETCH.
+/// UIDs are used only on the connection that listed them, so they belong to one UIDVALIDITY.
+///
+/// `@unchecked Sendable`: its one owner waits for each call before it makes the next.
+package final class IMAPConnection: @unchecked Sendable {
+    /// The server answered NO or BAD; the connection is still usable.
+    package struct Refusal: Error, CustomStringConvertible {
+        package let description: String
+    }
+
+    /// How long the server may stay silent during a command.
+    private static let timeout = Duration.seconds(60)
+    /// How long one response may take in all: the largest mail at 0.5 Mbit/s.
+    private static let responseTimeMax = Duration.seconds(600)
+    /// Bytes of one response: the largest mail, or the UIDs of four million.
+    private static let responseBytesMax = IntakeLimits.mailBytesMax + (1 << 20)
+    private static let readBytes = 64 << 10
+    /// How often a waiting call checks for cancellation.
+    private static let pollMilliseconds: Int32 = 200
+
+    private let url: String
+    private let handle: UnsafeMutableRawPointer
+    private let isCancelled: @Sendable () -> Bool
+    private var buffer: [UInt8] = []
+    private var capabilities: [Substring] = []
+    /// The prefix of personal folders, as `INBOX.` on some servers.
+    private var namespace = ""
+    private var tag = 0
+    private var budget = (bytes: 0, deadline: ContinuousClock.now)
+    /// The server has announced mail since the last search.
+    private var hasNewMail = false
+
+    package init(
+        url: String,
+        account: MailAccount,
+        isCancelled: @escaping @Sendable () -> Bool = { false }
+    ) throws {
+        (self.url, self.isCancelled) = (url, isCancelled)
+        handle = Curl.handle(url, secondsMax: MailRelay.connectSecondsMax)
+        ccurl_set_number(handle, CURLOPT_CONNECT_ONLY, 1)
+        account.signIn(handle)
+        let code = curl_easy_perform(handle)
+        guard code == CURLE_OK else { throw MailServerError(code, at: url) }
+        capabilities = try run("CAPABILITY").lines.flatMap { $0.uppercased().split(separator: " ") }
+        guard capabilities.contains("NAMESPACE") else { return }
+        let mark = "* NAMESPACE ((\""
+        let line = try run("NAMESPACE").lines.first { $0.hasPrefix(mark) }
+        namespace = String(line?.dropFirst(mark.count).prefix { $0 != "\"" } ?? "")
+    }
+
+    deinit {
+        // Without this, libcurl may wait for a silent server's reply to LOGOUT.
+        shutdown(ccurl_socket(handle), Int32(SHUT_RD))
+        curl_easy_cleanup(handle)
+    }
+
+    /// Opens a folder; nil for the inbox.
+    package func select(_ folder: String? = nil) throws {
+        try run("SELECT \(folder.map(path) ?? "INBOX")")
+    }
+
+    /// Creates a folder unless it exists.
+    package func create(_ folder: String) throws {
+        guard
+            try !run("LIST \"\" \(path(folder))").lines.contains(where: { $0.hasPrefix("* LIST") })
+        else { return }
+        try run("CREATE \(path(folder))")
+        try run("SUBSCRIBE \(path(folder))")
+    }
+
+    /// The UIDs of the open folder's messages that match, oldest first.
+    package func search(_ criteria: String = "UNDELETED") throws -> [UInt32] {
+        try run("NOOP")
+        hasNewMail = false
+        return try run("UID SEARCH \(criteria)").lines.filter { $0.hasPrefix("* SEARCH") }.flatMap {
+            $0.utf8.split(separator: 32).compactMap { UInt32(Substring($0)) }
+        }.sorted()
+    }
+
+    /// A message, without marking it as read; nil if it is gone. One that is too large is cut one byte above the limit.
+    package func fetch(_ uid: UInt32) throws -> [UInt8]? {
+        try run("UID FETCH \(uid) (BODY.PEEK[]<0.\(IntakeLimits.mailBytesMax + 1)>)").literal
+    }
+
+    /// Moves messages. Never sends a plain EXPUNGE, which would also destroy mail that a person marked as deleted.
+    package func move(_ uids: [UInt32], to folder: String) throws {
+        guard !uids.isEmpty else { return }
+        let set = uids.map(String.init).joined(separator: ",")
+        let canMove = capabilities.contains("MOVE")
+        try run("UID \(canMove ? "MOVE" : "COPY") \(set) \(path(folder))")
+        guard !canMove else { return }
+        try run("UID STORE \(set) +FLAGS.SILENT (\\Deleted)")
+        if capabilities.contains("UIDPLUS") { try run("UID EXPUNGE \(set)") }
+    }
+
+    /// Returns after `time`, or as soon as the server announces a change (IDLE, RFC 2177).
+    package func waitForMail(_ time: Duration) throws {
+        guard !hasNewMail else { return }
+        let idles = capabilities.contains("IDLE")
+        if idles { try run("IDLE") }
+        if buffer.isEmpty { _ = try receive(within: time) }
+        guard idles else { return }
+        try send("DONE")
+        _ = try response()
+    }
+
+    private func path(_ folder: String) -> String { "\"\(namespace)\(folder)\"" }
+
+    @discardableResult
+    private func run(_ command: String) throws -> (lines: [String], literal: [UInt8]?) {
+        tag += 1
+        try send("c\(tag) \(command)")
+        return try response()
+    }
+
+    /// Reads up to the command's status, or to a request to continue.
+    private func response() throws -> (lines: [String], literal: [UInt8]?) {
+        budget = (Self.responseBytesMax, .now + Self.responseTimeMax)
+        var (lines, literal): ([String], [UInt8]?) = ([], nil)
+        while true {
+            let line = try line()
+            if line.hasPrefix("+") || line.hasPrefix("c\(tag) OK") { return (lines, literal) }
+            if line.hasPrefix("c\(tag) ") {
+                throw Refusal(
+                    description: MailServerError("\(url) says:\(line.drop { $0 != " " })")
+                        .description
+                )
+            }
+            if line.hasSuffix(" EXISTS") { hasNewMail = true }
+            lines.append(line)
+            guard line.hasSuffix("}"), let start = line.lastIndex(of: "{"),
+                let count = UInt32(line[start...].dropFirst().dropLast()).map(Int.init)
+            else { continue }
+            buffer.reserveCapacity(min(count, Self.responseBytesMax) + Self.readBytes)
+            while buffer.count < count { try receiveMore() }
+            // The buffer becomes the literal, to spare a copy of the whole mail.
+            (literal, buffer) = (buffer, Array(buffer[count...]))
+            literal?.removeSubrange(count...)
+        }
+    }
+
+    private func line() throws -> String {
+        var searched = 0
+        while true {
+            if let end = buffer[searched...].firstIndex(of: 10) {
+                defer { buffer.removeFirst(end + 1) }
+                return String(decoding: buffer[..<end].dropLast(), as: UTF8.self)
+            }
+            searched = buffer.count
+            try receiveMore()
+        }
+    }
+
+    private func receiveMore() throws {
+        guard budget.bytes > 0 else { throw MailServerError("\(url): the response is too long") }
+        guard budget.deadline > .now, try receive(within: Self.timeout) else {
+            throw MailServerError(CURLE_OPERATION_TIMEDOUT, at: url)
+        }
+    }
+
+    private func receive(within time: Duration) throws -> Bool {
+        var (piece, count) = ([UInt8](repeating: 0, count: Self.readBytes), 0)
+        guard
+            try retry(POLLIN, for: time, { curl_easy_recv(handle, &piece, Self.readBytes, &count) })
+        else { return false }
+        guard count > 0 else { throw MailServerError("\(url): the server closed the connection") }
+        buffer += piece[..<count]
+        budget.bytes -= count
+        return true
+    }
+
+    private func send(_ line: String) throws {
+        var (rest, count) = (Array("\(line)\r\n".utf8), 0)
+        while !rest.isEmpty {
+            guard
+                try retry(
+                    POLLOUT,
+                    for: Self.timeout,
+                    { curl_easy_send(handle, rest, rest.count, &count) }
+                )
+            else { throw MailServerError(CURLE_OPERATION_TIMEDOUT, at: url) }
+            rest.removeFirst(count)
+        }
+    }
+
+    /// Repeats a transfer whenever the socket is ready; false after `time`.
+    private func retry(
+        _ event: Int32,
+        for time: Duration,
+        _ transfer: () -> CURLcode
+    ) throws -> Bool {
+        let deadline = ContinuousClock.now + time
+        while deadline > .now {
+            guard !isCancelled() else { throw CancellationError() }
+            let code = transfer()
+            if code == CURLE_OK { return true }
+            guard code == CURLE_AGAIN else {
+                throw MailServerError("\(url): the connection was lost")
+            }
+            var socket = pollfd(fd: ccurl_socket(handle), events: Int16(event), revents: 0)
+            poll(&socket, 1, Self.pollMilliseconds)
+        }
+        return false
+    }
+}

@@ -1,0 +1,123 @@
+import CCurl
+import Foundation
+
+/// Why a mail server or an OAuth provider failed, in words for an admin. It never contains a secret.
+package struct MailServerError: Error, CustomStringConvertible {
+    package let description: String
+
+    package init(_ text: String) {
+        description = TextHygiene.line(text, bytesMax: MailRelay.wordsBytesMax)
+    }
+
+    init(_ code: CURLcode, at url: String) {
+        let reason =
+            switch code {
+            case CURLE_COULDNT_RESOLVE_HOST: "no server has this name"
+            case CURLE_COULDNT_CONNECT: "the server refuses connections: check the port"
+            case CURLE_OPERATION_TIMEDOUT:
+                "the server does not answer: check the port and the firewall"
+            case CURLE_LOGIN_DENIED: "the server refused the user name or the password"
+            case CURLE_PEER_FAILED_VERIFICATION:
+                "the server's certificate is not trusted, or is for another name"
+            case CURLE_USE_SSL_FAILED, CURLE_SSL_CONNECT_ERROR:
+                "the server offers no TLS on this port"
+            default: String(cString: curl_easy_strerror(code))
+            }
+        self.init("\(url): \(reason)")
+    }
+}
+
+/// A sign-in at an IMAP or SMTP server. It is only sent over TLS, to a server with a trusted certificate.
+package struct MailAccount: Sendable {
+    let user: String
+    /// A password, or an access token if the options ask for XOAUTH2 or OAUTHBEARER.
+    let secret: String
+    let options: String?
+
+    package init(user: String, secret: String, options: String? = nil) {
+        (self.user, self.secret, self.options) = (user, secret, options)
+    }
+
+    func signIn(_ handle: UnsafeMutableRawPointer) {
+        ccurl_set_number(handle, CURLOPT_USE_SSL, Int(CURLUSESSL_ALL.rawValue))
+        ccurl_set_text(handle, CURLOPT_USERNAME, user)
+        if let options { ccurl_set_text(handle, CURLOPT_LOGIN_OPTIONS, options) }
+        let isToken = options?.hasSuffix("XOAUTH2") == true || options?.hasSuffix("BEARER") == true
+        ccurl_set_text(handle, isToken ? CURLOPT_XOAUTH2_BEARER : CURLOPT_PASSWORD, secret)
+    }
+}
+
+enum Curl {
+    /// Runs once per process, before any connection.
+    private static let initialize: Void = { _ = curl_global_init(Int(CURL_GLOBAL_SSL)) }()
+
+    /// A new handle, which the caller cleans up. `SSL_CERT_FILE` replaces the system's certificate bundle.
+    static func handle(_ url: String, secondsMax: Int) -> UnsafeMutableRawPointer {
+        initialize
+        guard let handle = curl_easy_init() else { preconditionFailure("libcurl has no memory") }
+        ccurl_set_text(handle, CURLOPT_URL, url)
+        ccurl_set_number(handle, CURLOPT_NOSIGNAL, 1)
+        ccurl_set_number(handle, CURLOPT_CONNECTTIMEOUT, MailRelay.connectSecondsMax)
+        ccurl_set_number(handle, CURLOPT_TIMEOUT, secondsMax)
+        if let path = getenv("SSL_CERT_FILE") { ccurl_set_text(handle, CURLOPT_CAINFO, path) }
+        return handle
+    }
+}
+
+/// The response of an OAuth 2 token endpoint (RFC 6749, 5).
+package struct OAuthTokens: Sendable {
+    private static let bytesMax = 64 << 10
+    /// The lifetime that is assumed if the provider names none, and the longest that is believed.
+    private static let secondsMax = 3_600
+
+    package let access: String
+    package let refresh: String?
+    package let seconds: Int
+
+    /// Parameters in the encoding of a URL's query and of a form.
+    package static func query(_ parameters: [String: String]) -> String {
+        let plain = CharacterSet.alphanumerics.union(CharacterSet(charactersIn: "-._~"))
+        return parameters.filter { !$0.value.isEmpty }.map {
+            "\($0)=\($1.addingPercentEncoding(withAllowedCharacters: plain) ?? "")"
+        }.sorted().joined(separator: "&")
+    }
+
+    /// Posts a grant to the endpoint. Blocks its thread for up to 10 seconds.
+    package init(from url: String, _ parameters: [String: String]) throws {
+        let handle = Curl.handle(url, secondsMax: MailRelay.connectSecondsMax)
+        defer { curl_easy_cleanup(handle) }
+        ccurl_set_text(handle, CURLOPT_COPYPOSTFIELDS, Self.query(parameters))
+        ccurl_set_transfer(handle, CURLOPT_WRITEFUNCTION) { bytes, _, count, context in
+            guard let body = context?.assumingMemoryBound(to: Data.self),
+                body.pointee.count < OAuthTokens.bytesMax
+            else { return 0 }
+            body.pointee.append(contentsOf: UnsafeRawBufferPointer(start: bytes, count: count))
+            return count
+        }
+        var body = Data()
+        let code = withUnsafeMutablePointer(to: &body) {
+            ccurl_set_pointer(handle, CURLOPT_WRITEDATA, $0)
+            return curl_easy_perform(handle)
+        }
+        guard code == CURLE_OK else { throw MailServerError(code, at: url) }
+        guard let fields = try? JSONSerialization.jsonObject(with: body) as? [String: Any] else {
+            throw MailServerError("\(url): the response is not JSON")
+        }
+        guard let access = fields["access_token"] as? String else {
+            // Only the code is shown: a description may repeat the token.
+            switch fields["error"] as? String {
+            case "invalid_grant":
+                throw MailServerError("the sign-in has expired or was revoked: sign in again")
+            case "invalid_client":
+                throw MailServerError("the provider refused the application's id or secret")
+            case let error:
+                throw MailServerError(
+                    "the provider refused: \(error?.prefix(40) ?? "no reason given")"
+                )
+            }
+        }
+        self.access = access
+        refresh = fields["refresh_token"] as? String
+        seconds = max(0, min(Int("\(fields["expires_in"] ?? "")") ?? .max, Self.secondsMax))
+    }
+}

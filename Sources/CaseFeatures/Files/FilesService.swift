@@ -1,0 +1,237 @@
+import CaseDelivery
+import CaseModel
+import CaseProtocol
+import CaseStore
+import ClusterPrimitives
+import RPC
+import ShardRuntime
+
+/// `casecluster.v1.Cases/Upload`: stores a file in the shard of the command that will attach it.
+struct FilesService: Sendable {
+    /// A customer's allowance on each node: about 100 MiB an hour, which may be used at once.
+    private static let customerKibibytesPerSecond: Int64 = 29
+    /// Uploads that wait for their turn, of staff and of customers each. Every one holds its whole file in memory.
+    private static let waitingMax = 2
+
+    let cases: CasesService
+    private let turns = KeyedLock()
+    private let allowances = CallRates(burstSeconds: 3_600)
+
+    init(cases: CasesService) { self.cases = cases }
+
+    @Sendable func upload(
+        _ request: PBUploadRequest,
+        _ actor: Actor
+    ) async throws -> PBUploadResponse {
+        let context = cases.context
+        guard actor.role.isStaff || actor.role == .requester else {
+            throw WireError.forbidden(actor.role, needs: "a requester's or staff's token")
+        }
+        guard request.content.count <= CaseLimits.fileBytesMax else {
+            throw WireError.filesTooLarge
+        }
+        let shard = try await shard(for: request, actor)
+        let turn = actor.role.isStaff ? "staff" : "customers"
+        guard await turns.enter(turn, waitingMax: Self.waitingMax) else {
+            throw WireError(
+                ReplicaFailure.overloaded(inFlight: Self.waitingMax, limit: Self.waitingMax)
+            )
+        }
+        defer { turns.leave(turn) }
+        if actor.role == .requester,
+            let wait = allowances.take(
+                actor.id,
+                cost: Int64(request.content.count >> 10) + 1,
+                perSecond: Self.customerKibibytesPerSecond,
+                now: Int64(NodeMeters.now())
+            )
+        {
+            throw WireError.tooManyCalls(retryAfterMilliseconds: wait)
+        }
+        let file = MailFile(name: request.fileName, content: [UInt8](request.content))
+        guard !file.name.isEmpty else { throw WireError.invalid("file_name", "is required") }
+        let stored = Attachment(
+            fileName: file.name,
+            mediaType: file.mediaType,
+            byteCount: UInt64(file.content.count),
+            sha256: SHA256Digest(hashing: file.content)
+        )
+        try await context.store(file.content, as: stored, in: shard)
+        let bytes = stored.encodedBytes
+        return .with { $0.token = PageToken.encode(context.proof(of: bytes, actor, shard) + bytes) }
+    }
+
+    private func shard(
+        for request: PBUploadRequest,
+        _ actor: Actor
+    ) async throws -> GroupRoute<ShardMachine> {
+        guard request.caseID.isEmpty else {
+            let (id, shard) = try cases.locate(request.caseID)
+            _ = try await cases.context.query(
+                GetCase(caller: actor, id: id, request: .init()),
+                of: shard
+            )
+            return shard
+        }
+        guard !request.createKey.isEmpty, actor.onlyCase == nil else {
+            throw WireError.invalid("case_id", "is required, or create_key for a new case")
+        }
+        return cases.context.shard(
+            of: IdempotencyScope(
+                principal: actor.id,
+                method: CasesMethods.create.path,
+                key: request.createKey,
+                requestHash: .zero
+            )
+        )
+    }
+}
+
+extension ServiceContext {
+    /// Replicates a file, one chunk at a time, so that other commands of the shard get their turn in between.
+    func store(
+        _ content: [UInt8],
+        as file: Attachment,
+        in shard: GroupRoute<ShardMachine>
+    ) async throws {
+        for number in 0..<file.chunkCount {
+            let put = ShardCommand.putChunk(
+                file: file.sha256,
+                number: UInt64(number),
+                bytes: content.chunk(number)
+            )
+            if case .refused(let refusal) = try await propose(put, to: shard) {
+                throw WireError(refusal)
+            }
+        }
+    }
+
+    /// The files behind a request's upload tokens.
+    func files(
+        _ tokens: [String],
+        of actor: Actor,
+        in shard: GroupRoute<ShardMachine>
+    ) throws(WireError) -> [Attachment] {
+        guard tokens.count <= CaseLimits.filesMax else {
+            throw .invalid("files", "must be at most \(CaseLimits.filesMax)")
+        }
+        let files = try tokens.map { token throws(WireError) in
+            let bytes = PageToken.decode(token) ?? []
+            let (given, file) = (Array(bytes.prefix(32)), Array(bytes.dropFirst(32)))
+            // Comparing digests takes no time that depends on the right proof.
+            guard
+                SHA256Digest(hashing: given)
+                    == SHA256Digest(hashing: proof(of: file, actor, shard)),
+                let file = try? Attachment(decoding: file)
+            else {
+                throw .invalid("files", "has a token that is not from your upload for this case")
+            }
+            return file
+        }
+        guard files.reduce(0, { $0 + $1.byteCount }) <= CaseLimits.fileBytesMax else {
+            throw .filesTooLarge
+        }
+        return files
+    }
+
+    /// Proves that the caller had the file's bytes: knowing a digest must not open another case's file. The same upload gives the same
+    /// proof, so a repeated command has the same request hash.
+    fileprivate func proof(
+        of file: [UInt8],
+        _ actor: Actor,
+        _ shard: GroupRoute<ShardMachine>
+    ) -> [UInt8] {
+        SHA256Digest(authenticating: file, key: derivedKey("upload \(shard.shard) \(actor.id)"))
+            .bytes
+    }
+
+    /// A key for one purpose, derived from the cluster's secret.
+    func derivedKey(_ purpose: String) -> [UInt8] {
+        SHA256Digest(
+            authenticating: Array(purpose.utf8),
+            key: system.machine.version.state.cluster?.secret ?? []
+        ).bytes
+    }
+
+    /// The whole files of an entry, for a mail.
+    func contents(
+        _ files: [Attachment],
+        of id: CaseID,
+        entry: UInt64,
+        in shard: GroupRoute<ShardMachine>
+    ) async throws -> [MailFile] {
+        var found: [MailFile] = []
+        for (index, file) in zip(UInt32(0)..., files) {
+            var content: [UInt8] = []
+            content.reserveCapacity(Int(file.byteCount))
+            for chunk in 0..<UInt32(file.chunkCount) {
+                let request = PBGetFileRequest.with {
+                    ($0.number, $0.index, $0.chunk) = (entry, index, chunk)
+                }
+                let query = GetFile(
+                    caller: Actor(id: PrincipalID(StoreLimits.systemName), role: .supervisor),
+                    id: id,
+                    request: request
+                )
+                content += try await self.query(query, of: shard).content
+            }
+            found.append(MailFile(name: file.fileName, content: content))
+        }
+        return found
+    }
+}
+
+extension PBGetFileRequest: CaseRequest, ProtoValue {}
+extension PBGetFileResponse: ProtoValue {}
+
+extension GetFile: CaseRead {
+    typealias Answer = PBGetFileResponse
+
+    static let method = CasesMethods.getFile
+
+    /// Older nodes do not know this query.
+    package var versionNeeded: ClusterVersion { 3 }
+
+    func answer(about record: CaseRecord, in shard: ShardReader) throws -> PBGetFileResponse {
+        let isStaff = caller.role != .requester
+        let missing = WireError(
+            code: WireError.Code.notFound,
+            kind: .notFound,
+            field: "index",
+            message: "this entry has no such file"
+        )
+        guard (1...record.entryCount).contains(request.number),
+            let entry = try shard.entries(
+                of: id,
+                after: request.number - 1,
+                limit: 1,
+                includeStaff: isStaff
+            ).first, entry.number == request.number,
+            let file = entry.event.interaction?.attachments.dropFirst(Int(request.index)).first,
+            request.chunk < file.chunkCount
+        else { throw missing }
+        // A small mail's attachments exist only inside its raw message.
+        let content =
+            try shard.chunk(UInt64(request.chunk), of: file.sha256)
+            ?? shard.raw(of: id, entry: entry.number, includeStaff: isStaff).flatMap {
+                MailFile.contents(in: $0)[file.sha256]?.chunk(Int(request.chunk))
+            }
+        guard let content else { throw missing }
+        return .with {
+            $0.file = PBAttachment(file)
+            $0.content = .init(content)
+            $0.more = request.chunk + 1 < file.chunkCount
+            if request.chunk == 0 { $0.viewableType = MailFile.viewableType(of: content) ?? "" }
+        }
+    }
+}
+
+extension [UInt8] {
+    fileprivate func chunk(_ number: Int) -> [UInt8] {
+        Array(dropFirst(number * CaseLimits.chunkBytes).prefix(CaseLimits.chunkBytes))
+    }
+}
+
+extension WireError {
+    fileprivate static let filesTooLarge = invalid("files", "must have at most 25 MiB in all")
+}

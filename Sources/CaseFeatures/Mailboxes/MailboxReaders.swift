@@ -1,0 +1,216 @@
+import CaseDelivery
+import CaseModel
+import CaseProtocol
+import ClusterPrimitives
+import CoordinatorCore
+import ShardRuntime
+import Synchronization
+
+/// Reads all mailboxes while this node coordinates.
+///
+/// The inbox is the queue: a mail leaves it only after its case is committed. After a crash, or with two readers, a mail is taken
+/// again, and intake's claim recognises it.
+final class MailboxReaders: Sendable {
+    static let casesFolder = "Cases"
+    static let refusedFolder = "Refused"
+    /// The longest time between two reads, and between two attempts to connect.
+    private static let interval = Duration.seconds(20)
+    /// How often the directory is checked for new mailboxes and keys.
+    private static let checkInterval = Duration.milliseconds(500)
+    /// Mails that one command moves.
+    private static let batchMax = 25
+    /// How long closings wait for a new coordinator to read each mailbox.
+    private static let firstReadTimeMax = Duration.seconds(600)
+    /// A mail this much older than the mailbox's connection gets no acknowledgement: people may have answered it long ago.
+    private static let backlogAge = TimeSpan.seconds(3_600)
+
+    private struct State {
+        var isStopping = false
+        var running: Set<String> = []
+        /// The term in which this node coordinates, its start, and the mailboxes that were read through since.
+        var epoch: (term: Term, since: ContinuousClock.Instant, read: Set<String>)?
+    }
+
+    private let accounts: MailAccounts
+    private let intake: IntakeService
+    private let meters: NodeMeters
+    private let log: SparseLog
+    private let state = Mutex(State())
+    private var context: ServiceContext { accounts.context }
+
+    init(accounts: MailAccounts, intake: IntakeService, meters: NodeMeters, log: SparseLog) {
+        (self.accounts, self.intake, self.meters, self.log) = (accounts, intake, meters, log)
+    }
+
+    /// True while a reply that arrived during an outage may still be unread.
+    var awaitsMail: Bool {
+        let (term, mailboxes) = (
+            context.system.replica.leadership.term, context.system.machine.state.mailboxes
+        )
+        guard let epoch = state.withLock({ $0.epoch }), epoch.term == term else {
+            return !mailboxes.isEmpty
+        }
+        return epoch.since + Self.firstReadTimeMax > .now
+            && mailboxes.contains { !epoch.read.contains($0.address) }
+    }
+
+    /// Runs until its task is cancelled.
+    func run() async {
+        await withDiscardingTaskGroup { group in
+            repeat {
+                let directory = context.system.machine.state
+                await fetchKeys(
+                    for: directory.mailboxes.map(\.secret) + directory.mailProviders.map(\.secret)
+                )
+                guard context.system.isLeader else { continue }
+                let term = context.system.replica.leadership.term
+                state.withLock { if $0.epoch?.term != term { $0.epoch = (term, .now, []) } }
+                for mailbox in directory.mailboxes
+                where state.withLock({ $0.running.insert(mailbox.address).inserted }) {
+                    group.addTask { [self] in
+                        await keepReading(mailbox.address)
+                        state.withLock { _ = $0.running.remove(mailbox.address) }
+                    }
+                }
+            } while await pause(Self.checkInterval)
+            state.withLock { $0.isStopping = true }
+        }
+    }
+
+    /// Every node gets the keys right away, while the node that made them is alive.
+    private func fetchKeys(for secrets: [[UInt8]]) async {
+        for secret in secrets {
+            do { _ = try await accounts.open(secret) } catch {
+                log.notice("a mailbox's secret can't be opened", metadata: ["reason": "\(error)"])
+            }
+        }
+    }
+
+    /// The mailbox, as long as this node is to read it.
+    private func assigned(_ address: String) -> Mailbox? {
+        guard context.system.isLeader, !state.withLock({ $0.isStopping }) else { return nil }
+        return context.system.machine.version.state.mailbox(address)
+    }
+
+    private func keepReading(_ address: String) async {
+        var failures = 0
+        while let mailbox = assigned(address), await pause(min(Self.interval, .seconds(failures))) {
+            do {
+                let account = try await accounts.account(of: mailbox)
+                let connection = try await blocking { [self] in
+                    try Self.connect(mailbox, account) { [self] in
+                        assigned(address).map { ($0.imap, $0.user) != (mailbox.imap, mailbox.user) }
+                            ?? true
+                    }
+                }
+                while true {
+                    await report(try await readInbox(of: mailbox, connection), of: address)
+                    failures = 0
+                    state.withLock { _ = $0.epoch?.read.insert(address) }
+                    try await blocking { try connection.waitForMail(Self.interval) }
+                }
+            } catch is CancellationError {
+                return
+            } catch {
+                accounts.forget(address)
+                failures += 1
+                // Servers drop idle connections, so one failure is no problem yet.
+                if failures > 1 {
+                    await report((error as? WireError)?.message ?? "\(error)", of: address)
+                }
+            }
+        }
+    }
+
+    /// Signs in, creates the two folders and opens the inbox. Blocks its thread.
+    static func connect(
+        _ mailbox: Mailbox,
+        _ account: MailAccount,
+        isCancelled: @escaping @Sendable () -> Bool = { false }
+    ) throws -> IMAPConnection {
+        let connection = try IMAPConnection(
+            url: mailbox.imap,
+            account: account,
+            isCancelled: isCancelled
+        )
+        for folder in [casesFolder, refusedFolder] { try connection.create(folder) }
+        try connection.select()
+        return connection
+    }
+
+    /// Takes the inbox's mails in order, so that a reply finds its case. Returns why some had to stay; empty if none did.
+    private func readInbox(of mailbox: Mailbox, _ connection: IMAPConnection) async throws -> String
+    {
+        let uids = try await blocking { try connection.search() }
+        var problem = ""
+        for start in stride(from: 0, to: uids.count, by: Self.batchMax) {
+            var moves: [String: [UInt32]] = [:]
+            for uid in uids[start...].prefix(Self.batchMax) {
+                do {
+                    guard let mail = try await blocking({ try connection.fetch(uid) }) else {
+                        continue
+                    }
+                    moves[try await take(mail, from: mailbox), default: []].append(uid)
+                } catch let refusal as IMAPConnection.Refusal {
+                    problem = "message \(uid) can't be fetched: \(refusal)"
+                }
+            }
+            for (folder, uids) in moves {
+                try await blocking { try connection.move(uids, to: folder) }
+            }
+        }
+        return problem
+    }
+
+    /// Returns the mail's folder. Throws if the cluster can't take it now; then it stays in the inbox.
+    private func take(_ mail: [UInt8], from mailbox: Mailbox) async throws -> String {
+        do {
+            var (contact, kept) = try await intake.parse(mail, as: .email)
+            // A blind copy does not name the mailbox.
+            let own = ContactAddress(kind: .email, value: mailbox.address)
+            if !contact.recipients.contains(own) { contact.recipients.append(own) }
+            if let sentAt = contact.sentAt, sentAt + Self.backlogAge < mailbox.connectedAt {
+                contact.allowsAutomaticAnswer = false
+            }
+            let response = try await intake.take(
+                contact,
+                raw: kept,
+                via: "mailbox \(mailbox.address)"
+            )
+            if response.outcome != .refused { return Self.casesFolder }
+        } catch let error as WireError
+            where error.detail.refused || error.code == WireError.Code.invalidArgument
+        {
+            let digest = SHA256Digest(hashing: mail)
+            let refused = RefusedMail(
+                reason: "\(mailbox.address), folder \(Self.refusedFolder): \(error.message)"
+            )
+            _ = try await context.propose(
+                .refuseMail(key: "\(digest)", refused),
+                to: context.shards[Int(digest.prefix64 % UInt64(context.shards.count))]
+            )
+        }
+        meters.mailboxRefusals.add()
+        log.notice(
+            "a mail became no case: see the folder Refused",
+            metadata: ["mailbox": "\(mailbox.address)"]
+        )
+        return Self.refusedFolder
+    }
+
+    private func report(_ problem: String, of address: String) async {
+        if !problem.isEmpty {
+            meters.mailboxFailures.add()
+            log.notice(
+                "a mailbox can't be read",
+                metadata: ["mailbox": "\(address)", "reason": "\(problem)"]
+            )
+        }
+        do { try await accounts.update(address) { $0.problem = problem } } catch {
+            log.notice("a mailbox's state was not recorded", metadata: ["reason": "\(error)"])
+        }
+    }
+
+    /// False if the task was cancelled.
+    private func pause(_ time: Duration) async -> Bool { (try? await Task.sleep(for: time)) != nil }
+}

@@ -1,0 +1,231 @@
+import CaseDelivery
+import CaseModel
+import CaseProtocol
+import ClusterPrimitives
+import CoordinatorCore
+import Foundation
+import RPC
+
+/// `casecluster.v1.Mailboxes`. Its commands carry no idempotency key: a remembered request hash would allow guessing the password.
+struct MailboxService: Sendable {
+    static let name = "casecluster.v1.Mailboxes"
+    /// The time that an admin has for signing in at the provider.
+    private static let signInTime = TimeSpan.seconds(900)
+
+    let accounts: MailAccounts
+    private var context: ServiceContext { accounts.context }
+    private var state: SystemState { context.system.machine.state }
+    private var signInKey: [UInt8] { context.derivedKey("mailbox sign-in") }
+
+    func register(in router: inout RPCRouter) {
+        serve(&router, MailboxesMethods.list) { _, _ in
+            .with {
+                $0.mailboxes = state.mailboxes.map { mailbox in
+                    var shown = PBMailbox(mailbox)
+                    shown.queue = state.queueID(ofMailbox: mailbox.address).rawValue
+                    return shown
+                }
+                $0.providers = state.mailProviders.map(PBMailProvider.init)
+            }
+        }
+        serve(&router, MailboxesMethods.put, put)
+        serve(&router, MailboxesMethods.authorize, authorize)
+        serve(&router, MailboxesMethods.putProvider, putProvider)
+        let tests = TestMails(accounts)
+        serve(&router, MailboxesMethods.test) { request, _ in try tests.progress(of: request) }
+        context.change(&router, MailboxesMethods.remove) { request, _ in
+            SystemChange(
+                command: .removeMailbox(request.name.lowercased()),
+                answer: PBDirectoryReceipt.init
+            )
+        }
+    }
+
+    /// Serves a method to admins, on an up-to-date directory.
+    private func serve<Request, Response>(
+        _ router: inout RPCRouter,
+        _ method: ProtocolMethod<Request, Response>,
+        _ handler: @escaping @Sendable (Request, Actor) async throws -> Response
+    ) {
+        context.serve(&router, method) { request, actor in
+            guard actor.role == .admin else {
+                throw WireError.forbidden(actor.role, needs: "an admin")
+            }
+            let failure = await withCheckedContinuation { waiter in
+                context.system.read { waiter.resume(returning: $0) }
+            }
+            if let failure { throw context.wireError(failure) }
+            guard state.clusterVersion >= 3 else { throw WireError(CaseRefusal.needsVersion(3)) }
+            do {
+                return try await handler(request, actor)
+            } catch  where error is MailServerError || error is IMAPConnection.Refusal {
+                throw WireError.invalid("mailbox", "\(error)")
+            }
+        }
+    }
+
+    @Sendable private func put(
+        _ request: PBPutMailboxRequest,
+        _ actor: Actor
+    ) async throws -> PBPutMailboxResponse {
+        let mailbox = try mailbox(request.mailbox)
+        guard !mailbox.provider.isEmpty else {
+            guard !request.password.isEmpty else {
+                throw WireError.invalid("password", "is required")
+            }
+            return try await connect(
+                mailbox,
+                for: request.mailbox.queue,
+                MailAccount(user: mailbox.user, secret: request.password),
+                keeping: request.password,
+                by: actor
+            )
+        }
+        guard !request.redirectUri.isEmpty else {
+            throw WireError.invalid("redirect_uri", "is required")
+        }
+        let provider = try accounts.provider(mailbox.provider)
+        let pending = PendingSignIn(
+            admin: actor.id,
+            request: request,
+            verifier: Hex.encode(ServiceContext.randomBytes(32)),
+            expiresAt: context.clock.now() + Self.signInTime
+        )
+        let sealed = SealedBytes.seal(
+            pending.encodedBytes,
+            key: signInKey,
+            nonce: ServiceContext.randomBytes(SealedBytes.nonceBytes)
+        )
+        let query = OAuthTokens.query([
+            "response_type": "code", "client_id": provider.clientID,
+            "redirect_uri": request.redirectUri, "scope": provider.scopes,
+            "login_hint": mailbox.user, "state": PageToken.encode(sealed),
+            "code_challenge_method": "S256",
+            "code_challenge": PageToken.encode(
+                SHA256Digest(hashing: Array(pending.verifier.utf8)).bytes
+            ),
+        ])
+        return .with {
+            $0.authorizeURL =
+                provider.authorizeURL + (provider.authorizeURL.contains("?") ? "&" : "?") + query
+        }
+    }
+
+    @Sendable private func authorize(
+        _ request: PBAuthorizeRequest,
+        _ actor: Actor
+    ) async throws -> PBPutMailboxResponse {
+        let pending = try PageToken.decode(request.state).flatMap {
+            SealedBytes.open($0, key: signInKey)
+        }.map { try PendingSignIn(decoding: $0) }
+        guard let pending, pending.admin == actor.id, pending.expiresAt > context.clock.now() else {
+            throw MailServerError(
+                "this sign-in has expired, or another admin began it: begin again"
+            )
+        }
+        let mailbox = try mailbox(pending.request.mailbox)
+        let (account, tokens) = try await accounts.grant(
+            [
+                "grant_type": "authorization_code", "code": request.code,
+                "code_verifier": pending.verifier, "redirect_uri": pending.request.redirectUri,
+            ],
+            for: mailbox
+        )
+        guard let refresh = tokens.refresh else {
+            throw MailServerError(
+                "the provider gave no refresh token: its scopes must ask for offline access"
+            )
+        }
+        return try await connect(
+            mailbox,
+            for: pending.request.mailbox.queue,
+            account,
+            keeping: refresh,
+            by: actor
+        )
+    }
+
+    /// Stores a mailbox once its sign-in has worked.
+    private func connect(
+        _ mailbox: Mailbox,
+        for queue: String,
+        _ account: MailAccount,
+        keeping secret: String,
+        by actor: Actor
+    ) async throws -> PBPutMailboxResponse {
+        try await blocking { _ = try MailboxReaders.connect(mailbox, account) }
+        var sealed = mailbox
+        sealed.secret = try context.secretKeys.seal(secret)
+        let queue = queue.isEmpty ? state.queueID(ofMailbox: mailbox.address) : QueueID(queue)
+        try await context.proposeSystem(.putMailbox(sealed, queue: queue), by: actor)
+        return PBPutMailboxResponse()
+    }
+
+    private func mailbox(_ given: PBMailbox) throws -> Mailbox {
+        guard let address = ContactURI.mail(given.address).flatMap({ ContactURI.address(in: $0) })
+        else { throw WireError.invalid("address", "is not a mail address") }
+        let provider = given.provider.isEmpty ? nil : try accounts.provider(given.provider)
+        let known = state.mailbox(address)
+        return Mailbox(
+            address: address,
+            imap: try Self.server(provider?.imap ?? given.imap, "imap"),
+            smtp: try Self.server(provider?.smtp ?? given.smtp, "smtp"),
+            user: given.user.isEmpty ? address : given.user,
+            provider: given.provider,
+            connectedAt: known?.connectedAt ?? context.clock.now(),
+            takesTags: known?.takesTags ?? false
+        )
+    }
+
+    /// A server as a URL of `scheme` or its TLS variant. Without a scheme, the standard ports 993 and 465 mean TLS from the start.
+    private static func server(_ text: String, _ scheme: String) throws(WireError) -> String {
+        var text = text.trimmingCharacters(in: .whitespaces)
+        if !text.contains(":") { text += scheme == "imap" ? ":993" : ":587" }
+        if !text.contains("://") {
+            text =
+                "\(scheme)\(text.hasSuffix(":993") || text.hasSuffix(":465") ? "s" : "")://\(text)"
+        }
+        guard let url = URLComponents(string: text), [scheme, scheme + "s"].contains(url.scheme),
+            url.host?.isEmpty == false, url.user == nil, url.path.isEmpty, url.query == nil
+        else { throw .invalid(scheme, "must be a server, as \(scheme).example.com") }
+        return text
+    }
+
+    @Sendable private func putProvider(
+        _ request: PBPutProviderRequest,
+        _ actor: Actor
+    ) async throws -> PBDirectoryReceipt {
+        let given = request.provider
+        let old = state.mailProviders.first { $0.name == given.name } ?? MailProvider()
+        func value(_ field: String, _ new: String, _ old: String) throws(WireError) -> String {
+            let text = new.isEmpty ? old : new
+            guard !text.isEmpty else { throw .invalid(field, "is required") }
+            guard !field.hasSuffix("url") || text.hasPrefix("https://") else {
+                throw .invalid(field, "must begin with https://")
+            }
+            return text
+        }
+        var provider = try MailProvider(
+            name: value("name", given.name, ""),
+            authorizeURL: value("authorize_url", given.authorizeURL, old.authorizeURL),
+            tokenURL: value("token_url", given.tokenURL, old.tokenURL),
+            scopes: value("scopes", given.scopes, old.scopes),
+            imap: Self.server(value("imap", given.imap, old.imap), "imap"),
+            smtp: Self.server(value("smtp", given.smtp, old.smtp), "smtp"),
+            clientID: value("client_id", given.clientID, old.clientID)
+        )
+        // Stored secrets never go to a new endpoint: that would be a way to read them.
+        if provider.tokenURL == old.tokenURL {
+            provider.secret = old.secret
+        } else if state.mailboxes.contains(where: { $0.provider == given.name }) {
+            throw WireError.invalid("token_url", "can't change while a mailbox uses this provider")
+        }
+        if !request.clientSecret.isEmpty {
+            provider.secret = try context.secretKeys.seal(request.clientSecret)
+        }
+        try await context.proposeSystem(.putProvider(provider), by: actor)
+        return .with { $0.directoryVersion = state.directoryVersion }
+    }
+}
+
+extension PBPutMailboxRequest: ProtoValue {}

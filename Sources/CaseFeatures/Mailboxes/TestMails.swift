@@ -1,0 +1,134 @@
+import CaseDelivery
+import CaseModel
+import CaseProtocol
+import ClusterPrimitives
+import CoordinatorCore
+import Synchronization
+
+/// Sends a mail from a mailbox to itself, and follows it into its case. The progress is kept in this node's memory.
+final class TestMails: Sendable {
+    /// How long a mail may take to arrive, and then to become a case.
+    private static let timeout = Duration.seconds(45)
+    private static let pollInterval = Duration.milliseconds(300)
+
+    private let accounts: MailAccounts
+    /// The latest test of each mailbox.
+    private let tests = Mutex<[String: (key: String, progress: PBTestMailboxResponse)]>([:])
+
+    init(_ accounts: MailAccounts) { self.accounts = accounts }
+
+    /// Starts a test, unless this one is known or another one of the mailbox is running.
+    func progress(of request: PBTestMailboxRequest) throws(WireError) -> PBTestMailboxResponse {
+        let state = accounts.context.system.machine.state
+        guard let mailbox = state.mailbox(request.address.lowercased()) else {
+            throw .invalid("address", "is not a connected mailbox")
+        }
+        guard ContactURI.mail(request.replyTo) != nil, !state.isOwn(address: request.replyTo) else {
+            throw .invalid("reply_to", "must be your own mail address, not the centre's")
+        }
+        return tests.withLock { tests in
+            if let known = tests[mailbox.address], known.key == request.key || !known.progress.done
+            {
+                tests[mailbox.address]?.key = request.key
+                return known.progress
+            }
+            tests[mailbox.address] = (request.key, .init())
+            Task { [self] in
+                do {
+                    try await run(mailbox, replyTo: request.replyTo)
+                } catch {
+                    note(mailbox) { $0.problem = (error as? WireError)?.message ?? "\(error)" }
+                }
+                note(mailbox) { $0.done = true }
+            }
+            return .init()
+        }
+    }
+
+    private func note(_ mailbox: Mailbox, _ change: (inout PBTestMailboxResponse) -> Void) {
+        tests.withLock { change(&$0[mailbox.address, default: ("", .init())].progress) }
+    }
+
+    private func run(_ mailbox: Mailbox, replyTo: String) async throws {
+        let start = ContinuousClock.now
+        func done(_ name: String) {
+            let time = UInt32((ContinuousClock.now - start) / .milliseconds(1))
+            note(mailbox) { $0.steps.append(.with { ($0.name, $0.milliseconds) = (name, time) }) }
+        }
+        let account = try await accounts.account(of: mailbox)
+        let connection = try await blocking { try MailboxReaders.connect(mailbox, account) }
+        done("signed-in")
+        // The tagged address comes first: if it works, one mail answers both questions.
+        for isTagged in [true, false] {
+            let mark = Hex.encode(ServiceContext.randomBytes(4))
+            switch try await send(mark, mailbox, isTagged: isTagged, replyTo: replyTo) {
+            case .taken: done("sent")
+            case .refused where isTagged: continue
+            case .refused(let reason), .postponed(let reason), .unavailable(let reason):
+                throw MailServerError("sending failed: \(reason)")
+            }
+            guard try await appears(mark, in: [nil, MailboxReaders.casesFolder], connection) else {
+                continue
+            }
+            done("arrived")
+            try await accounts.update(mailbox.address) { $0.takesTags = isTagged }
+            done(isTagged ? "tags" : "no-tags")
+            guard try await appears(mark, in: [MailboxReaders.casesFolder], connection) else {
+                throw MailServerError(
+                    "the mail is no case yet: older mail may be ahead of it in the inbox"
+                )
+            }
+            return done("case")
+        }
+        throw MailServerError(
+            "the mail was sent, but did not reach the inbox: check the spam folder and the mailbox's filters"
+        )
+    }
+
+    private func send(
+        _ mark: String,
+        _ mailbox: Mailbox,
+        isTagged: Bool,
+        replyTo: String
+    ) async throws -> MailRelay.Outcome {
+        let address = OutgoingMail.ascii(mailbox.address)
+        let domain = String(address.drop { $0 != "@" }.dropFirst())
+        let recipient = isTagged ? address.replacing("@", with: "+test@") : address
+        var mail = OutgoingMail(
+            sender: .init(name: "", address: address),
+            recipient: .init(name: "", address: recipient),
+            subject: "Test mail \(mark)",
+            text: "This mailbox works. Answer this case, and the answer goes to \(replyTo).\n",
+            messageID: "test-\(mark)@\(domain)",
+            date: accounts.context.clock.now()
+        )
+        mail.replyTo = replyTo
+        let relay = MailRelay(url: mailbox.smtp, account: try await accounts.account(of: mailbox))
+        return try await blocking { [mail] in
+            relay.send(mail.bytes, from: address, to: recipient, domain: domain)
+        }
+    }
+
+    /// Waits for the mail. A bounce may repeat its subject, and does not count.
+    private func appears(
+        _ mark: String,
+        in folders: [String?],
+        _ connection: IMAPConnection
+    ) async throws -> Bool {
+        let deadline = ContinuousClock.now + Self.timeout
+        while deadline > .now {
+            let isThere = try await blocking {
+                try folders.contains { folder in
+                    try connection.select(folder)
+                    return try connection.search("SUBJECT \(mark)").contains { uid in
+                        try connection.fetch(uid).map { try MailParser.parse($0).report == nil }
+                            ?? false
+                    }
+                }
+            }
+            if isThere { return true }
+            try await Task.sleep(for: Self.pollInterval)
+        }
+        return false
+    }
+}

@@ -1,0 +1,94 @@
+import CaseModel
+import ClusterPrimitives
+import GRDB
+
+/// A shard's files, each stored once in chunks under its digest, and the cases that use them. Exists from cluster version 3.
+///
+/// Invariant: every chunk's file has a row in `file_uses`. Until a command attaches the file, that row has case 0.
+struct FileTable {
+    /// How long an upload waits for its command.
+    private static let uploadLifetime = TimeSpan.days(1)
+
+    let db: Database
+
+    func put(
+        _ bytes: [UInt8],
+        as number: UInt64,
+        of file: SHA256Digest,
+        at time: Timestamp
+    ) throws(StoreError) {
+        try run("INSERT OR IGNORE INTO chunks VALUES (?, ?, ?)", file) {
+            $0.bind(2, number)
+            $0.bind(3, bytes)
+        }
+        try run("INSERT OR REPLACE INTO file_uses VALUES (0, ?, ?)", file) { $0.bind(2, time) }
+    }
+
+    func isComplete(_ file: Attachment) throws(StoreError) -> Bool {
+        let select = try PreparedStatement(db, "SELECT count(*) FROM chunks WHERE file = ?")
+        defer { select.reset() }
+        select.bind(1, file.sha256.bytes)
+        return try select.step() && select.integer(0) == file.chunkCount
+    }
+
+    /// Keeps a file for as long as the case. An attachment that exists only inside its raw mail needs no row.
+    func use(_ file: Attachment, in id: CaseID, at time: Timestamp) throws(StoreError) {
+        guard try isComplete(file) else { return }
+        try run("INSERT OR IGNORE INTO file_uses VALUES (?2, ?1, ?3)", file.sha256) {
+            $0.bind(2, id)
+            $0.bind(3, time)
+        }
+        try run("DELETE FROM file_uses WHERE case_id = 0 AND file = ?", file.sha256) { _ in }
+    }
+
+    /// Removes a case's files, except those that another case uses.
+    func erase(_ id: CaseID) throws(StoreError) { try release("case_id = ?1") { $0.bind(1, id) } }
+
+    /// Removes at most `limit` uploads that no command attached in time.
+    func expire(at time: Timestamp, limit: Int64) throws(StoreError) {
+        try release("case_id = 0 AND at <= ?1 ORDER BY file LIMIT ?2") {
+            $0.bind(1, time.rawValue - Self.uploadLifetime.milliseconds)
+            $0.bind(2, limit)
+        }
+    }
+
+    private func release(_ uses: String, _ bind: (PreparedStatement) -> Void) throws(StoreError) {
+        for sql in [
+            """
+            DELETE FROM chunks WHERE file IN (SELECT file FROM file_uses WHERE \(uses))
+            AND (SELECT count(*) FROM file_uses WHERE file = chunks.file) = 1
+            """,
+            "DELETE FROM file_uses WHERE (case_id, file) IN (SELECT case_id, file FROM file_uses WHERE \(uses))",
+        ] {
+            let statement = try PreparedStatement(db, sql)
+            bind(statement)
+            try statement.run()
+        }
+    }
+
+    private func run(
+        _ sql: String,
+        _ file: SHA256Digest,
+        _ bind: (PreparedStatement) -> Void
+    ) throws(StoreError) {
+        let statement = try PreparedStatement(db, sql)
+        statement.bind(1, file.bytes)
+        bind(statement)
+        try statement.run()
+    }
+}
+
+extension ShardReader {
+    /// A chunk of a stored file; nil if there is none. The caller has checked that the reader may see the file.
+    package func chunk(_ number: UInt64, of file: SHA256Digest) throws(StoreError) -> [UInt8]? {
+        guard try translating({ try db.tableExists("chunks") }) else { return nil }
+        let select = try PreparedStatement(
+            db,
+            "SELECT bytes FROM chunks WHERE file = ? AND number = ?"
+        )
+        defer { select.reset() }
+        select.bind(1, file.bytes)
+        select.bind(2, number)
+        return try select.step() ? select.bytes(0) : nil
+    }
+}

@@ -1,0 +1,58 @@
+import ArgumentParser
+import CaseClient
+
+struct FileOptions: ParsableArguments {
+    @Option(help: "A file to attach. Repeatable; 25 MiB in all.", completion: .file()) var file:
+        [String] = []
+}
+
+extension Session {
+    /// Uploads files, and returns their tokens.
+    func upload(
+        _ paths: [String],
+        for caseID: String?,
+        _ options: CaseCallOptions
+    ) async throws -> [String] {
+        var tokens: [String] = []
+        for path in paths {
+            let content = try Files.read(path, bytesMax: CaseClient.fileBytesMax)
+            if format == .table { Terminal.note("uploading \(path), \(content.count) bytes") }
+            tokens.append(
+                try await client.upload(content, named: path, for: caseID, options: options)
+            )
+        }
+        return tokens
+    }
+}
+
+struct FileCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "file",
+        abstract: "Write an entry's attachment to standard output.",
+        discussion: "EXAMPLE\n  casectl case file 0H5K2N8QT40V7 1 2 > photo.jpg"
+    )
+
+    @Argument(help: "The case's id.") var caseID: String
+    @Argument(help: "The entry's number, as case history shows it.") var entry: UInt64
+    @Argument(help: "The file's position in the entry, from 1.") var position: UInt32 = 1
+    @OptionGroup var global: GlobalOptions
+
+    func validate() throws {
+        guard position > 0 else { throw ValidationError("positions count from 1") }
+    }
+
+    func run() async throws {
+        try await Session.run(global) { session in
+            for number in UInt32(0)... {
+                let chunk = try await session.client.file(
+                    caseID,
+                    entry: entry,
+                    index: position - 1,
+                    chunk: number
+                )
+                try Terminal.write(chunk.content)
+                guard chunk.more else { return }
+            }
+        }
+    }
+}

@@ -1,0 +1,190 @@
+import ArgumentParser
+import CaseClient
+
+struct MailboxCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "mailbox",
+        abstract: "Mailboxes that the cluster reads and sends from.",
+        discussion: """
+            Every mail in the inbox becomes a case or a comment, and then moves to the folder \
+            "Cases". Signing in with Google or Microsoft needs a browser: use "Mailboxes" on the desk.
+
+            EXAMPLES
+              casectl mailbox add help@example.com --imap imap.example.com --smtp smtp.example.com --password-file secret.txt
+              casectl mailbox test help@example.com --reply-to me@example.com
+            """,
+        subcommands: [Add.self, List.self, Test.self, Remove.self, Provider.self]
+    )
+
+    /// Bytes of a file with a password or a client secret.
+    private static let secretBytesMax = 4_096
+
+    private static func secret(in path: String) throws -> String {
+        String(
+            String(decoding: try Files.read(path, bytesMax: secretBytesMax), as: UTF8.self).prefix {
+                !$0.isNewline
+            }
+        )
+    }
+
+    struct Add: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Connect a mailbox by password, or replace its sign-in."
+        )
+
+        @Argument(help: "The mailbox's address.") var address: String
+        @Option(help: "HOST (port 993), imaps://HOST:PORT, or imap://HOST:PORT for STARTTLS.")
+        var imap: String
+        @Option(help: "HOST (port 587), smtps://HOST:PORT, or smtp://HOST:PORT for STARTTLS.")
+        var smtp: String
+        @Option(help: "The user name, if it is not the address.") var user = ""
+        @Option(help: "A file with the password, or - for standard input.") var passwordFile: String
+        @Option(help: "The queue that gets its mail. Default: the default queue.") var queue = ""
+        @OptionGroup var global: GlobalOptions
+
+        func run() async throws {
+            try await Session.run(global) { session in
+                let mailbox = MailboxEntry.with {
+                    ($0.address, $0.imap, $0.smtp, $0.user, $0.queue) = (
+                        address, imap, smtp, user, queue
+                    )
+                }
+                try await session.client.connect(mailbox, password: secret(in: passwordFile))
+                try session.show(
+                    .object([.init("address", .string(address))]),
+                    "\(address) is connected; check sending with casectl mailbox test\n"
+                )
+            }
+        }
+    }
+
+    struct List: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "List mailboxes and their problems."
+        )
+
+        @OptionGroup var global: GlobalOptions
+
+        func run() async throws {
+            try await Session.run(global) { session in
+                try session.show(
+                    try await session.client.mailboxes().mailboxes,
+                    columns: "address",
+                    "queue",
+                    "imap",
+                    "provider",
+                    "takes_tags",
+                    "problem"
+                )
+            }
+        }
+    }
+
+    struct Test: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Send a test mail to the mailbox, and show each step until it is a case."
+        )
+
+        @Argument(help: "The mailbox's address.") var address: String
+        @Option(help: "Your own address, which gets the answer to the test case.") var replyTo:
+            String
+        @OptionGroup var global: GlobalOptions
+
+        func run() async throws {
+            try await Session.run(global) { session in
+                let key = session.client.makeKey()
+                var shown = 0
+                while true {
+                    let progress = try await session.client.testMailbox(
+                        address,
+                        replyTo: replyTo,
+                        key: key
+                    )
+                    for step in progress.steps.dropFirst(shown) {
+                        try session.show(
+                            .object([
+                                .init("step", .string(step.name)),
+                                .init("milliseconds", .unsigned(UInt64(step.milliseconds))),
+                            ]),
+                            "\(Double(step.milliseconds / 100) / 10) s  \(step.words.english)\n"
+                        )
+                    }
+                    shown = progress.steps.count
+                    guard progress.problem.isEmpty else {
+                        throw Failure(.badInput, progress.problem)
+                    }
+                    guard !progress.done else { return }
+                    try await Task.sleep(for: .milliseconds(250))
+                }
+            }
+        }
+    }
+
+    struct Remove: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Stop reading a mailbox, and forget its sign-in. No mail is deleted."
+        )
+
+        @Argument(help: "The mailbox's address.") var address: String
+        @OptionGroup var global: GlobalOptions
+
+        func run() async throws {
+            try await Session.run(global) { session in
+                try await session.client.removeMailbox(address)
+                try session.show(
+                    .object([.init("address", .string(address))]),
+                    "\(address) is removed\n"
+                )
+            }
+        }
+    }
+
+    struct Provider: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract:
+                "Add or change an OAuth provider; options that are not given keep their values."
+        )
+
+        @Argument(help: "google, microsoft, or a new name.") var name: String
+        @Option(help: "The id of your application at the provider.") var clientID = ""
+        @Option(help: "A file with the application's secret, or - for standard input.")
+        var clientSecretFile: String?
+        @Option(help: "The authorization endpoint.") var authorizeURL = ""
+        @Option(help: "The token endpoint.") var tokenURL = ""
+        @Option(help: "Scopes for IMAP, SMTP and offline access, separated by spaces.") var scopes =
+            ""
+        @Option(help: "The IMAP server.") var imap = ""
+        @Option(help: "The SMTP server.") var smtp = ""
+        @OptionGroup var global: GlobalOptions
+
+        func run() async throws {
+            try await Session.run(global) { session in
+                let provider = MailProviderEntry.with {
+                    ($0.name, $0.clientID, $0.scopes) = (name, clientID, scopes)
+                    ($0.authorizeURL, $0.tokenURL) = (authorizeURL, tokenURL)
+                    ($0.imap, $0.smtp) = (imap, smtp)
+                }
+                try await session.client.put(
+                    provider,
+                    clientSecret: clientSecretFile.map(secret) ?? ""
+                )
+                try session.show(
+                    .object([.init("name", .string(name))]),
+                    "\(name) is stored; sign in under \"Mailboxes\" on the desk\n"
+                )
+            }
+        }
+    }
+}
+
+extension MailboxEntry: ListRow {
+    var json: JSONValue {
+        .object([
+            .init("address", .string(address)), .init("queue", .string(queue)),
+            .init("imap", .string(imap)), .init("smtp", .string(smtp)),
+            .init("user", .string(user)), .init("provider", .optional(provider)),
+            .init("connected_at", Times.json(connectedAt)), .init("takes_tags", .bool(takesTags)),
+            .init("problem", .optional(problem)),
+        ])
+    }
+}
