@@ -173,7 +173,7 @@ extension ConsoleRoutes {
             return try await step(page, options)
         } catch let error as CaseClientError where Self.isForms(error) {
             return html(
-                try await page.html(form, problem: error.message),
+                try await page.html(form, problem: String(error.message.trimmingPrefix("mailbox: "))),
                 status: Self.status(of: error)
             )
         }

@@ -139,7 +139,7 @@ struct MailboxPage: Sendable {
             ]
         }
         return """
-            <details name="connect" \(isTyped ? "open" : "")><summary>\(title)</summary><form method="post" action="/mailboxes/connect" class="sheet" data-plain>
+            <details name="connect" \(isTyped ? "open" : "")><summary class="button">\(title)</summary><form method="post" action="/mailboxes/connect" class="sheet" data-plain>
             \(Frame.hidden("form", title))\(fields)<footer><button class="primary">\(provider == nil ? phrases("Connect", "Anslut") : phrases.signIn)</button></footer></form></details>
             """
     }
