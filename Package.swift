@@ -182,12 +182,13 @@ let tests: [Target] = [
     ),
     .executableTarget(
         name: "casenode-control",
-        dependencies: ["CaseNode", "ReplicationLog", logging, lifecycle],
+        dependencies: ["CaseNode", "DiskSimulator", logging, lifecycle],
         path: "Tests/ControlNode"
     ),
+    .target(name: "TestSupport", path: "Tests/TestSupport"),
     .target(
         name: "ProcessSupport",
-        dependencies: ["CaseClient", "ClusterPrimitives"],
+        dependencies: ["CaseClient", "ClusterPrimitives", "TestSupport"],
         path: "Tests/ProcessSupport"
     ),
     .target(
@@ -218,12 +219,9 @@ let tests: [Target] = [
     .testTarget(
         name: "ProcessTests",
         dependencies: [
-            "CaseClient", "CaseProtocol", "CaseNode", "ClusterPrimitives", "HTTP2Transport",
-            "ProcessSupport", "ReplicationLog", "ShardRuntime", "caseagent", "casenode",
-            "casenode-control",
-            "casectl",
-            nio,
-            nioPosix, protobuf,
+            "CaseClient", "CaseProtocol", "CaseNode", "ClusterPrimitives", "ProcessSupport", "RPC",
+            "ReplicationLog", "ShardRuntime", "caseagent", "casebench", "casenode",
+            "casenode-control", "casectl", nio, nioPosix, protobuf,
         ],
         exclude: ["Python"]
     ),
@@ -265,15 +263,15 @@ let tests: [Target] = [
     .testTarget(
         name: "HTTP2TransportTests",
         dependencies: [
-            "HTTP2Transport", "ClusterPrimitives", "COpenSSL", "CNghttp2", nio, nioPosix,
-            nioEmbedded,
+            "HTTP2Transport", "ClusterPrimitives", "COpenSSL", "CNghttp2", "TestSupport", nio,
+            nioPosix, nioEmbedded,
         ]
     ),
     .testTarget(
         name: "RPCTests",
         dependencies: [
-            "RPC", "HTTP2Transport", "CNghttp2", "CaseProtocol", "ClusterPrimitives", nio, nioPosix,
-            protobuf,
+            "RPC", "HTTP2Transport", "CNghttp2", "CaseProtocol", "ClusterPrimitives", "TestSupport",
+            nio, nioPosix, protobuf,
         ]
     ),
     .testTarget(
@@ -284,6 +282,7 @@ let tests: [Target] = [
         name: "CaseStoreTests",
         dependencies: [
             "CaseStore", "CaseModel", "CoordinatorCore", "ClusterPrimitives", "RaftCore", grdb,
+            "TestSupport",
             grdbSQLite,
         ]
     ),
@@ -295,10 +294,9 @@ let tests: [Target] = [
         name: "CaseNodeTests",
         dependencies: [
             "CaseNode", "CaseFeatures", "CaseDelivery", "CaseModel", "CaseProtocol", "CaseStore",
-            "ClusterPrimitives", "CoordinatorCore", "HTTP2Transport", "ProcessSupport", "RPC",
-            "RaftCore",
-            "ReplicaDriver", "ReplicationLog", "ShardRuntime", lifecycle, logging, nio, nioPosix,
-            protobuf,
+            "ClusterPrimitives", "CoordinatorCore", "DiskSimulator", "HTTP2Transport",
+            "ProcessSupport", "RPC", "RaftCore", "ReplicaDriver", "ReplicationLog", "ShardRuntime",
+            "TestSupport", lifecycle, logging, nio, nioPosix, protobuf,
         ]
     ),
     .testTarget(
@@ -314,7 +312,7 @@ let tests: [Target] = [
         name: "CaseClientTests",
         dependencies: [
             "CaseClient", "CaseProtocol", "CaseModel", "ClusterPrimitives", "HTTP2Transport",
-            "ProcessSupport", "RPC", nio, nioPosix, protobuf, "casectl", "casebench",
+            "ProcessSupport", "RPC", "TestSupport", nio, nioPosix, protobuf, "casectl", "casebench",
         ]
     ),
 ]

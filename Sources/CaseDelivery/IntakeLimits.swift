@@ -85,6 +85,4 @@ package enum IntakeLimits {
     static let replyLinesMax = 20_000
     /// The maximum number of lines that an attribution ("On ... wrote:") may span.
     static let attributionLinesMax = 4
-    /// The maximum length of an mbox separator line. RFC 5322 limits any line to 998 bytes.
-    static let separatorLineBytesMax = 1_024
 }

@@ -24,14 +24,10 @@ import Testing
             try .failure(.deadlineExceeded),
             try .reply(Self.receipt()),
         ]
-        try await ScriptedServer.with(script) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                let receipt = try await client.execute(.comment("hello"), on: Self.caseID)
-                #expect(receipt.version == 2)
-            }
-            let keys = try server.received.map {
-                try PBExecuteRequest(serializedBytes: $0.message).idempotencyKey
-            }
+        try await withScript(script) { client, server in
+            let receipt = try await client.execute(.comment("hello"), on: Self.caseID)
+            #expect(receipt.version == 2)
+            let keys = try server.requests(PBExecuteRequest.self).map(\.idempotencyKey)
             #expect(keys.count == 3)
             #expect(Set(keys).count == 1)
             #expect(keys.first?.count == 32)
@@ -40,24 +36,18 @@ import Testing
     }
 
     @Test func twoCommandsCarryTwoKeys() async throws {
-        try await ScriptedServer.with([try .reply(Self.receipt())]) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                try await client.execute(.accept, on: Self.caseID)
-                try await client.execute(.accept, on: Self.caseID)
-            }
-            let keys = try server.received.map {
-                try PBExecuteRequest(serializedBytes: $0.message).idempotencyKey
-            }
+        try await withScript([try .reply(Self.receipt())]) { client, server in
+            try await client.execute(.accept, on: Self.caseID)
+            try await client.execute(.accept, on: Self.caseID)
+            let keys = try server.requests(PBExecuteRequest.self).map(\.idempotencyKey)
             #expect(Set(keys).count == 2)
         }
     }
 
     @Test func theCallersKeyIsUsed() async throws {
-        try await ScriptedServer.with([try .reply(Self.receipt())]) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                let options = CaseCallOptions(idempotencyKey: "mine", token: "theirs")
-                try await client.create(.with { $0.message = "m" }, options: options)
-            }
+        try await withScript([try .reply(Self.receipt())]) { client, server in
+            let options = CaseCallOptions(idempotencyKey: "mine", token: "theirs")
+            try await client.create(.with { $0.message = "m" }, options: options)
             let request = try PBCreateRequest(serializedBytes: server.received[0].message)
             #expect(request.idempotencyKey == "mine")
             #expect(server.received[0].authorization == "Bearer theirs")
@@ -76,19 +66,15 @@ import Testing
             $0.refused = true
             $0.currentVersion = 9
         }
-        try await ScriptedServer.with([try .failure(code, detail)]) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                let error = await #expect(throws: CaseClientError.self) {
-                    try await client.execute(.resume, on: Self.caseID)
-                }
-                #expect(error?.code.rawValue == code.rawValue)
-                #expect(error?.kind == "some-kind")
-                #expect(error?.currentVersion == 9)
-                #expect(error?.refused == true)
-                #expect(error?.outcomeUnknown == false)
-                #expect(error?.attempts == 1)
-                #expect(error?.idempotencyKey?.count == 32)
-            }
+        try await withScript([try .failure(code, detail)]) { client, server in
+            let error = await failure { try await client.execute(.resume, on: Self.caseID) }
+            #expect(error?.code.rawValue == code.rawValue)
+            #expect(error?.kind == "some-kind")
+            #expect(error?.currentVersion == 9)
+            #expect(error?.refused == true)
+            #expect(error?.outcomeUnknown == false)
+            #expect(error?.attempts == 1)
+            #expect(error?.idempotencyKey?.count == 32)
             #expect(server.received.count == 1)
         }
     }
@@ -96,25 +82,19 @@ import Testing
     /// A refusal is final even if its status code is UNAVAILABLE.
     @Test func refusedIsFinalWhateverTheCode() async throws {
         let detail = PBErrorDetail.with { $0.refused = true }
-        try await ScriptedServer.with([try .failure(.unavailable, detail)]) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                await #expect(throws: CaseClientError.self) {
-                    try await client.get(Self.caseID)
-                }
+        try await withScript([try .failure(.unavailable, detail)]) { client, server in
+            await #expect(throws: CaseClientError.self) {
+                try await client.get(Self.caseID)
             }
             #expect(server.received.count == 1)
         }
     }
 
     @Test func attemptsAreBounded() async throws {
-        try await ScriptedServer.with([try .failure(.unavailable)]) { server in
-            try await withClient(testConfiguration([server.endpoint], attemptsMax: 3)) { client in
-                let error = await #expect(throws: CaseClientError.self) {
-                    try await client.execute(.resume, on: Self.caseID)
-                }
-                #expect(error?.attempts == 3)
-                #expect(error?.outcomeUnknown == true, "silence may hide a commit")
-            }
+        try await withScript([try .failure(.unavailable)], attemptsMax: 3) { client, server in
+            let error = await failure { try await client.execute(.resume, on: Self.caseID) }
+            #expect(error?.attempts == 3)
+            #expect(error?.outcomeUnknown == true, "silence may hide a commit")
             #expect(server.received.count == 3)
         }
     }
@@ -123,9 +103,7 @@ import Testing
     @Test func whatNeverLeftIsKnown() async throws {
         let nobody = CaseEndpoint(host: "127.0.0.1", port: freePort())
         try await withClient(testConfiguration([nobody], attemptsMax: 2)) { client in
-            let error = await #expect(throws: CaseClientError.self) {
-                try await client.execute(.resume, on: Self.caseID)
-            }
+            let error = await failure { try await client.execute(.resume, on: Self.caseID) }
             #expect(error?.code == .unavailable && error?.outcomeUnknown == false)
             #expect(error?.message.contains("refused") == true, "\(error?.message ?? "")")
         }
@@ -134,13 +112,9 @@ import Testing
     /// If the server reports that it did nothing, the error does not have an unknown outcome.
     @Test func aToldOutcomeIsKnown() async throws {
         let detail = PBErrorDetail.with { $0.kind = "starting" }
-        try await ScriptedServer.with([try .failure(.unavailable, detail)]) { server in
-            try await withClient(testConfiguration([server.endpoint], attemptsMax: 2)) { client in
-                let error = await #expect(throws: CaseClientError.self) {
-                    try await client.execute(.resume, on: Self.caseID)
-                }
-                #expect(error?.outcomeUnknown == false)
-            }
+        try await withScript([try .failure(.unavailable, detail)], attemptsMax: 2) { client, _ in
+            let error = await failure { try await client.execute(.resume, on: Self.caseID) }
+            #expect(error?.outcomeUnknown == false)
         }
     }
 
@@ -168,9 +142,7 @@ import Testing
             configuration.attemptDeadline = .milliseconds(100)
             try await withClient(configuration) { client in
                 let begun = ContinuousClock.now
-                let error = await #expect(throws: CaseClientError.self) {
-                    try await client.execute(.resume, on: Self.caseID)
-                }
+                let error = await failure { try await client.execute(.resume, on: Self.caseID) }
                 #expect(error?.code == .deadlineExceeded)
                 #expect(error?.outcomeUnknown == true)
                 #expect(ContinuousClock.now - begun < .seconds(5))
@@ -186,11 +158,9 @@ import Testing
                 $0.kind = "not-leader"
                 $0.leader = leader.endpoint.description
             }
-            try await ScriptedServer.with([try .failure(.unavailable, detail)]) { follower in
-                try await withClient(testConfiguration([follower.endpoint])) { client in
-                    let receipt = try await client.execute(.resume, on: Self.caseID)
-                    #expect(receipt.version == 2)
-                }
+            try await withScript([try .failure(.unavailable, detail)]) { client, follower in
+                let receipt = try await client.execute(.resume, on: Self.caseID)
+                #expect(receipt.version == 2)
                 #expect(follower.received.count == 1)
                 #expect(leader.received.count == 1)
                 let keys = try (follower.received + leader.received).map {
@@ -233,10 +203,8 @@ import Testing
         let script = [
             try ScriptedServer.Answer.failure(.unavailable, detail), try .reply(Self.receipt()),
         ]
-        try await ScriptedServer.with(script) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                try await client.execute(.resume, on: Self.caseID)
-            }
+        try await withScript(script) { client, server in
+            try await client.execute(.resume, on: Self.caseID)
             #expect(server.received.count == 2)
         }
     }
@@ -252,14 +220,12 @@ import Testing
             try ScriptedServer.Answer.failure(.resourceExhausted, detail),
             try .reply(Self.receipt()),
         ]
-        try await ScriptedServer.with(script) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                if retryAfterMs > 0 {
+        try await withScript(script) { client, server in
+            if retryAfterMs > 0 {
+                try await client.execute(.resume, on: Self.caseID)
+            } else {
+                await #expect(throws: CaseClientError.self) {
                     try await client.execute(.resume, on: Self.caseID)
-                } else {
-                    await #expect(throws: CaseClientError.self) {
-                        try await client.execute(.resume, on: Self.caseID)
-                    }
                 }
             }
             #expect(server.received.count == (retryAfterMs > 0 ? 2 : 1))
@@ -269,36 +235,28 @@ import Testing
     @Test func nobodyThere() async throws {
         let gone = try await ScriptedServer.with([]) { $0.endpoint }
         try await withClient(testConfiguration([gone], attemptsMax: 2)) { client in
-            let error = await #expect(throws: CaseClientError.self) {
-                try await client.get(Self.caseID)
-            }
+            let error = await failure { try await client.get(Self.caseID) }
             #expect(error?.code == .unavailable)
             #expect(error?.outcomeUnknown == false, "a read has no outcome")
         }
     }
 
     @Test func aCancelledTaskEndsTheCall() async throws {
-        try await ScriptedServer.with([.silence]) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                let task = Task { try await client.execute(.resume, on: Self.caseID) }
-                task.cancel()
-                let error = await #expect(throws: CaseClientError.self) { try await task.value }
-                #expect(error?.code == .cancelled)
-            }
+        try await withScript([.silence]) { client, _ in
+            let task = Task { try await client.execute(.resume, on: Self.caseID) }
+            task.cancel()
+            let error = await failure { try await task.value }
+            #expect(error?.code == .cancelled)
         }
     }
 
     /// The client rejects a mistyped case ID without sending a request.
     @Test func aMistypedIDIsFoundHere() async throws {
-        try await ScriptedServer.with([try .reply(Self.receipt())]) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                let error = await #expect(throws: CaseClientError.self) {
-                    try await client.get("0000000000001")
-                }
-                #expect(error?.field == "case_id")
-                #expect(error?.attempts == 0)
-                try await client.execute(.resume, on: Self.caseID.lowercased())
-            }
+        try await withScript([try .reply(Self.receipt())]) { client, server in
+            let error = await failure { try await client.get("0000000000001") }
+            #expect(error?.field == "case_id")
+            #expect(error?.attempts == 0)
+            try await client.execute(.resume, on: Self.caseID.lowercased())
             let request = try PBExecuteRequest(serializedBytes: server.received[0].message)
             #expect(request.caseID == Self.caseID)
         }

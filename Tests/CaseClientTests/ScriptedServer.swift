@@ -6,6 +6,7 @@ import NIOPosix
 import RPC
 import SwiftProtobuf
 import Synchronization
+import Testing
 
 /// A real server on loopback with scripted responses. Each call gets the next response, and the
 /// last response repeats.
@@ -48,6 +49,7 @@ final class ScriptedServer: Sendable {
 
     private struct State {
         var script: [Answer] = []
+        var port = 0
         var received: [Received] = []
         var unanswered: [UnaryCall] = []
         /// Retains the open streams, because a stream ends when its call is released.
@@ -55,15 +57,16 @@ final class ScriptedServer: Sendable {
     }
 
     private let state: Mutex<State>
-    let server: RPCServer
 
-    private init(state: consuming State, server: RPCServer) {
-        self.state = Mutex(state)
-        self.server = server
-    }
+    private init(_ script: [Answer]) { state = Mutex(State(script: script)) }
 
-    var endpoint: CaseEndpoint { CaseEndpoint(host: "127.0.0.1", port: server.port) }
+    var endpoint: CaseEndpoint { CaseEndpoint(host: "127.0.0.1", port: state.withLock { $0.port }) }
     var received: [Received] { state.withLock { $0.received } }
+
+    /// The requests so far, decoded.
+    func requests<Request: Message>(_ type: Request.Type) throws -> [Request] {
+        try received.map { try Request(serializedBytes: $0.message) }
+    }
 
     /// Starts a server and runs `body` with it.
     @discardableResult
@@ -71,35 +74,34 @@ final class ScriptedServer: Sendable {
         _ script: [Answer],
         _ body: (ScriptedServer) async throws -> Result
     ) async throws -> Result {
-        let box = Box()
+        let scripted = ScriptedServer(script)
         var router = RPCRouter()
         let paths = [
             "Cases/Create", "Cases/Execute", "Cases/Get", "Cases/List", "Cases/History",
             "Directory/ListTeams", "Intake/Submit", "Cluster/Status",
         ]
         for path in paths {
-            router.unary("/casecluster.v1.\(path)") { call in box.value?.answer(call) }
+            router.unary("/casecluster.v1.\(path)") { call in scripted.answer(call) }
         }
-        router.serverStream("/casecluster.v1.Cases/Watch") { call in box.value?.answer(call) }
+        router.serverStream("/casecluster.v1.Cases/Watch") { call in scripted.answer(call) }
         let server = try await RPCServer.start(
             RPCServer.Configuration(host: "127.0.0.1", port: 0),
             router: router,
             group: MultiThreadedEventLoopGroup.singleton
         )
-        let scripted = ScriptedServer(state: State(script: script), server: server)
-        box.set(scripted)
+        scripted.state.withLock { $0.port = server.port }
         do {
             let result = try await body(scripted)
-            await scripted.stop()
+            await scripted.stop(server)
             return result
         } catch {
-            await scripted.stop()
+            await scripted.stop(server)
             throw error
         }
     }
 
     /// Stops the server without waiting for open calls.
-    func stop() async {
+    private func stop(_ server: RPCServer) async {
         let left = state.withLock { state in
             defer {
                 state.unanswered = []
@@ -146,34 +148,24 @@ final class ScriptedServer: Sendable {
         }
     }
 
-    /// Lets the router's handlers refer to the server, which is created after the router.
-    private final class Box: Sendable {
-        private let server = Mutex<ScriptedServer?>(nil)
-        var value: ScriptedServer? { server.withLock { $0 } }
-        func set(_ value: ScriptedServer) { server.withLock { $0 = value } }
-    }
 }
 
 /// Returns a client configuration with a seeded random generator, so that keys and backoff delays
 /// are reproducible.
-func testConfiguration(
-    _ endpoints: [CaseEndpoint],
-    seed: UInt64 = 1,
-    attemptsMax: Int = 4,
-    deadline: Duration = .seconds(20)
-) -> CaseClientConfiguration {
+func testConfiguration(_ endpoints: [CaseEndpoint], attemptsMax: Int = 4) -> CaseClientConfiguration
+{
     CaseClientConfiguration(
         endpoints: endpoints,
         token: "test-token",
-        deadline: deadline,
+        deadline: .seconds(20),
         // Tests count requests, so an attempt must not time out and be retried on a slow machine.
-        attemptDeadline: deadline,
+        attemptDeadline: .seconds(20),
         retry: CaseRetryPolicy(
             attemptsMax: attemptsMax,
             pauseMin: .milliseconds(1),
             pauseMax: .milliseconds(5)
         ),
-        random: SeededGenerator(seed: seed)
+        random: SeededGenerator(seed: 1)
     )
 }
 
@@ -192,4 +184,21 @@ func withClient<Result>(
         await client.shutdown()
         throw error
     }
+}
+
+/// Runs `body` with a scripted server and a client of it.
+func withScript(
+    _ script: [ScriptedServer.Answer],
+    attemptsMax: Int = 4,
+    _ body: (CaseClient, ScriptedServer) async throws -> Void
+) async throws {
+    try await ScriptedServer.with(script) { server in
+        let configuration = testConfiguration([server.endpoint], attemptsMax: attemptsMax)
+        try await withClient(configuration) { try await body($0, server) }
+    }
+}
+
+/// Expects a call to fail, and returns its error.
+func failure<Value>(of call: () async throws -> Value) async -> CaseClientError? {
+    await #expect(throws: CaseClientError.self) { _ = try await call() }
 }

@@ -15,15 +15,13 @@ import Testing
             try ScriptedServer.Answer.reply(Self.record, age: "250"),
             try .reply(PBListResponse(), age: "250"), try .reply(PBHistoryResponse(), age: "250"),
         ]
-        try await ScriptedServer.with(script) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                let found = try await client.getStale(RetryTests.caseID, ageMax: .milliseconds(250))
-                #expect(found.age == .milliseconds(250) && found.value.version == 4)
-                let list = try await client.listStale()
-                #expect(list.age == .milliseconds(250))
-                let history = try await client.historyStale(RetryTests.caseID)
-                #expect(history.age == .milliseconds(250))
-            }
+        try await withScript(script) { client, server in
+            let found = try await client.getStale(RetryTests.caseID, ageMax: .milliseconds(250))
+            #expect(found.age == .milliseconds(250) && found.value.version == 4)
+            let list = try await client.listStale()
+            #expect(list.age == .milliseconds(250))
+            let history = try await client.historyStale(RetryTests.caseID)
+            #expect(history.age == .milliseconds(250))
             #expect(server.received.map(\.stale) == ["1", "1", "1"])
         }
     }
@@ -33,22 +31,18 @@ import Testing
         var newer = Self.record
         newer.version = 5
         let script = [try ScriptedServer.Answer.reply(Self.record, age: age), try .reply(newer)]
-        try await ScriptedServer.with(script) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                let found = try await client.getStale(RetryTests.caseID, ageMax: .milliseconds(250))
-                #expect(found.age == .zero && found.value.version == 5)
-            }
+        try await withScript(script) { client, server in
+            let found = try await client.getStale(RetryTests.caseID, ageMax: .milliseconds(250))
+            #expect(found.age == .zero && found.value.version == 5)
             #expect(server.received.map(\.stale) == ["1", nil])
         }
     }
 
     @Test func withoutAnAgeNothingIsMissing() async throws {
-        try await ScriptedServer.with([try .reply(Self.record)]) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                let found = try await client.getStale(RetryTests.caseID, ageMax: .zero)
-                #expect(found.age == .zero)
-                _ = try await client.get(RetryTests.caseID)
-            }
+        try await withScript([try .reply(Self.record)]) { client, server in
+            let found = try await client.getStale(RetryTests.caseID, ageMax: .zero)
+            #expect(found.age == .zero)
+            _ = try await client.get(RetryTests.caseID)
             #expect(server.received.map(\.stale) == ["1", nil])
         }
     }
@@ -57,11 +51,9 @@ import Testing
         let script = [
             try ScriptedServer.Answer.failure(.unavailable), try .reply(Self.record, age: "9"),
         ]
-        try await ScriptedServer.with(script) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                let found = try await client.getStale(RetryTests.caseID)
-                #expect(found.age == .milliseconds(9))
-            }
+        try await withScript(script) { client, server in
+            let found = try await client.getStale(RetryTests.caseID)
+            #expect(found.age == .milliseconds(9))
             #expect(server.received.map(\.stale) == ["1", "1"])
         }
     }

@@ -33,14 +33,10 @@ import Testing
             .stream([try Self.event(3), try Self.event(4, heartbeat: true)], .ok),
             .stream([try Self.event(5)], nil),
         ]
-        try await ScriptedServer.with(script) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                let watch = try client.watch(.with { $0.fromStart = true })
-                #expect(try await Self.versions(watch, count: 4) == [1, 2, 3, 5])
-            }
-            let requests = try server.received.map {
-                try PBWatchRequest(serializedBytes: $0.message)
-            }
+        try await withScript(script) { client, server in
+            let watch = try client.watch(.with { $0.fromStart = true })
+            #expect(try await Self.versions(watch, count: 4) == [1, 2, 3, 5])
+            let requests = try server.requests(PBWatchRequest.self)
             #expect(requests.map(\.resumeToken) == ["", "token-2", "token-4"])
             #expect(requests.map(\.fromStart) == [true, false, false])
             #expect(server.received.allSatisfy { $0.authorization == "Bearer test-token" })
@@ -55,15 +51,11 @@ import Testing
             .stream([try Self.event(1)], .ok),
             try .failure(code, .with { $0.kind = "final" }),
         ]
-        try await ScriptedServer.with(script) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                let watch = try client.watch()
-                let error = await #expect(throws: CaseClientError.self) {
-                    _ = try await Self.versions(watch, count: 2)
-                }
-                #expect(error?.code.rawValue == code.rawValue)
-                #expect(error?.kind == "final")
-            }
+        try await withScript(script) { client, server in
+            let watch = try client.watch()
+            let error = await failure { try await Self.versions(watch, count: 2) }
+            #expect(error?.code.rawValue == code.rawValue)
+            #expect(error?.kind == "final")
             #expect(server.received.count == 2)
         }
     }
@@ -73,12 +65,10 @@ import Testing
         let script: [ScriptedServer.Answer] = [
             .stream([try Self.event(1)], nil), .stream([try Self.event(2)], nil),
         ]
-        try await ScriptedServer.with(script) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                var watch = try client.watch(patience: .milliseconds(50))
-                watch.streamLife = .milliseconds(400)
-                #expect(try await Self.versions(watch, count: 2) == [1, 2])
-            }
+        try await withScript(script) { client, _ in
+            var watch = try client.watch(patience: .milliseconds(50))
+            watch.streamLife = .milliseconds(400)
+            #expect(try await Self.versions(watch, count: 2) == [1, 2])
         }
     }
 
@@ -86,9 +76,7 @@ import Testing
         let gone = try await ScriptedServer.with([]) { $0.endpoint }
         try await withClient(testConfiguration([gone])) { client in
             let watch = try client.watch(patience: .milliseconds(100))
-            let error = await #expect(throws: CaseClientError.self) {
-                _ = try await Self.versions(watch, count: 1)
-            }
+            let error = await failure { try await Self.versions(watch, count: 1) }
             #expect(error?.code == .unavailable)
         }
     }
@@ -106,23 +94,19 @@ import Testing
     }
 
     @Test func cancellingEndsIt() async throws {
-        try await ScriptedServer.with([.stream([], nil)]) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                let watch = try client.watch()
-                let task = Task { try await Self.versions(watch, count: 1) }
-                task.cancel()
-                #expect(try await task.value == [])
-            }
+        try await withScript([.stream([], nil)]) { client, _ in
+            let watch = try client.watch()
+            let task = Task { try await Self.versions(watch, count: 1) }
+            task.cancel()
+            #expect(try await task.value == [])
         }
     }
 
     @Test func heartbeatsOnDemand() async throws {
         let script: [ScriptedServer.Answer] = [.stream([try Self.event(1, heartbeat: true)], nil)]
-        try await ScriptedServer.with(script) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                let watch = try client.watch(includesHeartbeats: true)
-                #expect(try await Self.versions(watch, count: 1) == [1])
-            }
+        try await withScript(script) { client, _ in
+            let watch = try client.watch(includesHeartbeats: true)
+            #expect(try await Self.versions(watch, count: 1) == [1])
         }
     }
 
@@ -150,15 +134,11 @@ import Testing
                 $0.nextPageToken = page < 2 ? "page-\(page + 1)" : ""
             }
         }
-        try await ScriptedServer.with(try pages.map { try .reply($0) }) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                var versions: [UInt64] = []
-                for try await record in client.cases() { versions.append(record.version) }
-                #expect(versions == [0, 1, 2, 3, 4, 5])
-            }
-            let tokens = try server.received.map {
-                try PBListRequest(serializedBytes: $0.message).pageToken
-            }
+        try await withScript(try pages.map { try .reply($0) }) { client, server in
+            var versions: [UInt64] = []
+            for try await record in client.cases() { versions.append(record.version) }
+            #expect(versions == [0, 1, 2, 3, 4, 5])
+            let tokens = try server.requests(PBListRequest.self).map(\.pageToken)
             #expect(tokens == ["", "page-1", "page-2"])
         }
     }
@@ -169,12 +149,10 @@ import Testing
             $0.cases = [PBCase()]
             $0.nextPageToken = "same"
         }
-        try await ScriptedServer.with([try .reply(page)]) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                var count = 0
-                for try await _ in client.cases() { count += 1 }
-                #expect(count == 2)
-            }
+        try await withScript([try .reply(page)]) { client, _ in
+            var count = 0
+            for try await _ in client.cases() { count += 1 }
+            #expect(count == 2)
         }
     }
 
@@ -187,17 +165,13 @@ import Testing
                 }
             )
         }
-        try await ScriptedServer.with(script) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                var numbers: [UInt64] = []
-                for try await entry in client.entries(of: RetryTests.caseID) {
-                    numbers.append(entry.number)
-                }
-                #expect(numbers == [1, 2])
+        try await withScript(script) { client, server in
+            var numbers: [UInt64] = []
+            for try await entry in client.entries(of: RetryTests.caseID) {
+                numbers.append(entry.number)
             }
-            let after = try server.received.map {
-                try PBHistoryRequest(serializedBytes: $0.message).afterNumber
-            }
+            #expect(numbers == [1, 2])
+            let after = try server.requests(PBHistoryRequest.self).map(\.afterNumber)
             #expect(after == [0, 1])
         }
     }
@@ -211,11 +185,9 @@ import Testing
                 }
             )
         }
-        try await ScriptedServer.with(script) { server in
-            try await withClient(testConfiguration([server.endpoint])) { client in
-                let names = try await client.teams().map(\.name)
-                #expect(names == ["a", "b"])
-            }
+        try await withScript(script) { client, _ in
+            let names = try await client.teams().map(\.name)
+            #expect(names == ["a", "b"])
         }
     }
 }

@@ -126,12 +126,9 @@ struct DemoContactsTests {
     }
 
     @Test func mailbox() throws {
-        var splitter = MboxSplitter()
-        let items =
-            splitter.append(try Fixtures.demo("10-weekend-mailbox.mbox")) + splitter.finish()
-        let contacts = try items.map { item in
-            guard case .message(let bytes) = item else { throw IntakeError.noSender }
-            return try MailParser.parse(bytes)
+        let file = String(decoding: try Fixtures.demo("10-weekend-mailbox.mbox"), as: UTF8.self)
+        let contacts = try file.split(separator: /(?m)^From .* 2026\R/).map { mail in
+            try MailParser.parse(Array(mail.replacing(">From ", with: "From ").utf8))
         }
         #expect(
             contacts.map(\.externalKey) == [

@@ -6,25 +6,16 @@ import Testing
 /// Method: all actors send random commands, most of them invalid. A naive model checks the case
 /// after each command.
 @Suite struct LifePropertyTests {
-    @Test(arguments: UInt64(1)...96)
-    func rulesHoldThroughAnyLife(seed: UInt64) {
-        var life = Life(seed: seed)
-        life.run(commands: 400)
-        #expect(life.faults.isEmpty, "SIM_SEED=\(seed): \(life.faults)")
-        #expect(
-            life.accepted > 10,
-            "SIM_SEED=\(seed): a life in which nothing happens proves nothing"
-        )
-    }
-
     /// The random commands must reach every status and action. Otherwise the invariants are not
     /// fully tested.
-    @Test func livesReachEverything() {
+    @Test func rulesHoldThroughAnyLife() {
         var actions: Set<ActionName> = []
         var statuses: Set<CaseStatus> = []
         for seed in UInt64(1)...96 {
             var life = Life(seed: seed)
             life.run(commands: 400)
+            #expect(life.faults.isEmpty, "SIM_SEED=\(seed): \(life.faults)")
+            #expect(life.accepted > 10, "SIM_SEED=\(seed): too little has happened")
             actions.formUnion(life.actions)
             statuses.formUnion(life.statuses)
         }

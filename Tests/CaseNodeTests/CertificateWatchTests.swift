@@ -1,7 +1,7 @@
 import Foundation
 import HTTP2Transport
 import Logging
-import Synchronization
+import TestSupport
 import Testing
 
 @testable import CaseNode
@@ -11,20 +11,15 @@ import Testing
 @Suite struct CertificateWatchTests {
     private static let day: Int64 = 86_400
 
-    private final class Log: LogHandler, Sendable {
-        private let kept = Mutex<[String]>([])
-        var lines: [String] { kept.withLock { $0 } }
-        var metadata: Logger.Metadata {
-            get { [:] }
-            set { _ = newValue }
-        }
-        var logLevel: Logger.Level {
-            get { .info }
-            set { _ = newValue }
-        }
+    private struct Log: LogHandler {
+        private let kept = Locked<[String]>([])
+        var lines: [String] { kept.value }
+        var metadata = Logger.Metadata()
+        var logLevel = Logger.Level.info
+
         subscript(metadataKey key: String) -> Logger.Metadata.Value? {
-            get { nil }
-            set { _ = (key, newValue) }
+            get { metadata[key] }
+            set { metadata[key] = newValue }
         }
 
         func log(event: LogEvent) {
@@ -33,17 +28,12 @@ import Testing
     }
 
     private struct Scene {
-        let folder = NSTemporaryDirectory() + "casecluster-watch-" + UUID().uuidString
+        let folder: TemporaryDirectory
         let log = Log()
-        var certificate: String { folder + "/node.pem" }
-        var key: String { folder + "/node.key" }
+        var certificate: String { folder.path + "/node.pem" }
+        var key: String { folder.path + "/node.key" }
 
-        init() throws {
-            try FileManager.default.createDirectory(
-                atPath: folder,
-                withIntermediateDirectories: false
-            )
-        }
+        init() throws { folder = try TemporaryDirectory() }
 
         func put(days: Int) throws {
             let authority = try CertificateAuthority.make(commonName: "a", days: days)
@@ -69,7 +59,6 @@ import Testing
             return watch
         }
 
-        func remove() throws { try FileManager.default.removeItem(atPath: folder) }
     }
 
     @Test(
@@ -80,7 +69,6 @@ import Testing
     )
     func aYearsCertificate(day: Int64, standing: String) throws {
         let scene = try Scene()
-        defer { #expect(throws: Never.self) { try scene.remove() } }
         try scene.put(days: 365)
         let context = try TLSContext(
             .server(certificate: .file(scene.certificate), key: .file(scene.key))
@@ -95,7 +83,6 @@ import Testing
     /// their whole lifetime.
     @Test func aShortCertificateIsWarnedOfInItsLastThird() throws {
         let scene = try Scene()
-        defer { #expect(throws: Never.self) { try scene.remove() } }
         try scene.put(days: 1)
         try scene.watch().look()
         #expect(scene.log.lines.isEmpty)
@@ -109,7 +96,6 @@ import Testing
 
     @Test func renewedFilesAreTakenAndBrokenOnesAreSaidOnce() throws {
         let scene = try Scene()
-        defer { #expect(throws: Never.self) { try scene.remove() } }
         try scene.put(days: 300)
         let watch = try scene.watch()
         watch.look()

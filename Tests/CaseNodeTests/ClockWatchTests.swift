@@ -5,6 +5,11 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
+private let zero = TimeSpan(milliseconds: 0)
+
+private func sound(_ median: Int64) -> ClockVerdict { .sound(median: .init(milliseconds: median)) }
+private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseconds: median)) }
+
 @Suite struct ClockWatchTests {
     private let noon = Timestamp(millisecondsSince1970: 1_772_366_400_000)
     private let voters = (1...5).map { NodeID(UInt64($0)) }
@@ -69,48 +74,31 @@ import Testing
 
     @Test func oneWrongClockAmongTheOthersIsNotFollowed() {
         let wrong: Int64 = 3_600_000
-        #expect(
-            verdict([reading(2, ahead: 3), reading(3, ahead: wrong)])
-                == .sound(median: TimeSpan(milliseconds: 3))
-        )
-        #expect(
-            verdict([reading(2, ahead: 3), reading(3, ahead: -wrong)])
-                == .sound(median: TimeSpan(milliseconds: 0))
-        )
+        #expect(verdict([reading(2, ahead: 3), reading(3, ahead: wrong)]) == sound(3))
+        #expect(verdict([reading(2, ahead: 3), reading(3, ahead: -wrong)]) == sound(0))
     }
 
     @Test func theOwnWrongClockIsFoundOut() {
         let bound = ClockJudge.boundMilliseconds
         for ahead in [bound + 1, -bound - 1] {
-            #expect(
-                verdict([reading(2, ahead: ahead), reading(3, ahead: ahead)])
-                    == .off(median: TimeSpan(milliseconds: ahead))
-            )
+            #expect(verdict([reading(2, ahead: ahead), reading(3, ahead: ahead)]) == off(ahead))
         }
-        #expect(
-            verdict([reading(2, ahead: bound), reading(3, ahead: bound)])
-                == .sound(median: TimeSpan(milliseconds: bound))
-        )
+        #expect(verdict([reading(2, ahead: bound), reading(3, ahead: bound)]) == sound(bound))
     }
 
     @Test func withoutAMajorityNothingIsSaid() {
         #expect(verdict([]) == .unknown)
         #expect(verdict([reading(2, ahead: 0)], voters: 5) == .unknown)
-        #expect(verdict([], voters: 1) == .sound(median: TimeSpan(milliseconds: 0)))
+        #expect(verdict([], voters: 1) == sound(0))
         #expect(verdict([], voters: 0) == .unknown)
         // Two of three clocks are a majority. If two clocks agree, the earlier one is used.
-        #expect(
-            verdict([reading(2, ahead: 500)]) == .sound(median: TimeSpan(milliseconds: 0))
-        )
-        #expect(
-            verdict([reading(2, ahead: -500)]) == .sound(median: TimeSpan(milliseconds: -500))
-        )
+        #expect(verdict([reading(2, ahead: 500)]) == sound(0))
+        #expect(verdict([reading(2, ahead: -500)]) == sound(-500))
     }
 
     /// Goal: with one node down, it is impossible to tell which of two disagreeing clocks is wrong.
     /// Neither may stop or advance the time, so a node continues from its last known time.
     @Test func ofTwoThatDisagreeNeitherIsFollowed() {
-        let zero = TimeSpan(milliseconds: 0)
         func watched(_ ahead: [Int64], of count: Int) -> ClockVerdict {
             var course = Course()
             for _ in 0...2 { course.look(ahead) }
@@ -175,7 +163,6 @@ import Testing
         course.look([nil])
         #expect(course.verdict(three) == nothing, "what is not looked at says nothing of itself")
         course.look([5_000])
-        let zero = TimeSpan(milliseconds: 0)
         #expect(course.verdict(three) == .unsettled(clocks: [zero, .seconds(5)]))
         // A jump of the local clock also prevents a guess, both before and just after the next
         // reading.
@@ -189,7 +176,7 @@ import Testing
         #expect(course.verdict(three) == .unsettled(clocks: [behind, zero]))
         // If a majority of clocks agree, their time is accepted without waiting.
         course.look([5_000, 300_000])
-        #expect(course.verdict(three) == .sound(median: zero))
+        #expect(course.verdict(three) == sound(0))
     }
 
     /// The guessed time is not earlier than the log's latest timestamp, because that time has
@@ -228,10 +215,7 @@ import Testing
             guard patience < 20 else { break }
         }
         #expect(Int64(patience - 1) * course.pause == ClockJudge.jumpingMaxMilliseconds)
-        #expect(
-            course.verdict(voters)
-                == .unsettled(clocks: [TimeSpan(milliseconds: 0), .seconds(5)])
-        )
+        #expect(course.verdict(voters) == .unsettled(clocks: [zero, .seconds(5)]))
     }
 
     @Test func noTimeThatAPeerShowsIsTooMuch() {
@@ -268,10 +252,7 @@ import Testing
 
     @Test func whatTheOwnClockDidSinceIsTakenOff() {
         let readings = [reading(2, ahead: 0), reading(3, ahead: 0)]
-        #expect(
-            verdict(readings, at: 5_000, gained: 900)
-                == .sound(median: TimeSpan(milliseconds: -900))
-        )
+        #expect(verdict(readings, at: 5_000, gained: 900) == sound(-900))
         #expect(verdict(readings, at: 5_000, gained: 2_000) == .off(median: .seconds(-2)))
         #expect(verdict(readings, at: 5_000, gained: -2_000) == .off(median: .seconds(2)))
     }
@@ -282,10 +263,10 @@ import Testing
         let most = bound + slow / 2
         for ahead in [bound + 1, -most] {
             let readings = [2, 3].map { reading($0, ahead: ahead, at: slow, roundTrip: slow) }
-            #expect(verdict(readings, at: slow) == .sound(median: TimeSpan(milliseconds: ahead)))
+            #expect(verdict(readings, at: slow) == sound(ahead))
         }
         let surely = [2, 3].map { reading($0, ahead: most + 1, at: slow, roundTrip: slow) }
-        #expect(verdict(surely, at: slow) == .off(median: TimeSpan(milliseconds: most + 1)))
+        #expect(verdict(surely, at: slow) == off(most + 1))
     }
 
     @Test func aBetterReadingOutlivesAnUncertainOne() {
@@ -303,7 +284,7 @@ import Testing
                 monotonic: monotonic
             )
         }
-        #expect(verdict(at: 1_000) == .sound(median: TimeSpan(milliseconds: 7)))
+        #expect(verdict(at: 1_000) == sound(7))
         // Once the precise reading has expired, an imprecise reading is better than none.
         let late = 101 + ClockJudge.ageMaxMilliseconds
         for node in UInt64(2)...3 {
@@ -311,7 +292,7 @@ import Testing
         }
         let wall = noon
         let now = judge.verdict(own: NodeID(1), voters: voters, wall: wall, monotonic: late)
-        #expect(now == .sound(median: TimeSpan(milliseconds: 400)))
+        #expect(now == sound(400))
     }
 
     @Test func theNewestReadingOfANodeCounts() {
@@ -319,12 +300,11 @@ import Testing
             reading(2, ahead: 9_000), reading(3, ahead: 9_000),
             reading(2, ahead: 1, at: 200), reading(3, ahead: 2, at: 200),
         ]
-        #expect(verdict(readings, at: 200) == .sound(median: TimeSpan(milliseconds: 1)))
+        #expect(verdict(readings, at: 200) == sound(1))
     }
 }
 
 @Suite struct ClockFollowingTests {
-    private let zero = TimeSpan(milliseconds: 0)
 
     private func follow(_ clock: SystemClock, ahead: TimeSpan) -> Timestamp {
         let (wall, monotonic) = (SystemClock.wall(), SystemClock.monotonicMilliseconds())
@@ -374,18 +354,15 @@ import Testing
 
     /// An undecided verdict from one group does not override a group in which most clocks agree.
     @Test func whereSomeClocksAgreeTheyCount() {
-        let unsettled = ClockVerdict.unsettled(clocks: [TimeSpan(milliseconds: 0)])
+        let unsettled = ClockVerdict.unsettled(clocks: [zero])
         let other = ClockVerdict.unsettled(clocks: [TimeSpan(milliseconds: 5)])
-        let off = ClockVerdict.off(median: TimeSpan(milliseconds: 9))
+        let off = ClockVerdict.off(median: .init(milliseconds: 9))
         #expect(
             ClockVerdict.best(of: [
-                .unknown, unsettled, off, .sound(median: TimeSpan(milliseconds: 0)),
+                .unknown, unsettled, off, sound(0),
             ]) == off
         )
-        #expect(
-            ClockVerdict.best(of: [unsettled, .sound(median: TimeSpan(milliseconds: 0))])
-                == .sound(median: TimeSpan(milliseconds: 0))
-        )
+        #expect(ClockVerdict.best(of: [unsettled, sound(0)]) == sound(0))
         #expect(ClockVerdict.best(of: [.unknown, unsettled, other]) == unsettled)
         let nothing = ClockVerdict.unsettled(clocks: [])
         #expect(ClockVerdict.best(of: [nothing, .unknown, other, unsettled]) == other)

@@ -1,5 +1,6 @@
 import CaseProtocol
 import ClusterPrimitives
+import DiskSimulator
 import Foundation
 import HTTP2Transport
 import ProcessSupport
@@ -10,7 +11,7 @@ import Testing
 @testable import ShardRuntime
 
 /// An in-process cluster of several nodes that authenticate each other with certificates.
-final class ClusterRig: Sendable {
+struct ClusterRig: Sendable {
     let directory: TemporaryDirectory
     let nodes: [RunningNode]
 
@@ -26,14 +27,7 @@ final class ClusterRig: Sendable {
         try PEMFiles.write(certificate: authority.certificatePEM, to: directory.path + "/ca.pem")
         var members: [InitialMember] = []
         for id in 1...count {
-            let issued = try authority.issue(
-                CertificateRequest(
-                    commonName: "casecluster-node",
-                    dnsNames: [PeerName.of(NodeID(UInt64(id)), in: "rig")],
-                    usage: .both,
-                    days: 1
-                )
-            )
+            let issued = try authority.issue(peer: UInt64(id), in: "rig")
             let stem = "\(directory.path)/node-\(id)"
             try PEMFiles.write(certificate: issued.certificatePEM, to: stem + ".pem")
             try PEMFiles.write(key: issued.keyPEM, to: stem + ".key")
@@ -41,26 +35,15 @@ final class ClusterRig: Sendable {
             members.append(InitialMember(id: NodeID(UInt64(id)), peerAddress: address))
         }
         let founders = members
-        let nodes = try await withThrowingTaskGroup(of: (Int, RunningNode).self) { group in
-            for id in 1...count {
-                group.addTask {
-                    let files: any LogFileSystem =
-                        faults.isEmpty ? POSIXFileSystem() : FaultyFileSystem(faults[id - 1])
-                    let node = try await start(
-                        id,
-                        of: founders,
-                        in: directory.path,
-                        shards: shards,
-                        files: files
-                    )
-                    return (id, node)
-                }
+        let starts = (1...count).map { id in
+            let files = FaultyFileSystem(faults.isEmpty ? FileFaults() : faults[id - 1])
+            return Task {
+                try await start(id, of: founders, in: directory.path, shards: shards, files: files)
             }
-            var found: [(Int, RunningNode)] = []
-            for try await node in group { found.append(node) }
-            return found.sorted { $0.0 < $1.0 }.map(\.1)
         }
-        let rig = ClusterRig(directory, nodes, founders, shards)
+        var nodes: [RunningNode] = []
+        for start in starts { nodes.append(try await start.value) }
+        let rig = ClusterRig(directory: directory, nodes: nodes, members: founders, shards: shards)
         try await rig.settle()
         return rig
     }
@@ -93,18 +76,6 @@ final class ClusterRig: Sendable {
 
     private let members: [InitialMember]
     private let shards: Int
-
-    private init(
-        _ directory: TemporaryDirectory,
-        _ nodes: [RunningNode],
-        _ members: [InitialMember],
-        _ shards: Int
-    ) {
-        self.directory = directory
-        self.nodes = nodes
-        self.members = members
-        self.shards = shards
-    }
 
     /// Restarts the stopped node with the given ID.
     func restart(_ id: Int) async throws -> RunningNode {
@@ -139,7 +110,7 @@ final class ClusterRig: Sendable {
     }
 
     func status(_ index: Int, _ token: String) async throws -> PBStatusResponse {
-        try await nodes[index].call("Cluster/Status", PBStatusRequest(), token: token)
+        try await nodes[index].call(ClusterMethods.status, token: token)
     }
 
     func stop() async throws {

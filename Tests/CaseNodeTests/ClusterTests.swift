@@ -1,5 +1,6 @@
 import CaseProtocol
 import ClusterPrimitives
+import DiskSimulator
 import Foundation
 import RPC
 import Testing
@@ -13,16 +14,12 @@ import Testing
     @Test func threeNodesAreOneCluster() async throws {
         let rig = try await ClusterRig.start()
         let token = try rig.adminToken()
-        let supervisor = try await rig.nodes[0].addVia(token, "sam", .supervisor)
+        let supervisor = try await rig.nodes[0].add("sam", .supervisor, admin: token)
         for (index, node) in rig.nodes.enumerated() {
             // The token was only just issued, so this node may not know it yet.
             let receipt = try await node.create("through \(index)", token: supervisor)
             for reader in rig.nodes {
-                let found: PBCase = try await reader.call(
-                    "Cases/Get",
-                    get(receipt.caseID),
-                    token: supervisor
-                )
+                let found = try await reader.get(receipt.caseID, token: supervisor)
                 #expect(found.version == 1)
             }
             let status = try await rig.status(index, token)
@@ -32,18 +29,10 @@ import Testing
             #expect(status.groups.allSatisfy { $0.voters == [1, 2, 3] })
             #expect(status.clusterID == (try await rig.status(0, token)).clusterID)
         }
-        let list: PBListResponse = try await rig.nodes[2].call(
-            "Cases/List",
-            PBListRequest(),
-            token: supervisor
-        )
+        let list = try await rig.nodes[2].call(CasesMethods.list, token: supervisor)
         #expect(list.cases.count == 3)
-        let wrong = await #expect(throws: Refused.self) {
-            let _: PBListResponse = try await rig.nodes[1].call(
-                "Cases/List",
-                PBListRequest(),
-                token: "nobody's"
-            )
+        let wrong = await refusal {
+            try await rig.nodes[1].call(CasesMethods.list, token: "nobody's")
         }
         #expect(wrong?.code == .unauthenticated)
         try await rig.stop()
@@ -54,7 +43,7 @@ import Testing
     @Test func leadersAreNamed() async throws {
         let rig = try await ClusterRig.start()
         let token = try rig.adminToken()
-        let supervisor = try await rig.nodes[0].addVia(token, "sam", .supervisor)
+        let supervisor = try await rig.nodes[0].add("sam", .supervisor, admin: token)
         let receipt = try await rig.nodes[0].create("whose is it", token: supervisor)
         let shard = try CaseID(parsing: receipt.caseID).shard
         for (index, node) in rig.nodes.enumerated() {
@@ -66,16 +55,13 @@ import Testing
             repeat {
                 leader = try await self.leader(of: shard, in: rig, token)
                 plain = try await node.reply("Cases/Get", get(receipt.caseID), token: supervisor)
-                do {
-                    refused = nil
-                    _ = try await node.reply(
+                refused = await refusal {
+                    try await node.reply(
                         "Cases/Get",
                         get(receipt.caseID),
                         token: supervisor,
                         metadata: ["casecluster-follow": "1"]
                     )
-                } catch let refusal as Refused {
-                    refused = refusal
                 }
             } while try await self.leader(of: shard, in: rig, token) != leader
             let address = leader == index ? nil : rig.nodes[leader].node.address
@@ -89,7 +75,7 @@ import Testing
     @Test func aStaleReadSaysItsAge() async throws {
         let rig = try await ClusterRig.start()
         let token = try rig.adminToken()
-        let supervisor = try await rig.nodes[0].addVia(token, "sam", .supervisor)
+        let supervisor = try await rig.nodes[0].add("sam", .supervisor, admin: token)
         let receipt = try await rig.nodes[0].create("how old", token: supervisor)
         for node in rig.nodes {
             // A linearizable list ensures that this node has the case and that all shards have
@@ -122,7 +108,7 @@ import Testing
         let faults = [FileFaults(), FileFaults(), FileFaults()]
         let rig = try await ClusterRig.start(faults: faults)
         let token = try rig.adminToken()
-        let supervisor = try await rig.nodes[0].addVia(token, "sam", .supervisor)
+        let supervisor = try await rig.nodes[0].add("sam", .supervisor, admin: token)
         let receipt = try await rig.nodes[0].create("who has it", token: supervisor)
         let shard = try CaseID(parsing: receipt.caseID).shard
         let leader = try await leader(of: shard, in: rig, token)
@@ -137,11 +123,7 @@ import Testing
             .comment(.with { $0.text = "while it hangs" }),
             token: supervisor
         )
-        let found: PBCase = try await rig.nodes[behind].call(
-            "Cases/Get",
-            get(receipt.caseID),
-            token: supervisor
-        )
+        let found = try await rig.nodes[behind].get(receipt.caseID, token: supervisor)
         #expect(found.version == acted.version && found.version > receipt.version)
         faults[behind].set { $0.stall = nil }
         stall.end()
@@ -151,7 +133,7 @@ import Testing
     @Test func aNodeThatStopsHandsOver() async throws {
         let rig = try await ClusterRig.start()
         let token = try rig.adminToken()
-        let supervisor = try await rig.nodes[0].addVia(token, "sam", .supervisor)
+        let supervisor = try await rig.nodes[0].add("sam", .supervisor, admin: token)
         let shard = try CaseID(
             parsing: try await rig.nodes[0].create("first", token: supervisor).caseID
         ).shard
@@ -194,18 +176,14 @@ import Testing
     @Test func fiveNodesStandTheLossOfTwo() async throws {
         let rig = try await ClusterRig.start(5, shards: 2)
         let token = try rig.adminToken()
-        let supervisor = try await rig.nodes[0].addVia(token, "sam", .supervisor)
+        let supervisor = try await rig.nodes[0].add("sam", .supervisor, admin: token)
         for node in rig.nodes { _ = try await node.create("five", token: supervisor) }
         try await rig.nodes[0].stop()
         try await rig.nodes[3].stop()
         for index in [1, 2, 4] {
             while true {
                 do {
-                    let list: PBListResponse = try await rig.nodes[index].call(
-                        "Cases/List",
-                        PBListRequest(),
-                        token: supervisor
-                    )
+                    let list = try await rig.nodes[index].call(CasesMethods.list, token: supervisor)
                     #expect(list.cases.count == 5)
                     break
                 } catch let refused as Refused {

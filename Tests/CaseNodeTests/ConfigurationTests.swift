@@ -80,13 +80,17 @@ import Testing
         #expect(found.description.contains("node.yaml"))
     }
 
-    @Test func contradictionsAreRefused() throws {
-        func option(_ flags: [String: String]) -> String? {
-            do {
-                _ = try load(flags: flags)
-                return nil
-            } catch { return error.option }
+    /// The option that is refused among these flags, if any.
+    private func option(_ flags: [String: String]...) -> String? {
+        do {
+            _ = try load(flags: flags.reduce([:]) { $0.merging($1) { $1 } })
+            return nil
+        } catch {
+            return error.option
         }
+    }
+
+    @Test func contradictionsAreRefused() throws {
         #expect(option(["plaintext": "true", "listen-host": "0.0.0.0"]) == "plaintext")
         #expect(option(["plaintext": "true", "client-roots": "r.pem"]) == "plaintext")
         #expect(option(["certificate": "c.pem"]) == "key")
@@ -102,39 +106,33 @@ import Testing
     ]
 
     @Test func nodesSpeakPlainTextOnLoopbackAloneAndWithASecret() throws {
-        func option(_ flags: [String: String]) -> String? {
-            do {
-                _ = try load(flags: flags)
-                return nil
-            } catch { return error.option }
-        }
         let near = ["initial-members": Self.three, "node-id": "1"]
         let far = ["initial-members": Self.far, "node-id": "1"]
         let secret = ["peer-secret-file": "peer.secret"]
         #expect(option(near) == "peer-certificate")
-        #expect(option(near.merging(["plaintext": "true"]) { $1 }) == "peer-certificate")
-        #expect(option(near.merging(secret) { $1 }) == nil)
-        #expect(option(far.merging(secret) { $1 }) == "peer-secret-file")
+        #expect(option(near, ["plaintext": "true"]) == "peer-certificate")
+        #expect(option(near, secret) == nil)
+        #expect(option(far, secret) == "peer-secret-file")
         #expect(option(near.merging(secret) { $1 }.merging(Self.peerFiles) { $1 }) != nil)
         let everywhereNear = ["peer-listen-host": "0.0.0.0"].merging(secret) { $1 }
-        #expect(option(near.merging(everywhereNear) { $1 }) == "peer-secret-file")
+        #expect(option(near, everywhereNear) == "peer-secret-file")
         #expect(option(everywhereNear) == "peer-secret-file")
         #expect(option(secret) == nil)
         // Remote clients could not follow a redirect to a loopback address.
-        #expect(option(far.merging(Self.peerFiles) { $1 }) == "listen-host")
+        #expect(option(far, Self.peerFiles) == "listen-host")
         let told = ["advertise": "a.example.com:1"].merging(Self.peerFiles) { $1 }
-        #expect(option(far.merging(told) { $1 }) == nil)
-        #expect(option(near.merging(["node-id": "4"]) { $1 }) == "initial-members")
+        #expect(option(far, told) == nil)
+        #expect(option(near, ["node-id": "4"]) == "initial-members")
         #expect(option(["initial-members": Self.three]) == "node-id")
         for (name, _) in Self.peerFiles {
             let files = Self.peerFiles.filter { $0.key != name }
-            #expect(option(far.merging(files) { $1 }) == name)
+            #expect(option(far, files) == name)
         }
         let everywhere = far.merging(Self.peerFiles) { $1 }.merging(["listen-host": "0.0.0.0"]) {
             $1
         }
         #expect(option(everywhere) == nil)
-        #expect(option(everywhere.merging(["advertise": "0.0.0.0:1"]) { $1 }) == "advertise")
+        #expect(option(everywhere, ["advertise": "0.0.0.0:1"]) == "advertise")
         // One certificate can serve both clients and peers.
         let one = ["certificate": "c.pem", "key": "c.key", "peer-roots": "ca.pem"]
         let found = try load(flags: near.merging(one) { $1 })

@@ -1,31 +1,10 @@
 import ClusterPrimitives
 import Foundation
+import TestSupport
 import Testing
 
 @testable import CaseNode
 @testable import ShardRuntime
-
-/// A directory that is removed when this object is released.
-final class TemporaryDirectory: Sendable {
-    let path: String
-
-    init() throws {
-        path = FileManager.default.temporaryDirectory.path + "/casenode-\(UUID().uuidString)"
-        try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
-    }
-
-    deinit {
-        do {
-            try FileManager.default.removeItem(atPath: path)
-        } catch {
-            Issue.record("\(path) stays behind: \(error)")
-        }
-    }
-
-    func write(_ text: String, to name: String) throws {
-        try text.write(toFile: "\(path)/\(name)", atomically: false, encoding: .utf8)
-    }
-}
 
 @Suite struct DataDirectoryTests {
     private let temporary: TemporaryDirectory

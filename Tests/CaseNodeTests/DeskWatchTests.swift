@@ -2,6 +2,7 @@ import CaseModel
 import CaseProtocol
 import ClusterPrimitives
 import RPC
+import TestSupport
 import Testing
 
 @testable import CaseFeatures
@@ -51,16 +52,11 @@ struct WatchPlacesTests {
 
 /// Tests watches in the way that open desks use them.
 @Suite(.timeLimit(.minutes(2))) struct DeskWatchTests {
-    private let temporary: TemporaryDirectory
-
-    init() throws { temporary = try TemporaryDirectory() }
-
-    private var path: String { temporary.path + "/data" }
 
     /// Batched changes include the case's previous state but no resume token. One heartbeat after
     /// the batch carries the token.
     @Test func gatheredChangesShareOneToken() async throws {
-        let node = try await RunningNode.start(path)
+        let node = try await RunningNode.start()
         let boss = try await node.add("sanna", .supervisor)
         let stream = try node.watch(.with { $0.gatherMs = 300 }, token: boss)
         var reader = stream.messages.makeAsyncIterator()
@@ -99,7 +95,7 @@ struct WatchPlacesTests {
     }
 
     @Test func aPersonsNewestWatchesStay() async throws {
-        let node = try await RunningNode.start(path)
+        let node = try await RunningNode.start()
         let boss = try await node.add("sanna", .supervisor)
         var streams: [RPCClientStream] = []
         for _ in 0...WatchPlaces.callerMax {

@@ -1,5 +1,6 @@
 import CaseProtocol
 import Foundation
+import TestSupport
 import Testing
 
 @testable import CaseNode
@@ -33,6 +34,8 @@ import Testing
     /// Also the test of `Replay`, which shows the log's commands.
     @Test(arguments: [(2, 3), (3, 1)])
     func aNewCaseIsOneCommand(version: Int, commands: Int) async throws {
+        let temporary = try TemporaryDirectory()
+        defer { withExtendedLifetime(temporary) {} }
         var configuration = NodeConfiguration()
         configuration.dataDirectory = temporary.path + "/data"
         let node = try await RunningNode.start(configuration.dataDirectory) {

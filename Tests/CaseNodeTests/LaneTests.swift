@@ -1,5 +1,5 @@
 import ClusterPrimitives
-import Synchronization
+import TestSupport
 import Testing
 
 @testable import CaseFeatures

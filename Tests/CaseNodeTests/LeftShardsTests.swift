@@ -2,6 +2,7 @@ import CaseProtocol
 import CaseStore
 import ClusterPrimitives
 import Foundation
+import TestSupport
 import Testing
 
 @testable import CaseNode
@@ -58,11 +59,7 @@ import Testing
         _ token: String
     ) async throws -> PBStatusResponse {
         while true {
-            let status: PBStatusResponse = try await node.call(
-                "Cluster/Status",
-                PBStatusRequest(),
-                token: token
-            )
+            let status = try await node.call(ClusterMethods.status, token: token)
             if status.groups.allSatisfy(\.held) { return status }
         }
     }

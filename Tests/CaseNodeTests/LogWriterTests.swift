@@ -1,8 +1,10 @@
 import ClusterPrimitives
+import DiskSimulator
 import RaftCore
 import ReplicaDriver
 import ReplicationLog
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import CaseNode
@@ -73,15 +75,11 @@ import Testing
 
     /// Waits until the writer has processed all previously submitted jobs.
     private func settle(_ writer: LogWriter) async {
-        await withCheckedContinuation { continuation in
-            writer.segmentBytes { _ in continuation.resume() }
-        }
+        _ = await awaitCallback(writer.segmentBytes)
     }
 
     private func segments(_ writer: LogWriter) async -> UInt64 {
-        await withCheckedContinuation { continuation in
-            writer.segmentBytes { continuation.resume(returning: $0 / (64 << 10)) }
-        }
+        await awaitCallback(writer.segmentBytes) / (64 << 10)
     }
 
     @Test func everyWriteIsAnsweredOnceAndIsThereAgain() async throws {

@@ -16,7 +16,7 @@ extension MailTests {
     private func taken(_ scene: Scene) throws -> [String: IncomingContact] {
         let recipients = scene.relay.commands.filter { $0.hasPrefix("RCPT") }
             .map { String($0.dropFirst("RCPT TO:<".count).prefix { $0 != ">" }) }
-        let mails = try scene.relay.mails.map { try MailParser.parse(Array($0.utf8)) }
+        let mails = try scene.mails()
         return Dictionary(zip(recipients, mails)) { $1 }
     }
 
@@ -27,18 +27,17 @@ extension MailTests {
         to added: [String] = [],
         without removed: [String] = []
     ) async throws {
-        let request = PBExecuteRequest.with {
+        try await scene.node.call(CasesMethods.execute, token: scene.agent) {
             $0.caseID = id
             $0.comment.text = text
             $0.copyTo = added
             $0.without = removed
         }
-        let _: PBReceipt = try await scene.node.call("Cases/Execute", request, token: scene.agent)
     }
 
     @Test func everybodyWhoWasAskedGetsTheAnswer() async throws {
         try await withNode { scene in
-            try await set(scene, "mail-rate", "0")
+            try await scene.node.set("mail-rate", to: "0")
             let made = try await submit(scene, "1@kund.example", Self.family)
             _ = try await scene.node.execute(made.caseID, .assignToMe(.init()), token: scene.agent)
             try await say(scene, made.caseID, "Byt glödlampan.")
@@ -72,7 +71,7 @@ extension MailTests {
             let key = try #require(mails["rolf@kund.example"]).externalKey
             _ = try await submit(scene, "2@kund.example", "In-Reply-To: <\(key)>\r\n", text: "Tack")
             #expect(try await awaitCase(scene, made.caseID) { _ in true }.copies.isEmpty)
-            let refused = await #expect(throws: Refused.self) {
+            let refused = await refusal {
                 try await say(scene, made.caseID, "?", to: ["help+x@example.com"])
             }
             #expect(refused?.detail.field == "copy_to")
@@ -91,7 +90,7 @@ extension MailTests {
             let found = try await awaitCase(scene, made.caseID) { $0.deliveries.isEmpty }
             #expect(found.status == .resolved && found.dueAt > 0)
             let copy = try #require(
-                try scene.relay.mails.map { try MailParser.parse(Array($0.utf8)) }
+                try scene.mails()
                     .first { !$0.text.contains("desk.example.com") }
             )
             let report = "X-Failed-Recipients: x\r\nReferences: <\(copy.externalKey)>\r\n"
@@ -117,18 +116,7 @@ extension MailTests {
     /// A queue with two addresses replies from the address that the customer wrote to.
     @Test func anAnswerLeavesFromTheAddressThatWasWrittenTo() async throws {
         try await withNode { scene in
-            let queues: PBListQueuesResponse = try await scene.node.call(
-                "Directory/ListQueues",
-                PBListDirectoryRequest(),
-                token: try scene.node.adminToken()
-            )
-            var queue = try #require(queues.queues.first { $0.name == "help" })
-            queue.addresses.append("sales@example.com")
-            let _: PBDirectoryReceipt = try await scene.node.call(
-                "Directory/PutQueue",
-                PBPutQueueRequest.with { $0.queue = queue },
-                token: try scene.node.adminToken()
-            )
+            try await scene.node.putQueue("help") { $0.addresses.append("sales@example.com") }
             let headers = "X-Original-To: sales+spring@example.com\r\nPrecedence: list\r\n"
             let made = try await submit(scene, "1@kund.example", headers)
             try await say(scene, made.caseID, "Hej")

@@ -2,6 +2,7 @@ import CaseDelivery
 import CaseProtocol
 import Foundation
 import HTTP2Transport
+import TestSupport
 import Testing
 
 @testable import CaseNode
@@ -10,18 +11,29 @@ import Testing
 /// Goal: sending adapts to each relay's requirements, and distinguishes permanent refusals from
 /// temporary failures.
 extension MailTests {
+    /// Sends one mail to the relay, then stops the relay.
+    private func deliver(
+        to relay: ScriptedRelay,
+        scheme: String = "smtp://",
+        from: String = "a@b.se",
+        recipient: String = "c@d.se"
+    ) async throws -> MailRelay.Outcome {
+        let mail = Array("Subject: x\r\n\r\nx".utf8)
+        let outcome = MailRelay(url: scheme + relay.address, secret: "hidden")
+            .send(mail, from: from, orFrom: "a@b.se", to: recipient, domain: "b.se")
+        try await relay.stop()
+        return outcome
+    }
+
     /// Some relays reject an empty envelope sender. Automatic mail is then sent from the centre's
     /// address.
     @Test func aRelayThatWantsASenderGetsOne() async throws {
         let relay = try await ScriptedRelay.start {
             $0.hasPrefix("MAIL FROM:<>") ? "501 a sender is required" : nil
         }
-        let mail = Array("Subject: x\r\n\r\nx".utf8)
-        let outcome = MailRelay(url: "smtp://\(relay.address)", secret: "")
-            .send(mail, from: "", orFrom: "a@b.se", to: "c@d.se", domain: "b.se")
+        let outcome = try await deliver(to: relay, from: "")
         #expect(outcome == .taken)
         #expect(relay.mails.count == 1)
-        try await relay.stop()
     }
 
     /// A password is sent only over TLS with a certificate that the system trusts.
@@ -29,14 +41,9 @@ extension MailTests {
         let relay = try await ScriptedRelay.start { line in
             line.hasPrefix("EHLO") ? "250-relay\r\n250 AUTH PLAIN LOGIN" : nil
         }
-        let outcome = MailRelay(url: "smtp://support@\(relay.address)", secret: "hidden")
-            .send(Array("Subject: x\r\n\r\nx".utf8), from: "a@b.se", to: "c@d.se", domain: "b.se")
-        guard case .unavailable = outcome else {
-            Issue.record("\(outcome)")
-            return
-        }
+        let outcome = try await deliver(to: relay, scheme: "smtp://support@")
+        #expect(outcome.outage != nil, "\(outcome)")
         #expect(!relay.commands.contains { $0.hasPrefix("AUTH") || $0.hasPrefix("MAIL") })
-        try await relay.stop()
     }
 
     /// Waiting mail is sent soon after an outage ends, however many attempts have failed.
@@ -80,26 +87,19 @@ extension MailTests {
             #expect(waiting.mails.map(\.caseID) == [made.caseID])
             #expect(waiting.mails[0].problem == "450 later")
             isOut.withLock { $0 = false }
-            let request = PBRetryMailsRequest.with { $0.caseID = made.caseID }
-            let retried: PBRetryMailsResponse = try await scene.node.call(
-                "Cases/RetryMails",
-                request,
-                token: scene.agent
-            )
+            let retried = try await scene.node.call(CasesMethods.retryMails, token: scene.agent) {
+                $0.caseID = made.caseID
+            }
             #expect(retried.count == 1)
             _ = try await awaitCase(scene, made.caseID) { $0.deliveries.isEmpty }
             await #expect(throws: Refused.self) {
-                let _: PBMailsResponse = try await scene.node.call(
-                    "Cases/Mails",
-                    PBMailsRequest(),
-                    token: scene.intake
-                )
+                try await scene.node.call(CasesMethods.mails, token: scene.intake)
             }
         }
     }
 
     private func mails(_ scene: Scene) async throws -> PBMailsResponse {
-        try await scene.node.call("Cases/Mails", PBMailsRequest(), token: scene.agent)
+        try await scene.node.call(CasesMethods.mails, token: scene.agent)
     }
 
     /// With `smtps://`, nothing is sent to a relay with an untrusted certificate, whether or not a
@@ -119,28 +119,16 @@ extension MailTests {
         )
         settings.speaksHTTP2 = false
         let relay = try await ScriptedRelay.start(tls: try TLSContext(settings))
-        let outcome = MailRelay(url: "smtps://\(user)\(relay.address)", secret: "hidden")
-            .send(Array("Subject: x\r\n\r\nx".utf8), from: "a@b.se", to: "c@d.se", domain: "b.se")
-        guard case .unavailable = outcome else {
-            Issue.record("\(outcome)")
-            return
-        }
+        let outcome = try await deliver(to: relay, scheme: "smtps://\(user)")
+        #expect(outcome.outage != nil, "\(outcome)")
         #expect(relay.commands.isEmpty)
-        try await relay.stop()
     }
 
     @Test func aDomainWithAnUmlautIsWrittenAsServersWantIt() async throws {
         let relay = try await ScriptedRelay.start()
-        let outcome = MailRelay(url: "smtp://\(relay.address)", secret: "")
-            .send(
-                Array("Subject: x\r\n\r\nx".utf8),
-                from: "a@b.se",
-                to: "ute@bücher.se",
-                domain: "b.se"
-            )
+        let outcome = try await deliver(to: relay, recipient: "ute@bücher.se")
         #expect(outcome == .taken)
         #expect(relay.commands.contains("RCPT TO:<ute@xn--bcher-kva.se>"))
-        try await relay.stop()
     }
 
     /// A refusal that would hit any mail, such as one before RCPT, counts as a relay outage and not
@@ -148,14 +136,8 @@ extension MailTests {
     @Test(arguments: [("MAIL", "530 sign in first"), ("DATA", "421 closing")])
     func whatSaysNothingOfTheMail(command: String, answer: String) async throws {
         let relay = try await ScriptedRelay.start { $0.hasPrefix(command) ? answer : nil }
-        let outcome = MailRelay(url: "smtp://\(relay.address)", secret: "")
-            .send(Array("Subject: x\r\n\r\nx".utf8), from: "a@b.se", to: "c@d.se", domain: "b.se")
-        guard case .unavailable(let reason) = outcome else {
-            Issue.record("\(outcome)")
-            return
-        }
-        #expect(reason.contains(answer))
-        try await relay.stop()
+        let outcome = try await deliver(to: relay)
+        #expect(outcome.outage?.contains(answer) == true, "\(outcome)")
     }
 
     @Test(arguments: [
@@ -167,9 +149,13 @@ extension MailTests {
     ])
     func refusals(command: String, answer: String, expected: MailRelay.Outcome) async throws {
         let relay = try await ScriptedRelay.start { $0.hasPrefix(command) ? answer : nil }
-        let outcome = MailRelay(url: "smtp://\(relay.address)", secret: "")
-            .send(Array("Subject: x\r\n\r\nx".utf8), from: "a@b.se", to: "c@d.se", domain: "b.se")
+        let outcome = try await deliver(to: relay)
         #expect(outcome == expected)
-        try await relay.stop()
+    }
+}
+
+extension MailRelay.Outcome {
+    fileprivate var outage: String? {
+        if case .unavailable(let reason) = self { reason } else { nil }
     }
 }

@@ -105,17 +105,11 @@ extension MailTests {
     /// The centre's trusted mail server reports that a mail's sender is forged.
     @Test func aForgedSenderIsNobody() async throws {
         try await withNode { scene in
-            try await set(scene, "trusted-mail-server", "mx.example.com")
+            try await scene.node.set("trusted-mail-server", to: "mx.example.com")
             let verdict = "Authentication-Results: mx.example.com; dmarc="
             let made = try await submit(scene, "1@kund.example", "\(verdict)pass\r\n")
             _ = try await awaitDeliveries(scene, made.caseID, 1)
-            _ = try await scene.node.execute(made.caseID, .assignToMe(.init()), token: scene.agent)
-            let question = PBQuestionAction.with { $0.text = "Vilken sockel?" }
-            _ = try await scene.node.execute(
-                made.caseID,
-                .requestInfo(question),
-                token: scene.agent
-            )
+            try await scene.ask(made.caseID, "Vilken sockel?")
             let answers = "In-Reply-To: <1@kund.example>\r\n"
             let forged = try await submit(
                 scene,
@@ -142,7 +136,7 @@ extension MailTests {
     /// contain no text from the incoming mail.
     @Test func acknowledgementsCarryNobodysWords() async throws {
         try await withNode { scene in
-            try await set(scene, "acknowledgements", "3")
+            try await scene.node.set("acknowledgements", to: "3")
             let words = "parcel.example"
             for number in 1...6 {
                 let made = try await submit(
@@ -156,7 +150,7 @@ extension MailTests {
                 if number <= 3 { _ = try await awaitDeliveries(scene, made.caseID, 1) }
             }
             // An address that appears only in Reply-To gets no acknowledgement.
-            try await set(scene, "acknowledgements", "")
+            try await scene.node.set("acknowledgements", to: "")
             let elsewhere = try await submit(
                 scene,
                 "7@kund.example",

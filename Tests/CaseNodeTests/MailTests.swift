@@ -2,6 +2,7 @@ import CaseDelivery
 import CaseProtocol
 import Foundation
 import HTTP2Transport
+import TestSupport
 import Testing
 
 @testable import CaseNode
@@ -17,6 +18,17 @@ import Testing
         let relay: ScriptedRelay
         let intake: String
         let agent: String
+
+        /// The mails that the relay has seen, parsed.
+        func mails() throws -> [IncomingContact] {
+            try relay.mails.map { try MailParser.parse(Array($0.utf8)) }
+        }
+
+        /// The agent takes a case and asks its customer a question.
+        func ask(_ id: String, _ question: String) async throws {
+            _ = try await node.execute(id, .assignToMe(.init()), token: agent)
+            _ = try await node.execute(id, .requestInfo(.with { $0.text = question }), token: agent)
+        }
     }
 
     /// Runs `body` with a node, a relay for outgoing mail, and a queue that has an address and
@@ -25,35 +37,16 @@ import Testing
         _ script: @escaping ScriptedRelay.Script = { _ in nil },
         _ body: (Scene) async throws -> Void
     ) async throws {
-        let temporary = try TemporaryDirectory()
-        let node = try await RunningNode.start(temporary.path + "/data")
+        let node = try await RunningNode.start()
         let relay = try await ScriptedRelay.start(script)
-        let admin = try node.adminToken()
-        let queue = PBPutQueueRequest.with {
-            $0.queue = .with {
-                $0.name = "help"
-                $0.team = "default"
-                $0.addresses = ["help@example.com"]
-                $0.displayName = "Hjälpen"
-                $0.signature = "Lampor AB"
-                $0.acknowledges = true
-            }
+        try await node.putQueue("help") {
+            $0.addresses = ["help@example.com"]
+            $0.displayName = "Hjälpen"
+            $0.signature = "Lampor AB"
+            $0.acknowledges = true
         }
-        let _: PBDirectoryReceipt = try await node.call("Directory/PutQueue", queue, token: admin)
-        for (name, value) in [
-            ("mail-relay", "smtp://\(relay.address)"),
-            ("desk-address", "https://desk.example.com/"),
-        ] {
-            let setting = PBSetSettingRequest.with {
-                $0.name = name
-                $0.value = value
-            }
-            let _: PBSetSettingResponse = try await node.call(
-                "Cluster/SetSetting",
-                setting,
-                token: admin
-            )
-        }
+        try await node.set("mail-relay", to: "smtp://\(relay.address)")
+        try await node.set("desk-address", to: "https://desk.example.com/")
         let scene = Scene(
             node: node,
             relay: relay,
@@ -76,11 +69,9 @@ import Testing
         let mail =
             "From: \(from)\r\nTo: help@example.com\r\nSubject: \(subject)\r\nMessage-ID: <\(id)>\r\n"
             + "Content-Type: text/plain; charset=utf-8\r\n\(headers)\r\n\(text)\r\n"
-        return try await scene.node.call(
-            "Intake/Submit",
-            PBSubmitRequest.with { $0.mail = Data(mail.utf8) },
-            token: scene.intake
-        )
+        return try await scene.node.call(IntakeMethods.submit, token: scene.intake) {
+            $0.mail = Data(mail.utf8)
+        }
     }
 
     /// Polls the case until `isThere` returns true, because mail is processed asynchronously.
@@ -90,23 +81,14 @@ import Testing
         _ isThere: (PBCase) -> Bool
     ) async throws -> PBCase {
         while true {
-            let found: PBCase = try await scene.node.call(
-                "Cases/Get",
-                PBGetRequest.with { $0.caseID = id },
-                token: scene.agent
-            )
+            let found = try await scene.node.get(id, token: scene.agent)
             if isThere(found) { return found }
             try await Task.sleep(for: .milliseconds(20))
         }
     }
 
     func deliveries(_ scene: Scene, _ id: String) async throws -> [PBEntry] {
-        let history: PBHistoryResponse = try await scene.node.call(
-            "Cases/History",
-            PBHistoryRequest.with { $0.caseID = id },
-            token: scene.agent
-        )
-        return history.entries.filter { $0.kind == .delivery }
+        try await history(scene, id).filter { $0.kind == .delivery }
     }
 
     /// Waits until the case has `count` delivery results.
@@ -115,11 +97,8 @@ import Testing
         _ id: String,
         _ count: Int
     ) async throws -> [PBEntry] {
-        while true {
-            let found = try await deliveries(scene, id)
-            if found.count >= count { return found }
-            try await Task.sleep(for: .milliseconds(20))
-        }
+        try await eventually { try await deliveries(scene, id).count >= count }
+        return try await deliveries(scene, id)
     }
 
     @Test func answersLeaveInTheCustomersThread() async throws {
@@ -127,7 +106,7 @@ import Testing
             let made = try await submit(scene, "1@kund.example")
             try await solve(scene, made.caseID)
             #expect(try await awaitDeliveries(scene, made.caseID, 2).map(\.text) == ["", ""])
-            let mails = try scene.relay.mails.map { try MailParser.parse(Array($0.utf8)) }
+            let mails = try scene.mails()
             #expect(mails.count == 2)
             let acknowledgement = try #require(mails.first { $0.automatic == .autoReply })
             #expect(acknowledgement.text.hasPrefix("Tack för ditt meddelande"))
@@ -163,13 +142,7 @@ import Testing
         let refuses: ScriptedRelay.Script = { $0.hasPrefix("RCPT") ? "550 no such user" : nil }
         try await withNode(refuses) { scene in
             let made = try await submit(scene, "1@kund.example")
-            _ = try await scene.node.execute(made.caseID, .assignToMe(.init()), token: scene.agent)
-            let question = PBQuestionAction.with { $0.text = "Vilken sockel?" }
-            _ = try await scene.node.execute(
-                made.caseID,
-                .requestInfo(question),
-                token: scene.agent
-            )
+            try await scene.ask(made.caseID, "Vilken sockel?")
             let found = try await awaitCase(scene, made.caseID) { $0.status == .open }
             #expect(found.owner == "sanna")
             let told = try await awaitDeliveries(scene, made.caseID, 2)
@@ -195,9 +168,7 @@ import Testing
             #expect(waiting.deliveries.first?.problem.contains("451 later") == true)
             isBusy.withLock { $0 = false }
             _ = try await awaitCase(scene, made.caseID) { $0.deliveries.isEmpty }
-            let keys = try scene.relay.mails.map {
-                try MailParser.parse(Array($0.utf8)).externalKey
-            }
+            let keys = try scene.mails().map(\.externalKey)
             #expect(keys.count == 2 && Set(keys).count == 1, "the same Message-ID")
         }
     }
@@ -206,19 +177,11 @@ import Testing
     @Test func whatComesBackStandsOnTheCase() async throws {
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
-            _ = try await scene.node.execute(made.caseID, .assignToMe(.init()), token: scene.agent)
-            let question = PBQuestionAction.with { $0.text = "Vilken sockel?" }
-            _ = try await scene.node.execute(
-                made.caseID,
-                .requestInfo(question),
-                token: scene.agent
-            )
+            try await scene.ask(made.caseID, "Vilken sockel?")
             _ = try await awaitCase(scene, made.caseID) {
                 $0.status == .pending && $0.deliveries.isEmpty
             }
-            let key = try #require(
-                try scene.relay.mails.first.map { try MailParser.parse(Array($0.utf8)).externalKey }
-            )
+            let key = try #require(scene.mails().first).externalKey
             let report =
                 "Return-Path: <>\r\nX-Failed-Recipients: rolf@kund.example\r\nReferences: <\(key)>\r\n"
             let bounce = try await submit(
@@ -239,13 +202,7 @@ import Testing
     @Test func aReportThatNamesNoMailMovesNothing() async throws {
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
-            _ = try await scene.node.execute(made.caseID, .assignToMe(.init()), token: scene.agent)
-            let question = PBQuestionAction.with { $0.text = "Vilken sockel?" }
-            _ = try await scene.node.execute(
-                made.caseID,
-                .requestInfo(question),
-                token: scene.agent
-            )
+            try await scene.ask(made.caseID, "Vilken sockel?")
             _ = try await awaitDeliveries(scene, made.caseID, 1)
             func report(_ id: String, on address: String) async throws -> PBSubmitResponse {
                 try await submit(
@@ -267,11 +224,7 @@ import Testing
             #expect(foreign.outcome == .refused && foreign.caseID.isEmpty)
             let again = try await report("3@kund.example", on: "nobody@kund.example")
             #expect(again.outcome == .refused)
-            let refused: PBRefusedResponse = try await scene.node.call(
-                "Intake/Refused",
-                PBRefusedRequest(),
-                token: scene.agent
-            )
+            let refused = try await scene.node.call(IntakeMethods.refused, token: scene.agent)
             #expect(refused.mails.count == 1, "listed once")
         }
     }
@@ -280,36 +233,14 @@ import Testing
     /// wrote it.
     @Test func whatNobodyHasReadSaysSo() async throws {
         try await withNode { scene in
-            let admin = try scene.node.adminToken()
-            let robot = try await scene.node.add("robot", .aiAgent)
-            let serving = PBPutPrincipalRequest.with {
-                $0.principal.name = "robot"
-                $0.principal.role = .aiAgent
-                $0.principal.queues = ["help"]
-            }
-            let _: PBDirectoryReceipt = try await scene.node.call(
-                "Directory/PutPrincipal",
-                serving,
-                token: admin
-            )
+            let robot = try await scene.node.add("robot", .aiAgent) { $0.queues = ["help"] }
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
             let words = PBTextAction.with { $0.text = "Byt glödlampan." }
             await #expect(throws: Refused.self) {
                 _ = try await scene.node.execute(made.caseID, .comment(words), token: robot)
             }
             _ = try await scene.node.execute(made.caseID, .draft(words), token: robot)
-            let queues: PBListQueuesResponse = try await scene.node.call(
-                "Directory/ListQueues",
-                PBListDirectoryRequest(),
-                token: admin
-            )
-            var queue = try #require(queues.queues.first { $0.name == "help" })
-            queue.aiSendsUnseen = true
-            let _: PBDirectoryReceipt = try await scene.node.call(
-                "Directory/PutQueue",
-                PBPutQueueRequest.with { $0.queue = queue },
-                token: admin
-            )
+            try await scene.node.putQueue("help") { $0.aiSendsUnseen = true }
             _ = try await scene.node.execute(made.caseID, .comment(words), token: robot)
             _ = try await awaitDeliveries(scene, made.caseID, 1)
             #expect(scene.relay.mails.count == 1, "a draft is no mail")
@@ -331,44 +262,26 @@ import Testing
             let made = try await submit(scene, "1@kund.example")
             let other = try await submit(scene, "2@kund.example", text: "Something else")
             _ = try await awaitDeliveries(scene, made.caseID, 1)
-            let mail = try scene.relay.mails.map { try MailParser.parse(Array($0.utf8)) }
+            let mail = try scene.mails()
                 .first { $0.title.contains(made.caseID) }
             let words = try #require(mail).text.split(whereSeparator: \.isWhitespace)
             let link = try #require(words.last { $0.hasPrefix("https://desk.example.com/case#") })
             let code = String(link.drop { $0 != "#" }.dropFirst())
-            let opened: PBSignInResponse = try await scene.node.call(
-                "Directory/SignIn",
-                PBSignInRequest(),
-                token: code
-            )
+            let opened = try await scene.node.call(DirectoryMethods.signIn, token: code)
             let token = opened.secret
             let forged = code.dropLast() + (code.hasSuffix("0") ? "1" : "0")
             await #expect(throws: Refused.self) {
-                let _: PBSignInResponse = try await scene.node.call(
-                    "Directory/SignIn",
-                    PBSignInRequest(),
-                    token: String(forged)
-                )
+                try await scene.node.call(DirectoryMethods.signIn, token: String(forged))
             }
-            let me: PBPrincipal = try await scene.node.call(
-                "Directory/Me",
-                PBMeRequest(),
-                token: token
-            )
+            let me = try await scene.node.call(DirectoryMethods.me, token: token)
             #expect(me.onlyCase == made.caseID && me.role == .requester)
             let answer = PBTextAction.with { $0.text = "It is E27" }
             _ = try await scene.node.execute(made.caseID, .comment(answer), token: token)
-            let list: PBListResponse = try await scene.node.call(
-                "Cases/List",
-                PBListRequest(),
-                token: token
-            )
+            let list = try await scene.node.call(CasesMethods.list, token: token)
             #expect(list.cases.map(\.id) == [made.caseID])
-            let counts: PBCountResponse = try await scene.node.call(
-                "Cases/Count",
-                PBCountRequest.with { $0.lists = [PBListRequest()] },
-                token: token
-            )
+            let counts = try await scene.node.call(CasesMethods.count, token: token) {
+                $0.lists = [PBListRequest()]
+            }
             #expect(counts.counts == [1])
             await #expect(throws: Refused.self) {
                 _ = try await scene.node.execute(other.caseID, .comment(answer), token: token)
@@ -384,32 +297,20 @@ import Testing
                 .delete(.init()),
             ]
             for action in forbidden {
-                let refused = await #expect(throws: Refused.self) {
-                    _ = try await scene.node.execute(made.caseID, action, token: token)
+                let refused = await refusal {
+                    try await scene.node.execute(made.caseID, action, token: token)
                 }
                 #expect(refused?.detail.kind == "not-by-link")
             }
             // Staff can see that the comment was made through the mail's link.
-            let history: PBHistoryResponse = try await scene.node.call(
-                "Cases/History",
-                PBHistoryRequest.with { $0.caseID = made.caseID },
-                token: scene.agent
-            )
-            let said = history.entries.first { $0.text == answer.text }
+            let entries = try await history(scene, made.caseID)
+            let said = entries.first { $0.text == answer.text }
             #expect(said?.linkSentTo == "rolf@kund.example")
-            #expect(history.entries.first?.linkSentTo.isEmpty == true)
+            #expect(entries.first?.linkSentTo.isEmpty == true)
             // Signing out of a browser session does not invalidate the link.
-            let session: PBSignInResponse = try await scene.node.call(
-                "Directory/SignIn",
-                PBSignInRequest(),
-                token: token
-            )
+            let session = try await scene.node.call(DirectoryMethods.signIn, token: token)
             for _ in 0..<2 {
-                let _: PBDirectoryReceipt = try await scene.node.call(
-                    "Directory/SignOut",
-                    PBSignOutRequest(),
-                    token: session.secret
-                )
+                try await scene.node.call(DirectoryMethods.signOut, token: session.secret)
             }
             _ = try await scene.node.execute(made.caseID, .comment(answer), token: token)
             // After staff correct the customer's address, the link sent to the old address stops
@@ -419,8 +320,8 @@ import Testing
                 .update(.with { $0.requesterAddress = "ben@kund.example" }),
                 token: scene.agent
             )
-            let gone = await #expect(throws: Refused.self) {
-                _ = try await scene.node.execute(made.caseID, .comment(answer), token: token)
+            let gone = await refusal {
+                try await scene.node.execute(made.caseID, .comment(answer), token: token)
             }
             #expect(gone?.code == .notFound)
             // Corrupt the middle of the token, because the last Base64 character may contain unused
@@ -429,35 +330,13 @@ import Testing
             let wrong = token[middle] == "A" ? "B" : "A"
             let damaged = token[..<middle] + wrong + token[token.index(after: middle)...]
             await #expect(throws: Refused.self) {
-                let _: PBPrincipal = try await scene.node.call(
-                    "Directory/Me",
-                    PBMeRequest(),
-                    token: String(damaged)
-                )
+                try await scene.node.call(DirectoryMethods.me, token: String(damaged))
             }
         }
     }
 
     func history(_ scene: Scene, _ id: String) async throws -> [PBEntry] {
-        let request = PBHistoryRequest.with { $0.caseID = id }
-        let page: PBHistoryResponse = try await scene.node.call(
-            "Cases/History",
-            request,
-            token: scene.agent
-        )
-        return page.entries
-    }
-
-    func set(_ scene: Scene, _ name: String, _ value: String) async throws {
-        let setting = PBSetSettingRequest.with {
-            $0.name = name
-            $0.value = value
-        }
-        let _: PBSetSettingResponse = try await scene.node.call(
-            "Cluster/SetSetting",
-            setting,
-            token: try scene.node.adminToken()
-        )
+        try await scene.node.history(id, token: scene.agent)
     }
 
     /// Takes a case and solves it, with a message to the customer.

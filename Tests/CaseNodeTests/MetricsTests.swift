@@ -1,20 +1,17 @@
 import CaseProtocol
 import Foundation
 import RPC
+import TestSupport
 import Testing
 
 @testable import CaseNode
 @testable import ShardRuntime
 
 @Suite(.serialized, .timeLimit(.minutes(2))) struct MetricsTests {
-    private static let documentation = URL(filePath: #filePath).deletingLastPathComponent()
-        .deletingLastPathComponent().deletingLastPathComponent().appending(
-            path: "Deploy/metrics.md"
-        )
 
     /// The documentation lists exactly the exported metrics, with the same descriptions.
     @Test func thePageAndItsDocumentationAreOne() throws {
-        let text = try String(contentsOf: Self.documentation, encoding: .utf8)
+        let text = try Checkout.text("Deploy/metrics.md")
         let rows = text.split(separator: "\n").filter { line in
             ["| `casecluster_", "| `process_"].contains { line.hasPrefix($0) }
         }
@@ -30,7 +27,7 @@ import Testing
     @Test func aLiveNodeExportsEachMetric() async throws {
         let rig = try await ClusterRig.start(shards: 2)
         let token = try rig.adminToken()
-        let supervisor = try await rig.nodes[0].addVia(token, "sam", .supervisor)
+        let supervisor = try await rig.nodes[0].add("sam", .supervisor, admin: token)
         for node in rig.nodes {
             for number in 0..<4 { _ = try await node.create("case \(number)", token: supervisor) }
         }
@@ -63,17 +60,13 @@ import Testing
         #expect(created.reduce(0) { $0 + $1.value } == 12)
         // The load metrics for `casectl cluster top` agree, and only admins may read them.
         let loads: [PBLoadResponse] = try await rig.nodes.asyncMap {
-            try await $0.call("Cluster/Load", PBLoadRequest(), token: token)
+            try await $0.call(ClusterMethods.load, token: token)
         }
         #expect(loads.allSatisfy { $0.groups.map(\.group) == [0, 1, 2] && $0.syncs > 0 })
         // Sum over all nodes, because a node that leads no group proposes no commands.
         #expect(loads.reduce(0) { $0 + $1.commands } >= 12)
-        let refused = await #expect(throws: Refused.self) {
-            let _: PBLoadResponse = try await rig.nodes[0].call(
-                "Cluster/Load",
-                PBLoadRequest(),
-                token: supervisor
-            )
+        let refused = await refusal {
+            try await rig.nodes[0].call(ClusterMethods.load, token: supervisor)
         }
         #expect(refused?.code == .permissionDenied)
         try await rig.stop()

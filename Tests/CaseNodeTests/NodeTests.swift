@@ -1,7 +1,9 @@
 import CaseProtocol
 import ClusterPrimitives
+import DiskSimulator
 import Foundation
 import RPC
+import TestSupport
 import Testing
 
 @testable import CaseNode
@@ -13,61 +15,6 @@ import Testing
     init() throws { temporary = try TemporaryDirectory() }
 
     private var path: String { temporary.path + "/data" }
-
-    @Test func whatWasAcceptedIsThereAfterARestart() async throws {
-        var node = try await RunningNode.start(path)
-        let supervisor = try await node.add("sanna", .supervisor)
-        let receipt = try await node.create("the line is dead", token: supervisor, key: "k-1")
-        try await node.stop()
-
-        node = try await RunningNode.start(path)
-        let again = try await node.create("the line is dead", token: supervisor, key: "k-1")
-        #expect(again == receipt, "the key finds its first result")
-        let get = PBGetRequest.with { $0.caseID = receipt.caseID }
-        let found: PBCase = try await node.call("Cases/Get", get, token: supervisor)
-        #expect(found.id == receipt.caseID && found.status == .new && found.version == 1)
-        let error = await #expect(throws: Refused.self) {
-            _ = try await node.create("something else", token: supervisor, key: "k-1")
-        }
-        #expect(error?.code == .alreadyExists && error?.detail.kind == "key-reused")
-        try await node.stop()
-    }
-
-    @Test func aRequesterSeesNothingOfWhatStaffKeepToThemselves() async throws {
-        let node = try await RunningNode.start(path)
-        let supervisor = try await node.add("sanna", .supervisor)
-        let requester = try await node.add("rolf", .requester)
-        let mark = "INTERNAL-MARK"
-        let receipt = try await node.create("hello", token: requester)
-        let id = receipt.caseID
-        _ = try await node.execute(id, .note(.with { $0.text = mark }), token: supervisor)
-        _ = try await node.execute(id, .addTag(.with { $0.text = mark }), token: supervisor)
-        let field = PBNamedValue.with {
-            $0.name = mark
-            $0.value = mark
-        }
-        _ = try await node.execute(id, .update(.with { $0.fields = [field] }), token: supervisor)
-        _ = try await node.execute(id, .assignToMe(.init()), token: supervisor)
-        _ = try await node.execute(id, .park(.with { $0.reason = mark }), token: supervisor)
-
-        let get = PBGetRequest.with { $0.caseID = id }
-        let shown: PBCase = try await node.call("Cases/Get", get, token: requester)
-        #expect(!(try shown.jsonString()).contains(mark))
-        let list: PBListResponse = try await node.call(
-            "Cases/List",
-            PBListRequest(),
-            token: requester
-        )
-        #expect(list.cases.map(\.id) == [id])
-        #expect(!(try list.jsonString()).contains(mark))
-        let staff: PBCase = try await node.call("Cases/Get", get, token: supervisor)
-        #expect(staff.tags == [mark] && staff.parkedReason == mark && staff.fields == [field])
-
-        let ask = PBHistoryRequest.with { $0.caseID = id }
-        let seen: PBHistoryResponse = try await node.call("Cases/History", ask, token: requester)
-        #expect(!(try seen.jsonString()).contains(mark))
-        try await node.stop()
-    }
 
     @Test func aHistoryOfHiddenAndLargeEntriesIsReadToItsEnd() async throws {
         let node = try await RunningNode.start(path)
@@ -91,16 +38,11 @@ import Testing
             var found = 0
             var more = true
             while more {
-                let ask = PBHistoryRequest.with {
+                let page = try await node.call(CasesMethods.history, token: token) {
                     $0.caseID = id
                     $0.afterNumber = numbers.last ?? 0
                     $0.pageSize = size
                 }
-                let page: PBHistoryResponse = try await node.call(
-                    "Cases/History",
-                    ask,
-                    token: token
-                )
                 #expect(page.entries.count <= Int(size))
                 try #require(!page.entries.isEmpty || !page.more)
                 numbers += page.entries.map(\.number)
@@ -124,12 +66,11 @@ import Testing
             var seen: [String] = []
             var token = ""
             repeat {
-                let ask = PBListRequest.with {
+                let page = try await node.call(CasesMethods.list, token: supervisor) {
                     $0.order = order
                     $0.pageSize = 5
                     $0.pageToken = token
                 }
-                let page: PBListResponse = try await node.call("Cases/List", ask, token: supervisor)
                 seen += page.cases.map(\.id)
                 token = page.nextPageToken
             } while !token.isEmpty
@@ -140,9 +81,7 @@ import Testing
             $0.order = .queue
             $0.statuses = [.open]
         }
-        let error = await #expect(throws: Refused.self) {
-            _ = try await node.call("Cases/List", ask, token: supervisor, PBListResponse.self)
-        }
+        let error = await refusal { try await node.reply("Cases/List", ask, token: supervisor) }
         #expect(error?.code == .invalidArgument && error?.detail.field == "statuses")
         try await node.stop()
     }
@@ -150,8 +89,8 @@ import Testing
     @Test func whatTheLogCannotTakeIsRefusedAndTheNodeGoesOn() async throws {
         let node = try await RunningNode.start(path) { $0.logSegmentBytes = 64 << 10 }
         let supervisor = try await node.add("sanna", .supervisor)
-        let error = await #expect(throws: Refused.self) {
-            _ = try await node.create(String(repeating: "x", count: 5_000), token: supervisor)
+        let error = await refusal {
+            try await node.create(String(repeating: "x", count: 5_000), token: supervisor)
         }
         #expect(error?.code == .invalidArgument && error?.detail.kind == "too-large")
         #expect(error?.detail.refused == false)
@@ -184,8 +123,7 @@ import Testing
             }
         }
         #expect(refused?.code == .resourceExhausted && refused?.detail.kind == "disk-full")
-        let get = PBGetRequest.with { $0.caseID = first.caseID }
-        let found: PBCase = try await node.call("Cases/Get", get, token: supervisor)
+        let found = try await node.get(first.caseID, token: supervisor)
         #expect(found.id == first.caseID, "reads go on")
         faults.set { $0.isFull = false }
         var accepted: PBReceipt?
@@ -198,35 +136,6 @@ import Testing
             }
         }
         #expect(accepted != nil)
-        try await node.stop()
-    }
-
-    @Test func aWatchResumesWhereItStopped() async throws {
-        let node = try await RunningNode.start(path)
-        let supervisor = try await node.add("sanna", .supervisor)
-        let one = try await node.create("one", token: supervisor).caseID
-        let stream = try node.watch(.with { $0.fromStart = true }, token: supervisor)
-        var reader = stream.messages.makeAsyncIterator()
-        var token = ""
-        var seen: [String] = []
-        while seen.isEmpty, let bytes = try await reader.next() {
-            let event = try PBWatchEvent(serializedBytes: bytes)
-            token = event.resumeToken
-            if !event.heartbeat { seen.append(event.caseID) }
-        }
-        #expect(seen == [one])
-        stream.cancel()
-        let two = try await node.create("two", token: supervisor).caseID
-        let three = try await node.create("three", token: supervisor).caseID
-        let resumed = try node.watch(.with { $0.resumeToken = token }, token: supervisor)
-        var rest: Set<String> = []
-        var again = resumed.messages.makeAsyncIterator()
-        while rest.count < 2, let bytes = try await again.next() {
-            let event = try PBWatchEvent(serializedBytes: bytes)
-            if !event.heartbeat { rest.insert(event.caseID) }
-        }
-        #expect(rest == [two, three])
-        resumed.cancel()
         try await node.stop()
     }
 
@@ -264,21 +173,9 @@ import Testing
         let stream = try node.watch(PBWatchRequest(), token: other)
         var reader = stream.messages.makeAsyncIterator()
         _ = try await reader.next()
-        let remove = PBNameRequest.with { $0.name = "olle" }
-        _ = try await node.call(
-            "Directory/RemovePrincipal",
-            remove,
-            token: try node.adminToken(),
-            PBDirectoryReceipt.self
-        )
+        try await node.call(DirectoryMethods.removePrincipal) { $0.name = "olle" }
         _ = try await node.create("one", token: supervisor)
-        var status: RPCStatus?
-        do {
-            while let bytes = try await reader.next() {
-                #expect(try PBWatchEvent(serializedBytes: bytes).heartbeat)
-            }
-        } catch let error as RPCStatus { status = error }
-        #expect(status?.code == .unauthenticated)
+        #expect(await stream.endAfterHeartbeats()?.code == .unauthenticated)
         try await node.stop()
     }
 
@@ -331,7 +228,7 @@ import Testing
         let node = try await RunningNode.start(path)
         let supervisor = try await node.add("sanna", .supervisor)
         func list(_ value: String) async throws {
-            let ask = PBListRequest.with {
+            try await node.call(CasesMethods.list, token: supervisor) {
                 switch name {
                 case "queue": $0.queue = value
                 case "team": $0.team = value
@@ -339,9 +236,8 @@ import Testing
                 default: $0.requester = value
                 }
             }
-            let _: PBListResponse = try await node.call("Cases/List", ask, token: supervisor)
         }
-        let error = await #expect(throws: Refused.self) { try await list("nonesuch") }
+        let error = await refusal { try await list("nonesuch") }
         #expect(error?.detail.field == name)
         try await list(["owner", "requester"].contains(name) ? "sanna" : "default")
         try await node.stop()
@@ -351,25 +247,15 @@ import Testing
     @Test func aQueueWithLiveCasesStays() async throws {
         let node = try await RunningNode.start(path) { $0.shardCount = 4 }
         let supervisor = try await node.add("sanna", .supervisor)
-        let admin = try node.adminToken()
-        let put = PBPutQueueRequest.with {
-            $0.queue.name = "billing"
-            $0.queue.team = "default"
-        }
-        let _: PBDirectoryReceipt = try await node.call("Directory/PutQueue", put, token: admin)
+        try await node.putQueue("billing")
         func create() async throws -> String {
             try await node.create("hello", token: supervisor) { $0.queue = "billing" }.caseID
         }
         func remove() async throws {
-            let name = PBNameRequest.with { $0.name = "billing" }
-            let _: PBDirectoryReceipt = try await node.call(
-                "Directory/RemoveQueue",
-                name,
-                token: admin
-            )
+            try await node.call(DirectoryMethods.removeQueue) { $0.name = "billing" }
         }
         let first = try await create()
-        let error = await #expect(throws: Refused.self) { try await remove() }
+        let error = await refusal { try await remove() }
         #expect(error?.detail.kind == "in-use" && error?.message.contains("a case") == true)
         // After the refused removal, the queue accepts cases again.
         let second = try await create()
@@ -378,25 +264,14 @@ import Testing
             _ = try await node.execute(id, .close(.with { $0.text = "done" }), token: supervisor)
         }
         try await remove()
-        let gone = await #expect(throws: Refused.self) { _ = try await create() }
+        let gone = await refusal { try await create() }
         #expect(gone?.detail.field == "queue")
-        let restore = PBRestoreRequest.with {
+        try await node.call(DirectoryMethods.restore) {
             $0.subject = "queue"
             $0.name = "billing"
         }
-        let _: PBDirectoryReceipt = try await node.call("Directory/Restore", restore, token: admin)
         _ = try await create()
         try await node.stop()
     }
 
-    @Test func callsWithoutAKnownTokenAreRefused() async throws {
-        let node = try await RunningNode.start(path)
-        for token in ["x", "cct_" + String(repeating: "0", count: 64)] {
-            let error = await #expect(throws: Refused.self) {
-                _ = try await node.create("hello", token: token)
-            }
-            #expect(error?.code == .unauthenticated && error?.detail.kind == "unauthenticated")
-        }
-        try await node.stop()
-    }
 }

@@ -1,11 +1,13 @@
 import CaseProtocol
 import ClusterPrimitives
+import DiskSimulator
 import Foundation
 import Logging
 import NIOCore
 import NIOPosix
 import RPC
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import CaseNode
@@ -20,8 +22,7 @@ import Testing
     }
 
     @Test func aNodeThatServesIsAliveAndReady() async throws {
-        let directory = try TemporaryDirectory()
-        let running = try await RunningNode.start(directory.path)
+        let running = try await RunningNode.start()
         #expect(try await get("/livez", running.node) == .init(status: 200, text: "alive\n"))
         // The node already listens while its shards are still electing leaders.
         while try await get("/readyz", running.node).status != 200 {}
@@ -35,12 +36,8 @@ import Testing
 
     /// A stalled disk fails the liveness check, even though the process is running.
     @Test func aStalledSyncShows() async throws {
-        let directory = try TemporaryDirectory()
         let faults = FileFaults()
-        let running = try await RunningNode.start(
-            directory.path,
-            files: FaultyFileSystem(faults)
-        )
+        let running = try await RunningNode.start(files: FaultyFileSystem(faults))
         let token = try await running.add("sam", .supervisor)
         let stall = StalledSyncs()
         faults.set { $0.stall = stall }

@@ -15,9 +15,7 @@ import Testing
 @Suite(.timeLimit(.minutes(1))) struct PeerAccessTests {
     /// Reads the method names from peer.proto, so that new methods are tested automatically.
     private static func methods() throws -> [String] {
-        let file = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-            .deletingLastPathComponent().appending(path: "Protocol/casecluster/v1/peer.proto")
-        return try String(contentsOf: file, encoding: .utf8).split(separator: "\n")
+        try Checkout.text("Protocol/casecluster/v1/peer.proto").split(separator: "\n")
             .compactMap { $0.firstMatch(of: /^  rpc (\w+)\(/).map { String($0.1) } }
     }
 
@@ -34,24 +32,18 @@ import Testing
         let temporary = try TemporaryDirectory()
         let path = temporary.path + "/node"
         let running = try await RunningNode.start(path)
-        let admin = try running.adminToken()
         // Add node 2, then replace it with node 3 as if it were lost.
         for (id, lost) in [(UInt64(2), UInt64(0)), (3, 2)] {
-            let request = PBAddNodeRequest.with {
+            try await running.call(ClusterMethods.addNode) {
                 $0.nodeID = id
                 $0.peerAddress = "127.0.0.1:\(freePort())"
                 $0.replaces = lost
             }
-            let _: PBAddNodeResponse = try await running.call(
-                "Cluster/AddNode",
-                request,
-                token: admin
-            )
         }
         var shown = PBStatusResponse()
         // Node 2 stays a member until its replicas have been reassigned.
         repeat {
-            shown = try await running.call("Cluster/Status", PBStatusRequest(), token: admin)
+            shown = try await running.call(ClusterMethods.status)
         } while shown.nodes.contains { $0.nodeID == 2 }
         let own = try #require(shown.nodes.first { $0.nodeID == 1 })
         let target = try #require(RPCTarget(own.peerAddress))
@@ -71,7 +63,7 @@ import Testing
             let client = try client(of: caller, trusting: authority, target)
             for method in methods {
                 let call = client.stream("/casecluster.v1.Peer/\(method)")
-                let found = await status { () throws(RPCStatus) in
+                let found = await thrown(RPCStatus.self) {
                     for try await _ in call.messages {}
                 }
                 #expect(found?.code == caller.expected, "node \(caller.node), \(method)")
@@ -87,12 +79,8 @@ import Testing
         _ target: RPCTarget
     ) throws -> RPCClient {
         let issued = try caller.authority.issue(
-            CertificateRequest(
-                commonName: "casenode",
-                dnsNames: [PeerName.of(NodeID(caller.node), in: NodeConfiguration().clusterToken)],
-                usage: .both,
-                days: 1
-            )
+            peer: caller.node,
+            in: NodeConfiguration().clusterToken
         )
         let name = PeerName.of(NodeID(1), in: NodeConfiguration().clusterToken)
         return RPCClient(
@@ -110,10 +98,4 @@ import Testing
         )
     }
 
-    private func status(_ operation: () async throws(RPCStatus) -> Void) async -> RPCStatus? {
-        do {
-            try await operation()
-            return nil
-        } catch { return error }
-    }
 }

@@ -6,6 +6,7 @@ import NIOPosix
 import RPC
 import RaftCore
 import Synchronization
+import TestSupport
 
 @testable import CaseNode
 @testable import ShardRuntime
@@ -58,7 +59,7 @@ final class RecordingReceiver: ReplicaReceiver {
 }
 
 /// The peer-facing parts of one node: its peer service and its outgoing links.
-final class PeerRig: Sendable {
+struct PeerRig: Sendable {
     struct Identity: Sendable {
         var node: UInt64
         var cluster: UInt8 = 7
@@ -123,38 +124,38 @@ final class PeerRig: Sendable {
             files: files,
             logger: logger
         )
-        return PeerRig(identity, links, receiver, service, server)
-    }
-
-    private init(
-        _ identity: Identity,
-        _ links: PeerLinks,
-        _ receiver: RecordingReceiver,
-        _ service: PeerService,
-        _ server: RPCServer
-    ) {
-        self.identity = identity
-        self.links = links
-        self.receiver = receiver
-        self.service = service
-        self.server = server
+        return PeerRig(
+            links: links,
+            receiver: receiver,
+            service: service,
+            server: server,
+            identity: identity
+        )
     }
 
     /// Sends one heartbeat to a peer. Callers repeat it until it arrives, because a link takes a
     /// moment to connect.
     func send(to peer: UInt64, commit: UInt64) {
-        links.send(
-            [
-                Message(
-                    .heartbeat,
-                    from: NodeID(identity.node),
-                    to: NodeID(peer),
-                    term: Term(1),
-                    commit: LogIndex(commit)
-                )
-            ],
-            group: .system
+        var message = Message(
+            .heartbeat,
+            from: NodeID(identity.node),
+            to: NodeID(peer),
+            term: Term(1)
         )
+        message.commit = LogIndex(commit)
+        links.send([message], group: .system)
+    }
+
+    /// Sends a file to node 2 as a snapshot; returns the message if node 2 took it.
+    func sendSnapshot(_ path: String) async -> Message? {
+        let (from, to) = (NodeID(identity.node), NodeID(2))
+        let id = SnapshotID(index: LogIndex(5), term: Term(1))
+        let snapshot = Snapshot(id: id, configuration: Configuration(voters: [from, to].sorted()))
+        let message = Message(.snapshot, from: from, to: to, term: Term(1), snapshot: snapshot)
+        let isTaken = await awaitCallback {
+            links.sendSnapshot(message, group: .system, path: path, progressed: {}, reply: $0)
+        }
+        return isTaken ? message : nil
     }
 
     func stop() async {
@@ -169,15 +170,8 @@ struct PeerAuthority {
 
     init() throws { authority = try CertificateAuthority.make(commonName: "test", days: 1) }
 
-    func identity(_ node: UInt64, named: String? = nil) throws -> PeerRig.Identity {
-        let issued = try authority.issue(
-            CertificateRequest(
-                commonName: "casecluster-node",
-                dnsNames: [named ?? PeerName.of(NodeID(node), in: "testing")],
-                usage: .both,
-                days: 1
-            )
-        )
+    func identity(_ node: UInt64, in cluster: String = "testing") throws -> PeerRig.Identity {
+        let issued = try authority.issue(peer: node, in: cluster)
         let roots = PEMSource.bytes(authority.certificatePEM)
         let (certificate, key) = (
             PEMSource.bytes(issued.certificatePEM), PEMSource.bytes(issued.keyPEM)
@@ -194,5 +188,13 @@ struct PeerAuthority {
             ),
             client: try TLSContext(.client(roots: roots, certificate: certificate, key: key))
         )
+    }
+}
+
+extension CertificateAuthority {
+    /// A certificate that names a node of a cluster.
+    func issue(peer node: UInt64, in cluster: String) throws -> IssuedCertificate {
+        let names = [PeerName.of(NodeID(node), in: cluster)]
+        return try issue(.init(commonName: "casenode", dnsNames: names, usage: .both, days: 1))
     }
 }

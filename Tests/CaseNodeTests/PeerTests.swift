@@ -4,6 +4,7 @@ import Foundation
 import NIOCore
 import RPC
 import RaftCore
+import TestSupport
 import Testing
 
 @testable import CaseNode
@@ -188,22 +189,19 @@ import Testing
             let call = client.stream(PeerMethods.link.path, metadata: handshake.metadata)
             let frame = PBPeerFrame.with { $0.hello = handshake.hello(to: NodeID(to)) }
             let bytes = try MessageCoding.encode(frame)
-            var found: RPCStatusCode?
-            do {
+            let found = await thrown(RPCStatus.self) {
                 // This throws if the handshake has already failed.
                 try await call.writer.send(bytes)
                 for try await _ in call.messages { break }
-            } catch {
-                found = error.code
             }
             call.cancel()
             await client.shutdown(within: .zero)
-            return found
+            return found?.code
         }
         #expect(try await refusal(try authority.identity(1), from: 1) == nil)
         #expect(try await refusal(try authority.identity(1), from: 3) == .permissionDenied)
         #expect(try await refusal(try authority.identity(5), from: 5) == .permissionDenied)
-        let other = try authority.identity(1, named: "node-1.elsewhere")
+        let other = try authority.identity(1, in: "elsewhere")
         #expect(try await refusal(other, from: 1) == .permissionDenied)
         let foreign = try PeerAuthority().identity(1)
         #expect(try await refusal(foreign, from: 1) == .unavailable)
@@ -245,26 +243,10 @@ import Testing
         )
         for rig in [one, three] { rig.links.update([NodeID(2): two.address]) }
         #expect(await deliver(one, to: two, commit: 1) != nil)
-        let snapshot = Snapshot(
-            id: SnapshotID(index: LogIndex(5), term: Term(1)),
-            configuration: Configuration(voters: [NodeID(2), NodeID(3)])
-        )
         var isTaken = true
         repeat {
             three.send(to: 2, commit: 9)
-            let message = Message(
-                .snapshot,
-                from: NodeID(3),
-                to: NodeID(2),
-                term: Term(1),
-                snapshot: snapshot
-            )
-            isTaken = await withCheckedContinuation { continuation in
-                three.links.sendSnapshot(message, group: .system, path: source) {
-                } reply: {
-                    continuation.resume(returning: $0)
-                }
-            }
+            isTaken = await three.sendSnapshot(source) != nil
         } while two.service.strayMessages == 0 && !isTaken
         #expect(!isTaken && two.receiver.snapshots.isEmpty)
         #expect(await deliver(one, to: two, commit: 10)?.from == NodeID(1))
@@ -282,34 +264,15 @@ import Testing
         let two = try await PeerRig.start(Identity(node: 2), snapshotPath: target)
         one.links.update([NodeID(2): two.address])
         #expect(await deliver(one, to: two, commit: 1) != nil)
-        let id = SnapshotID(index: LogIndex(5), term: Term(1))
-        let message = Message(
-            .snapshot,
-            from: NodeID(1),
-            to: NodeID(2),
-            term: Term(1),
-            snapshot: Snapshot(
-                id: id,
-                configuration: Configuration(voters: [NodeID(1), NodeID(2)])
-            )
-        )
-        func send(_ path: String) async -> Bool {
-            await withCheckedContinuation { continuation in
-                one.links.sendSnapshot(message, group: .system, path: path) {
-                } reply: {
-                    continuation.resume(returning: $0)
-                }
-            }
-        }
-        #expect(await send(source))
+        let message = try #require(await one.sendSnapshot(source))
         #expect(two.receiver.snapshots == [message])
         #expect(try Data(contentsOf: URL(filePath: target)) == Data(bytes))
         // Sending fails if the file is missing or the receiver is busy.
-        #expect(await !send(temporary.path + "/missing"))
+        #expect(await one.sendSnapshot(temporary.path + "/missing") == nil)
         #expect(two.receiver.beginSnapshot() != nil)
-        #expect(await !send(source))
+        #expect(await one.sendSnapshot(source) == nil)
         two.receiver.abandonSnapshot()
-        #expect(await send(source))
+        #expect(await one.sendSnapshot(source) != nil)
         #expect(two.receiver.snapshots.count == 2)
         for rig in [one, two] { await rig.stop() }
     }

@@ -1,6 +1,7 @@
 import CaseModel
 import CaseStore
 import ClusterPrimitives
+import DiskSimulator
 import Foundation
 import NIOCore
 import NIOPosix
@@ -8,6 +9,7 @@ import RaftCore
 import ReplicaDriver
 import ReplicationLog
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import CaseNode
@@ -79,43 +81,18 @@ final class DirectTransport: PeerTransport {
 
 /// Records leadership changes and lets a test wait for a leader.
 final class LeadershipBoard: Sendable {
-    private typealias Condition = @Sendable ([NodeID: Leadership]) -> NodeID?
-
-    private struct State {
-        var leaderships: [NodeID: Leadership] = [:]
-        var waiters: [(Condition, CheckedContinuation<NodeID, Never>)] = []
-    }
-
-    private let state = Mutex(State())
+    private let leaderships = Locked<[NodeID: Leadership]>([:])
 
     func note(_ node: NodeID, _ leadership: Leadership?) {
-        let ready = state.withLock { state in
-            state.leaderships[node] = leadership
-            var ready: [(CheckedContinuation<NodeID, Never>, NodeID)] = []
-            state.waiters.removeAll { waiter in
-                guard let found = waiter.0(state.leaderships) else { return false }
-                ready.append((waiter.1, found))
-                return true
-            }
-            return ready
-        }
-        for (continuation, node) in ready { continuation.resume(returning: node) }
+        leaderships.withLock { $0[node] = leadership }
     }
 
     /// Waits for a ready leader other than `excluded`. If there are several, returns the one with
     /// the highest term.
     func leader(besides excluded: NodeID? = nil) async -> NodeID {
-        await withCheckedContinuation { continuation in
-            let condition: Condition = { leaderships in
-                leaderships.filter { $0.key != excluded && $0.value.isReady }
-                    .max { $0.value.term < $1.value.term }?.key
-            }
-            let found = state.withLock { state in
-                let found = condition(state.leaderships)
-                if found == nil { state.waiters.append((condition, continuation)) }
-                return found
-            }
-            if let found { continuation.resume(returning: found) }
+        await leaderships.first { leaderships in
+            leaderships.filter { $0.key != excluded && $0.value.isReady }
+                .max { $0.value.term < $1.value.term }?.key
         }
     }
 }
@@ -278,24 +255,16 @@ final class ReplicaGroup {
     func claim(size: Int = 20) async throws -> LogIndex {
         claims += 1
         let key = "\(claims)-" + String(repeating: "x", count: size)
-        let command = ShardCommand.claim(
-            key: key,
-            channel: PrincipalID("channel:mail"),
-            contentHash: SHA256Digest(hashing: Array(key.utf8))
-        )
+        let command = ShardCommand.claim(key)
         let deadline = ContinuousClock.now + .seconds(20)
         while ContinuousClock.now < deadline {
             let leader = try node(await board.leader())
-            let outcome = await withCheckedContinuation { continuation in
-                leader.host.propose(command) { continuation.resume(returning: $0) }
-            }
+            let outcome = await awaitCallback { leader.host.propose(command, reply: $0) }
             switch outcome {
             case .success:
                 // The claim may still be in the leader's open transaction. A read forces the
                 // commit.
-                let failure = await withCheckedContinuation { continuation in
-                    leader.host.read { continuation.resume(returning: $0) }
-                }
+                let failure = await awaitCallback(leader.host.read)
                 if failure == nil { return leader.host.machine.applied.index }
             case .failure(.notLeader), .failure(.outcomeUnknown), .failure(.diskFull): continue
             case .failure(let failure): throw failure
@@ -307,9 +276,7 @@ final class ReplicaGroup {
     /// Waits until the node has applied `index`.
     func waitUntil(_ id: NodeID, hasApplied index: LogIndex) async throws {
         let host = try node(id).host
-        let failure = await withCheckedContinuation { continuation in
-            host.whenApplied(index) { continuation.resume(returning: $0) }
-        }
+        let failure = await awaitCallback { host.whenApplied(index, $0) }
         #expect(failure == nil)
     }
 
@@ -334,21 +301,25 @@ final class ReplicaGroup {
 
     func change(_ change: ConfigurationChange) async throws -> Configuration {
         let host = try node(await board.leader()).host
-        return try await withCheckedContinuation { continuation in
-            host.changeMembership(change) { continuation.resume(returning: $0) }
-        }.get()
+        return try await awaitCallback { host.changeMembership(change, reply: $0) }.get()
     }
 
     func status(_ id: NodeID) async throws -> RaftStatus {
         let host = try node(id).host
-        return await withCheckedContinuation { continuation in
-            host.status { continuation.resume(returning: $0) }
-        }
+        return await awaitCallback(host.status)
     }
 
     func close() throws {
         ticker.stop()
         for id in nodes.keys.sorted() { try stop(id) }
         transport.close()
+    }
+}
+
+extension ShardCommand {
+    /// A small command that needs no case: the claim of a mail's key.
+    static func claim(_ key: String) -> ShardCommand {
+        let hash = SHA256Digest(hashing: Array(key.utf8))
+        return .claim(key: key, channel: PrincipalID("channel:mail"), contentHash: hash)
     }
 }

@@ -1,8 +1,10 @@
 import CaseModel
 import CaseStore
 import ClusterPrimitives
+import DiskSimulator
 import RaftCore
 import ReplicaDriver
+import TestSupport
 import Testing
 
 @testable import CaseNode
@@ -113,29 +115,6 @@ import Testing
         try group.close()
     }
 
-    @Test func aLostNodeIsReplacedByANewOne() async throws {
-        let group = try ReplicaGroup(founders: [1, 2, 3], options: Self.eager)
-        for _ in 0..<60 { _ = try await group.claim() }
-        let lost = try await self.follower(of: group)
-        try group.stop(lost)
-        try group.start(NodeID(4))
-        _ = try await group.change(
-            ConfigurationChange(transition: .single, steps: [.init(.addLearner, NodeID(4))])
-        )
-        try await group.waitUntil(NodeID(4), hasApplied: try await group.claim())
-        _ = try await group.change(
-            ConfigurationChange(
-                transition: .jointAutoLeave,
-                steps: [.init(.addVoter, NodeID(4)), .init(.remove, lost)]
-            )
-        )
-        let rest = [1, 2, 3, 4].filter { $0 != lost.rawValue }
-        try await group.expectEqual(rest)
-        let expected = Configuration(voters: rest.map { NodeID($0) })
-        #expect(try await group.status(NodeID(4)).configuration == expected)
-        try group.close()
-    }
-
     @Test func whatAnIsolatedLeaderWroteIsReplaced() async throws {
         let group = try ReplicaGroup(founders: [1, 2, 3])
         _ = try await group.claim()
@@ -143,13 +122,7 @@ import Testing
         let host = try group.node(old).host
         group.transport.cut(old)
         let outcome = Locked<ReplicaHost<ShardMachine>.Outcome?>(nil)
-        host.propose(
-            .claim(
-                key: "lost",
-                channel: PrincipalID("channel:mail"),
-                contentHash: SHA256Digest(hashing: [1])
-            )
-        ) { result in outcome.withLock { $0 = result } }
+        host.propose(.claim("lost")) { result in outcome.withLock { $0 = result } }
         // The old leader may have appended the claim, but it can't replicate it.
         let new = await group.board.leader(besides: old)
         #expect(new != old)
@@ -158,15 +131,8 @@ import Testing
         while outcome.withLock({ $0 }) == nil { _ = try await group.status(old) }
         #expect(outcome.withLock { $0 } == .failure(.outcomeUnknown))
         for _ in 0..<5 {
-            let outcome = await withCheckedContinuation { continuation in
-                group.nodes[new]?.host.propose(
-                    .claim(
-                        key: "kept",
-                        channel: PrincipalID("channel:mail"),
-                        contentHash: SHA256Digest(hashing: [2])
-                    )
-                ) { continuation.resume(returning: $0) }
-            }
+            let newHost = try group.node(new).host
+            let outcome = await awaitCallback { newHost.propose(.claim("kept"), reply: $0) }
             guard case .success = outcome else { throw ReplicaFailure.outcomeUnknown }
         }
         group.transport.mend(old)
@@ -213,17 +179,14 @@ import Testing
         for round in 0..<20 {
             let written = try await group.claim()
             let leader = try group.node(await group.board.leader())
-            let index = try await withCheckedContinuation { continuation in
-                leader.host.readIndex { continuation.resume(returning: $0) }
-            }.get()
+            let index = try await awaitCallback(leader.host.readIndex).get()
             #expect(index >= written, "round \(round)")
             let follower = try await self.follower(of: group)
             try await group.waitUntil(follower, hasApplied: index)
             #expect(try group.node(follower).host.machine.applied.index >= written)
             // A follower immediately refuses a read index request and names the leader.
-            let refused = await withCheckedContinuation { continuation in
-                group.nodes[follower]?.host.readIndex { continuation.resume(returning: $0) }
-            }
+            let followerHost = try group.node(follower).host
+            let refused = await awaitCallback(followerHost.readIndex)
             #expect(refused == .failure(.notLeader(leader: leader.id)))
         }
         try group.close()
@@ -278,19 +241,13 @@ import Testing
         let old = await group.board.leader()
         let next = try await self.follower(of: group)
         let begin = stamp()
-        let failure = await withCheckedContinuation { continuation in
-            group.nodes[old]?.host.transferLeadership(to: next) {
-                continuation.resume(returning: $0)
-            }
-        }
+        let oldHost = try group.node(old).host
+        let failure = await awaitCallback { oldHost.transferLeadership(to: next, reply: $0) }
         #expect(failure == nil)
         #expect(await group.board.leader(besides: old) == next)
         #expect(stamp() - begin < .milliseconds(1_500), "longer than an election")
-        let stranger = await withCheckedContinuation { continuation in
-            group.nodes[next]?.host.transferLeadership(to: NodeID(9)) {
-                continuation.resume(returning: $0)
-            }
-        }
+        let nextHost = try group.node(next).host
+        let stranger = await awaitCallback { nextHost.transferLeadership(to: NodeID(9), reply: $0) }
         guard case .unfitChange = stranger else { throw ReplicaFailure.stopping }
         try group.node(next).host.handOver()
         #expect(await group.board.leader(besides: next) != next)
@@ -308,14 +265,8 @@ import Testing
         // The first proposals may still reach the log. After stepping down, the node refuses with
         // `notLeader`.
         while failures.last != .notLeader(leader: nil) {
-            let outcome = await withCheckedContinuation { continuation in
-                host.propose(
-                    .claim(
-                        key: "k\(failures.count)",
-                        channel: PrincipalID("channel:mail"),
-                        contentHash: SHA256Digest(hashing: [1])
-                    )
-                ) { continuation.resume(returning: $0) }
+            let outcome = await awaitCallback {
+                host.propose(.claim("k\(failures.count)"), reply: $0)
             }
             guard case .failure(let failure) = outcome else { throw ReplicaFailure.stopping }
             failures.append(failure)

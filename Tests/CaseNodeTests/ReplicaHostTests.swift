@@ -6,6 +6,7 @@ import RaftCore
 import ReplicaDriver
 import ReplicationLog
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import CaseNode
@@ -113,12 +114,12 @@ private final class EchoMachine: StateMachine {
         let snapshots = SerialThread(name: "snapshot")
         let log: LogWriter
         let host: Host
-        private let failed = FailureCount()
+        private let failed = Locked(0)
         /// Tracks whether a full disk has been reported.
-        let room = Room()
+        let isFull = Locked(false)
 
         /// The number of fatal errors that the host reported.
-        var failures: Int { failed.count }
+        var failures: Int { failed.value }
 
         /// `group` selects the commit behaviour: the system group commits immediately, and a shard
         /// defers commits.
@@ -127,17 +128,11 @@ private final class EchoMachine: StateMachine {
             group: GroupID = .system,
             checkpointEntries: Int = 1_000_000
         ) throws {
-            let (log, _) = try ReplicationLog.open(
-                directory: path + "/log",
-                fileSystem: POSIXFileSystem(),
-                configuration: .small(segmentBytes: 1 << 20),
-                identity: LogIdentity(cluster: Array(1...16), node: NodeID(1))
-            )
-            let room = room
+            let (log, _) = try GroupNode.openLog(path, NodeID(1), .init(segmentBytes: 1 << 20))
             self.log = LogWriter(
                 log: log,
                 onFailure: { _ in },
-                onFull: { isFull in room.set(isFull) }
+                onFull: { [isFull] now in isFull.withLock { $0 = now } }
             )
             var settings = RaftConfiguration(id: NodeID(1), group: group, seed: 1)
             settings.asyncStorageWrites = false
@@ -158,22 +153,18 @@ private final class EchoMachine: StateMachine {
                     snapshotLane: snapshots,
                     checkpointEntries: checkpointEntries,
                     checkpointMilliseconds: 86_400_000,
-                    onFailure: { _ in failed.add() }
+                    onFailure: { _ in failed.withLock { $0 += 1 } }
                 ),
                 onLeadership: { _ in }
             )
         }
 
         func propose(_ bytes: [UInt8] = [1]) async -> Host.Outcome {
-            await withCheckedContinuation { continuation in
-                host.propose(bytes) { continuation.resume(returning: $0) }
-            }
+            await awaitCallback { host.propose(bytes, reply: $0) }
         }
 
         func read() async -> ReplicaFailure? {
-            await withCheckedContinuation { continuation in
-                host.read { continuation.resume(returning: $0) }
-            }
+            await awaitCallback(host.read)
         }
 
         func close() {
@@ -185,40 +176,17 @@ private final class EchoMachine: StateMachine {
         }
     }
 
-    private final class Room: Sendable {
-        private let state = Mutex((lacks: false, waiter: CheckedContinuation<Void, Never>?.none))
-        var lacks: Bool { state.withLock { $0.lacks } }
-
-        func set(_ lacks: Bool) {
-            let waiter = state.withLock { state in
-                state.lacks = lacks
-                defer { state.waiter = nil }
-                return state.waiter
-            }
-            waiter?.resume()
-        }
-
-        /// Waits until a full disk is reported.
-        func isLacking() async {
-            await withCheckedContinuation { continuation in
-                let lacks = state.withLock { state in
-                    if !state.lacks { state.waiter = continuation }
-                    return state.lacks
-                }
-                if lacks { continuation.resume() }
-            }
-        }
-    }
-
-    private final class FailureCount: Sendable {
-        private let value = Mutex(0)
-        var count: Int { value.withLock { $0 } }
-        func add() { value.withLock { $0 += 1 } }
-    }
-
     private let temporary: TemporaryDirectory
 
     init() throws { temporary = try TemporaryDirectory() }
+
+    /// A replica that leads, and has applied one proposal at index 2.
+    private func started() async throws -> Rig {
+        let rig = try Rig(temporary.path)
+        rig.host.start()
+        #expect(await rig.propose() == .success(LogIndex(2)))
+        return rig
+    }
 
     @Test func whatComesBeforeTheStartWaitsForIt() async throws {
         let rig = try Rig(temporary.path)
@@ -257,9 +225,7 @@ private final class EchoMachine: StateMachine {
     }
 
     @Test func aFullStoreIsTriedAgainAndRefusesMeanwhile() async throws {
-        let rig = try Rig(temporary.path)
-        rig.host.start()
-        #expect(await rig.propose() == .success(LogIndex(2)))
+        let rig = try await started()
         rig.machine.set(.diskFull)
         let first = Locked<Host.Outcome?>(nil)
         rig.host.propose([1]) { outcome in first.withLock { $0 = outcome } }
@@ -270,9 +236,7 @@ private final class EchoMachine: StateMachine {
             rig.host.propose([2]) { outcome in
                 if case .failure(.diskFull) = outcome { refusals.withLock { $0 += 1 } }
             }
-            await withCheckedContinuation { continuation in
-                rig.host.status { _ in continuation.resume() }
-            }
+            _ = await awaitCallback(rig.host.status)
         }
         rig.machine.set(.none)
         while case .failure(.diskFull) = await rig.propose() {}
@@ -284,12 +248,10 @@ private final class EchoMachine: StateMachine {
 
     /// Goal: a stalled disk delays pending commands but does not stop the node.
     @Test func aBusyStoreIsTriedAgain() async throws {
-        let rig = try Rig(temporary.path)
-        rig.host.start()
-        #expect(await rig.propose() == .success(LogIndex(2)))
+        let rig = try await started()
         rig.machine.set(.busy)
         async let waiting = rig.propose()
-        await rig.room.isLacking()
+        await rig.isFull.wait { $0 }
         #expect(await rig.propose() == .failure(.diskFull))
         rig.machine.set(.none)
         #expect(await waiting == .success(LogIndex(3)))
@@ -300,16 +262,14 @@ private final class EchoMachine: StateMachine {
     /// Goal: retiring a replica whose store is full clears the node's disk-full state, so that the
     /// node can lead other groups again.
     @Test func whoIsRetiredNeedsNoRoom() async throws {
-        let rig = try Rig(temporary.path)
-        rig.host.start()
-        #expect(await rig.propose() == .success(LogIndex(2)))
+        let rig = try await started()
         rig.machine.set(.diskFull)
         async let waiting = rig.propose()
-        await rig.room.isLacking()
+        await rig.isFull.wait { $0 }
         await withCheckedContinuation { continuation in
             rig.host.retire { continuation.resume() }
         }
-        #expect(!rig.room.lacks)
+        #expect(!rig.isFull.value)
         #expect(await waiting == .failure(.outcomeUnknown))
         rig.close()
     }
@@ -326,9 +286,7 @@ private final class EchoMachine: StateMachine {
         while rig.machine.checkpoints < 4, tick < 1_000 {
             tick += 1
             rig.host.tick(tick)
-            await withCheckedContinuation { continuation in
-                rig.host.status { _ in continuation.resume() }
-            }
+            _ = await awaitCallback(rig.host.status)
         }
         #expect(rig.machine.checkpoints == 4 && tick >= 2 * Int(Host.checkpointRetryTicks))
         rig.close()
@@ -352,9 +310,7 @@ private final class EchoMachine: StateMachine {
         while rig.machine.applied.index < LogIndex(6) {
             ticks += 1
             rig.host.tick(ticks)
-            await withCheckedContinuation { continuation in
-                rig.host.status { _ in continuation.resume() }
-            }
+            _ = await awaitCallback(rig.host.status)
         }
         rig.close()
     }
@@ -388,9 +344,7 @@ private final class EchoMachine: StateMachine {
     }
 
     @Test func aBrokenStoreIsReportedOnceAndLeavesTheOutcomeOpen() async throws {
-        let rig = try Rig(temporary.path)
-        rig.host.start()
-        #expect(await rig.propose() == .success(LogIndex(2)))
+        let rig = try await started()
         rig.machine.set(.broken)
         #expect(await rig.propose() == .failure(.outcomeUnknown))
         rig.machine.set(.none)
@@ -400,9 +354,7 @@ private final class EchoMachine: StateMachine {
     }
 
     @Test func afterAStopNothingIsTaken() async throws {
-        let rig = try Rig(temporary.path)
-        rig.host.start()
-        #expect(await rig.propose() == .success(LogIndex(2)))
+        let rig = try await started()
         rig.host.stop()
         #expect(await rig.propose() == .failure(.stopping))
         #expect(await rig.read() == .stopping)
@@ -410,9 +362,7 @@ private final class EchoMachine: StateMachine {
     }
 
     @Test func aClosedLaneLeavesTheOutcomeOpen() async throws {
-        let rig = try Rig(temporary.path)
-        rig.host.start()
-        #expect(await rig.propose() == .success(LogIndex(2)))
+        let rig = try await started()
         rig.lane.close()
         #expect(await rig.propose() == .failure(.outcomeUnknown))
         rig.close()

@@ -5,6 +5,7 @@ import Foundation
 import RaftCore
 import ReplicaDriver
 import ReplicationLog
+import TestSupport
 import Testing
 
 @testable import CaseNode
@@ -18,18 +19,26 @@ import Testing
 
     init() throws { temporary = try TemporaryDirectory() }
 
-    private var path: String { temporary.path + "/node" }
+    private var path: String { temporary.path }
     private var location: StoreLocation { GroupNode.location(path) }
 
     private func claim(_ number: UInt64) -> Entry {
-        let command = ShardCommand.claim(
-            key: "k\(number)",
-            channel: PrincipalID("channel:mail"),
-            contentHash: SHA256Digest(hashing: [1])
-        )
+        let command = ShardCommand.claim("k\(number)")
         let at = Timestamp(millisecondsSince1970: 1_772_366_400_000)
         let payload = StampedShardCommand(at: at, command: command).encodedBytes
         return Entry(term: Term(1), index: LogIndex(number), payload: payload)
+    }
+
+    private func openWriter() throws -> LogWriter {
+        LogWriter(log: try GroupNode.openLog(path, id).log, onFailure: { _ in }, onFull: { _ in })
+    }
+
+    /// Changes the log directly, and makes the change durable.
+    private func writeLog(_ change: (ReplicationLog) throws -> Void) throws {
+        let (log, _) = try GroupNode.openLog(path, id)
+        try change(log)
+        _ = try log.mark()
+        log.close()
     }
 
     private func machine(at location: StoreLocation) throws -> ShardMachine {
@@ -46,8 +55,7 @@ import Testing
     private func restart(
         founding: Configuration? = nil
     ) throws -> (applied: LogIndex, log: MemoryLog, sum: SHA256Digest) {
-        let (raw, _) = try GroupNode.openLog(path, id)
-        let log = LogWriter(log: raw, onFailure: { _ in }, onFull: { _ in })
+        let log = try openWriter()
         defer { log.close() }
         let recovery = ReplicaRecovery(node: id, log: log)
         try recovery.finishInstallation(
@@ -70,19 +78,14 @@ import Testing
     /// Creates a log with entries 1 to `count`, and a store that has applied the first `applied` of
     /// them.
     private func prepare(entries count: UInt64, applied: UInt64) throws {
-        try FileManager.default.createDirectory(
-            atPath: path,
-            withIntermediateDirectories: true
-        )
-        let (log, _) = try GroupNode.openLog(path, id)
         let entries = (1...count).map { claim($0) }
-        try log.append([
-            .configuration(GroupNode.group, three.encodedBytes),
-            .entries(GroupNode.group, entries),
-            .hardState(GroupNode.group, HardState(term: Term(1), commit: LogIndex(applied))),
-        ])
-        _ = try log.mark()
-        log.close()
+        try writeLog {
+            try $0.append([
+                .configuration(GroupNode.group, three.encodedBytes),
+                .entries(GroupNode.group, entries),
+                .hardState(GroupNode.group, HardState(term: Term(1), commit: LogIndex(applied))),
+            ])
+        }
         let machine = try machine(at: location)
         try apply(Array(entries.prefix(Int(applied))), to: machine)
         try machine.close()
@@ -143,8 +146,7 @@ import Testing
         if last == .written { return }
         try installer.prepare(info, over: .zero)
         if last == .prepared { return }
-        let (raw, _) = try GroupNode.openLog(path, id)
-        let log = LogWriter(log: raw, onFailure: { _ in }, onFull: { _ in })
+        let log = try openWriter()
         let state = HardState(term: Term(1), commit: snapshot.id.index)
         log.submit(
             LogWriter.Job(
@@ -168,14 +170,10 @@ import Testing
     /// before their hard state.
     @Test func aTermBehindItsEntriesIsRaised() throws {
         try prepare(entries: 12, applied: 7)
-        let (log, _) = try GroupNode.openLog(path, id)
         let entry = Entry(term: Term(5), index: LogIndex(13))
-        try log.append([.entries(GroupNode.group, [entry])])
-        _ = try log.mark()
-        log.close()
+        try writeLog { try $0.append([.entries(GroupNode.group, [entry])]) }
         for _ in 0..<2 {
-            let (raw, _) = try GroupNode.openLog(path, id)
-            let writer = LogWriter(log: raw, onFailure: { _ in }, onFull: { _ in })
+            let writer = try openWriter()
             let state = try ReplicaRecovery(node: id, log: writer).start(
                 of: GroupNode.group,
                 applied: SnapshotID(index: LogIndex(7), term: Term(1)),
@@ -192,10 +190,6 @@ import Testing
 
     @Test func theMembershipIsTheStoresThenTheLogsThenTheNodesOwn() throws {
         // A new group uses the bootstrap configuration and keeps it on later starts.
-        try FileManager.default.createDirectory(
-            atPath: path,
-            withIntermediateDirectories: true
-        )
         #expect(try restart(founding: three).log.configuration == three)
         #expect(try restart(founding: Configuration()).log.configuration == three)
         // A membership change applied to the store takes precedence over the bootstrap
@@ -207,24 +201,14 @@ import Testing
         committed.configuration = four.encodedBytes
         _ = try machine.apply([committed])
         try machine.close()
-        let (log, _) = try GroupNode.openLog(path, id)
-        try log.append([.entries(GroupNode.group, [change])])
-        _ = try log.mark()
-        log.close()
+        try writeLog { try $0.append([.entries(GroupNode.group, [change])]) }
         let memory = try restart().log
         #expect(memory.configuration == four)
         #expect(memory.base.index == LogIndex(1), "nobody begins with the log's first entry")
     }
 
     @Test func aLogOfTheFirstFormatSaysThatItsNodeWasAlone() throws {
-        try FileManager.default.createDirectory(
-            atPath: path,
-            withIntermediateDirectories: true
-        )
-        let (log, _) = try GroupNode.openLog(path, id)
-        try log.append([.entries(GroupNode.group, [claim(1)])])
-        _ = try log.mark()
-        log.close()
+        try writeLog { try $0.append([.entries(GroupNode.group, [claim(1)])]) }
         #expect(try restart().log.configuration == Configuration(voters: [id]))
     }
 
@@ -255,10 +239,7 @@ import Testing
 
     @Test func aStoreThatIsGoneWhileTheLogWasCutKeepsTheReplicaDown() throws {
         try prepare(entries: 12, applied: 7)
-        let (log, _) = try GroupNode.openLog(path, id)
-        try log.append([.compact(GroupNode.group, through: LogIndex(5))])
-        _ = try log.mark()
-        log.close()
+        try writeLog { try $0.append([.compact(GroupNode.group, through: LogIndex(5))]) }
         for name in try SystemFiles().names(in: path) where name.hasPrefix("shard-0") {
             try FileManager.default.removeItem(atPath: "\(path)/\(name)")
         }

@@ -3,6 +3,7 @@ import CaseProtocol
 import ClusterPrimitives
 import NIOCore
 import ReplicaDriver
+import TestSupport
 import Testing
 
 @testable import CaseNode
@@ -46,15 +47,12 @@ import Testing
             peers: SilentPeers(asked: ask),
             voters: { [1, 2, 3].map { NodeID($0) } }
         )
-        async let outcome = withCheckedContinuation { continuation in
+        async let outcome = awaitCallback {
             route.propose(
-                .claim(
-                    key: "k",
-                    channel: PrincipalID("channel:mail"),
-                    contentHash: SHA256Digest(hashing: [1])
-                ),
-                within: .minutes(10)
-            ) { continuation.resume(returning: $0) }
+                .claim("k"),
+                within: .minutes(10),
+                reply: $0
+            )
         }
         for await node in asked {
             #expect(node == old)

@@ -7,6 +7,7 @@ import RPC
 import ReplicationLog
 import ServiceLifecycle
 import SwiftProtobuf
+import TestSupport
 import Testing
 
 @testable import CaseNode
@@ -15,6 +16,8 @@ import Testing
 /// A complete in-process node, with a client that uses only the wire protocol.
 final class RunningNode: Sendable {
     let node: Node
+    /// The data directory, if this node made one for itself.
+    private let temporary: TemporaryDirectory?
     private let client: RPCClient
     private let services: ServiceGroup
     private let serving: Task<Void, any Error>
@@ -22,22 +25,24 @@ final class RunningNode: Sendable {
     /// Starts a node in the given directory. By default it uses plain text, a free port and two
     /// shards.
     static func start(
-        _ path: String,
+        _ path: String? = nil,
         files: any LogFileSystem = POSIXFileSystem(),
         _ change: (inout NodeConfiguration) -> Void = { _ in }
     ) async throws -> RunningNode {
         var configuration = NodeConfiguration()
-        configuration.dataDirectory = path
+        let temporary = path == nil ? try TemporaryDirectory() : nil
+        configuration.dataDirectory = try #require(path ?? temporary?.path)
         configuration.plaintext = true
         configuration.listenPort = 0
         configuration.shardCount = 2
         change(&configuration)
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
         let node = try await Node.start(configuration, logFiles: files, logger: logger)
-        return try RunningNode(node, logger)
+        return try RunningNode(node, logger, temporary)
     }
 
-    private init(_ node: Node, _ logger: Logger) throws {
+    private init(_ node: Node, _ logger: Logger, _ temporary: TemporaryDirectory?) throws {
+        self.temporary = temporary
         self.node = node
         let target = try #require(RPCTarget(node.address))
         client = RPCClient(
@@ -64,11 +69,21 @@ final class RunningNode: Sendable {
         _ method: String,
         _ request: some Message,
         token: String,
-        seconds: Int64 = 20,
-        _ type: Response.Type = Response.self
+        seconds: Int64 = 20
     ) async throws -> Response {
         let reply = try await reply(method, request, token: token, seconds: seconds)
         return try Response(serializedBytes: reply.message)
+    }
+
+    /// The same by the protocol's table of methods; without a token, as the first admin.
+    @discardableResult
+    func call<Request, Response>(
+        _ method: ProtocolMethod<Request, Response>,
+        token: String? = nil,
+        _ fill: (inout Request) -> Void = { _ in }
+    ) async throws -> Response {
+        let name = String(method.path.trimmingPrefix("/casecluster.v1."))
+        return try await call(name, Request.with(fill), token: token ?? adminToken())
     }
 
     /// Like `call`, but accepts request metadata and returns the raw reply with its trailers.
@@ -114,37 +129,65 @@ struct Refused: Error {
     }
 }
 
-extension RunningNode {
-    /// Adds a principal and returns its token.
-    func add(_ name: String, _ role: PBRole, teams: [String] = []) async throws -> String {
-        try await addVia(try adminToken(), name, role, teams: teams)
-    }
+/// The refusal of a call, or nil if it succeeds.
+func refusal<Value>(of call: () async throws -> Value) async -> Refused? {
+    await thrown(Refused.self, by: call)
+}
 
-    /// Adds a principal using the given admin token, which comes from the node that bootstrapped
-    /// the cluster.
-    func addVia(
-        _ admin: String,
-        _ name: String,
-        _ role: PBRole,
-        teams: [String] = []
-    ) async throws -> String {
-        let put = PBPutPrincipalRequest.with {
-            $0.principal = PBPrincipal.with {
-                $0.name = name
-                $0.role = role
-                $0.teams = teams
-                if role == .requester { $0.addresses = ["\(name)@example.com"] }
+extension RPCClientStream {
+    /// Reads a watch to its end, expects nothing but heartbeats, and returns its error.
+    func endAfterHeartbeats() async -> RPCStatus? {
+        await thrown(RPCStatus.self) {
+            for try await bytes in messages {
+                #expect(try PBWatchEvent(serializedBytes: bytes).heartbeat)
             }
         }
-        _ = try await call("Directory/PutPrincipal", put, token: admin, PBDirectoryReceipt.self)
-        let issue = PBIssueTokenRequest.with { $0.principal = name }
-        let issued = try await call(
-            "Directory/IssueToken",
-            issue,
-            token: admin,
-            PBIssueTokenResponse.self
-        )
-        return issued.secret
+    }
+}
+
+extension RunningNode {
+    /// Adds a principal and returns its token.
+    func add(
+        _ name: String,
+        _ role: PBRole,
+        teams: [String] = [],
+        admin: String? = nil,
+        _ change: (inout PBPrincipal) -> Void = { _ in }
+    ) async throws -> String {
+        try await call(DirectoryMethods.putPrincipal, token: admin) {
+            $0.principal.name = name
+            $0.principal.role = role
+            $0.principal.teams = teams
+            if role == .requester { $0.principal.addresses = ["\(name)@example.com"] }
+            change(&$0.principal)
+        }
+        return try await call(DirectoryMethods.issueToken, token: admin) { $0.principal = name }
+            .secret
+    }
+
+    /// Changes a queue, or adds it to the default team.
+    func putQueue(_ name: String, _ change: (inout PBQueue) -> Void = { _ in }) async throws {
+        let known = try await call(DirectoryMethods.listQueues).queues.first { $0.name == name }
+        try await call(DirectoryMethods.putQueue) {
+            $0.queue = known ?? .with { $0.team = "default" }
+            $0.queue.name = name
+            change(&$0.queue)
+        }
+    }
+
+    func set(_ name: String, to value: String) async throws {
+        try await call(ClusterMethods.setSetting) {
+            $0.name = name
+            $0.value = value
+        }
+    }
+
+    func get(_ id: String, token: String) async throws -> PBCase {
+        try await call(CasesMethods.get, token: token) { $0.caseID = id }
+    }
+
+    func history(_ id: String, token: String) async throws -> [PBEntry] {
+        try await call(CasesMethods.history, token: token) { $0.caseID = id }.entries
     }
 
     func create(
@@ -168,10 +211,9 @@ extension RunningNode {
         _ action: PBExecuteRequest.OneOf_Action,
         token: String
     ) async throws -> PBReceipt {
-        let request = PBExecuteRequest.with {
+        try await call(CasesMethods.execute, token: token) {
             $0.caseID = id
             $0.action = action
         }
-        return try await call("Cases/Execute", request, token: token)
     }
 }

@@ -1,11 +1,11 @@
 import HTTP2Transport
 import NIOCore
 import NIOPosix
-import Synchronization
+import TestSupport
 
 /// An SMTP server with scripted responses. It simulates failures that a healthy relay does not
 /// produce.
-final class ScriptedRelay: Sendable {
+struct ScriptedRelay: Sendable {
     /// Returns the response to a command such as `RCPT TO:<anna@kund.example>`, or to the `.` that
     /// ends a mail. Nil selects the default response.
     typealias Script = @Sendable (String) -> String?
@@ -15,7 +15,7 @@ final class ScriptedRelay: Sendable {
         var mails: [String] = []
     }
 
-    private let heard = Mutex(Heard())
+    private let heard: Locked<Heard>
     private let channel: any Channel
 
     /// Starts the relay. If `tls` is set, connections begin with a TLS handshake, as with
@@ -24,7 +24,7 @@ final class ScriptedRelay: Sendable {
         tls: TLSContext? = nil,
         _ script: @escaping Script = { _ in nil }
     ) async throws -> ScriptedRelay {
-        let relay = Mutex<ScriptedRelay?>(nil)
+        let heard = Locked(Heard())
         let channel = try await ServerBootstrap(group: NIOSingletons.posixEventLoopGroup)
             .childChannelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture {
@@ -35,18 +35,20 @@ final class ScriptedRelay: Sendable {
                     try channel.pipeline.syncOperations.addHandler(handler)
                     try channel.pipeline.syncOperations.addHandler(
                         Conversation(script: script) { line, isMail in
-                            relay.withLock { $0 }?.hear(line, isMail)
+                            heard.withLock {
+                                if isMail {
+                                    $0.mails.append(line)
+                                } else {
+                                    $0.commands.append(line)
+                                }
+                            }
                         }
                     )
                 }
             }
             .bind(host: "127.0.0.1", port: 0).get()
-        let made = ScriptedRelay(channel)
-        relay.withLock { $0 = made }
-        return made
+        return ScriptedRelay(heard: heard, channel: channel)
     }
-
-    private init(_ channel: any Channel) { self.channel = channel }
 
     var address: String { "127.0.0.1:\(channel.localAddress?.port ?? 0)" }
     var commands: [String] { heard.withLock { $0.commands } }
@@ -55,11 +57,6 @@ final class ScriptedRelay: Sendable {
 
     func stop() async throws { try await channel.close() }
 
-    private func hear(_ text: String, _ isMail: Bool) {
-        heard.withLock { heard in
-            if isMail { heard.mails.append(text) } else { heard.commands.append(text) }
-        }
-    }
 }
 
 private struct Lines: ByteToMessageDecoder {

@@ -1,5 +1,6 @@
 import CaseProtocol
 import RPC
+import TestSupport
 import Testing
 
 @testable import CaseNode
@@ -7,9 +8,6 @@ import Testing
 /// Goal: each role finds the live and archived cases that it may see.
 /// Method: search on a real node with one user per role.
 @Suite(.timeLimit(.minutes(2))) struct SearchTests {
-    private let temporary: TemporaryDirectory
-
-    init() throws { temporary = try TemporaryDirectory() }
 
     /// A centre with two teams. Ann has a live case with the first team and an ended case with the
     /// second. Ben has a case with the second.
@@ -19,25 +17,11 @@ import Testing
         let ann: String
         var cases: [String: String] = [:]
 
-        init(_ path: String) async throws {
-            node = try await RunningNode.start(path)
-            let admin = try node.adminToken()
+        init() async throws {
+            node = try await RunningNode.start()
             for name in ["support", "billing"] {
-                let team = PBPutTeamRequest.with { $0.team.name = name }
-                let _: PBDirectoryReceipt = try await node.call(
-                    "Directory/PutTeam",
-                    team,
-                    token: admin
-                )
-                let queue = PBPutQueueRequest.with {
-                    $0.queue.name = name
-                    $0.queue.team = name
-                }
-                let _: PBDirectoryReceipt = try await node.call(
-                    "Directory/PutQueue",
-                    queue,
-                    token: admin
-                )
+                try await node.call(DirectoryMethods.putTeam) { $0.team.name = name }
+                try await node.putQueue(name) { $0.team = name }
             }
             boss = try await node.add("boss", .supervisor)
             ann = try await node.add("ann", .requester)
@@ -61,14 +45,7 @@ import Testing
 
         /// Closes a case and waits until a nightly run has archived it.
         func archive(_ title: String) async throws {
-            let _: PBSetSettingResponse = try await node.call(
-                "Cluster/SetSetting",
-                PBSetSettingRequest.with {
-                    $0.name = "night"
-                    $0.value = "every 1s"
-                },
-                token: try node.adminToken()
-            )
+            try await node.set("night", to: "every 1s")
             let id = cases[title] ?? ""
             let watch = try node.watch(PBWatchRequest.with { $0.caseID = id }, token: boss)
             var events = watch.messages.makeAsyncIterator()
@@ -83,36 +60,17 @@ import Testing
             _ token: String,
             _ change: (inout PBListRequest) -> Void = { _ in }
         ) async throws -> [PBCase] {
-            let page: PBListResponse = try await node.call(
-                "Cases/List",
-                PBListRequest.with(change),
-                token: token
-            )
+            let page = try await node.call(CasesMethods.list, token: token, change)
             #expect(page.nextPageToken.isEmpty && !page.hasReach)
             return page.cases
         }
     }
 
     @Test func everybodyFindsWhatTheyMaySee() async throws {
-        let centre = try await Centre(temporary.path + "/data")
+        let centre = try await Centre()
         let node = centre.node
         try await centre.archive("Lamp ended")
-        let robot = PBPutPrincipalRequest.with {
-            $0.principal.name = "robot"
-            $0.principal.role = .aiAgent
-            $0.principal.queues = ["billing"]
-        }
-        let admin = try node.adminToken()
-        let _: PBDirectoryReceipt = try await node.call(
-            "Directory/PutPrincipal",
-            robot,
-            token: admin
-        )
-        let issued: PBIssueTokenResponse = try await node.call(
-            "Directory/IssueToken",
-            PBIssueTokenRequest.with { $0.principal = "robot" },
-            token: admin
-        )
+        let robot = try await node.add("robot", .aiAgent) { $0.queues = ["billing"] }
         // Parentheses mark a case of which the user sees only the title and the date.
         let people: [(token: String, words: [String], ofAnn: [String])] = [
             (
@@ -132,7 +90,7 @@ import Testing
                 try await node.add("quality", .reviewer, teams: ["support"]), ["Lamp live"],
                 ["Lamp live"]
             ),
-            (issued.secret, ["Lamp of Ben", "Lamp ended"], ["Lamp ended"]),
+            (robot, ["Lamp of Ben", "Lamp ended"], ["Lamp ended"]),
         ]
         func titles(_ cases: [PBCase]) -> [String] {
             cases.map { $0.isOutline ? "(\($0.title))" : $0.title }

@@ -1,6 +1,7 @@
 import CaseProtocol
 import Foundation
 import RPC
+import TestSupport
 import Testing
 
 @testable import CaseNode
@@ -21,16 +22,12 @@ import Testing
         _ token: String,
         key: String = ""
     ) async throws -> PBSignInResponse {
-        try await node.call(
-            "Directory/SignIn",
-            PBSignInRequest.with { $0.idempotencyKey = key },
-            token: token
-        )
+        try await node.call(DirectoryMethods.signIn, token: token) { $0.idempotencyKey = key }
     }
 
     private func name(_ node: RunningNode, _ token: String) async throws -> String? {
         do {
-            let me: PBPrincipal = try await node.call("Directory/Me", PBMeRequest(), token: token)
+            let me = try await node.call(DirectoryMethods.me, token: token)
             return me.name
         } catch let refused as Refused {
             #expect(refused.code == .unauthenticated)
@@ -39,24 +36,16 @@ import Testing
     }
 
     private func link(_ node: RunningNode, for name: String) async throws -> String {
-        let issued: PBIssueTokenResponse = try await node.call(
-            "Directory/IssueToken",
-            PBIssueTokenRequest.with {
-                $0.principal = name
-                $0.signsInOnce = true
-            },
-            token: try node.adminToken()
-        )
+        let issued = try await node.call(DirectoryMethods.issueToken) {
+            $0.principal = name
+            $0.signsInOnce = true
+        }
         #expect(issued.expiresAt > 0)
         return issued.secret
     }
 
     private func signOut(_ node: RunningNode, _ token: String) async throws {
-        let _: PBDirectoryReceipt = try await node.call(
-            "Directory/SignOut",
-            PBSignOutRequest(),
-            token: token
-        )
+        try await node.call(DirectoryMethods.signOut, token: token)
     }
 
     @Test func signingOutEndsThatSessionAndNoToken() async throws {
@@ -71,7 +60,7 @@ import Testing
         #expect(try await name(node, second.secret) == "eva")
         #expect(try await name(node, token) == "eva")
         // Signing out requires a session. An ordinary token is refused.
-        let refused = await #expect(throws: Refused.self) { try await signOut(node, token) }
+        let refused = await refusal { try await signOut(node, token) }
         #expect(refused?.code == .invalidArgument)
         // Signing in with a session returns the same session, so a session can't extend itself.
         #expect(try await signIn(node, second.secret).secret == second.secret)
@@ -86,9 +75,7 @@ import Testing
         #expect(try await name(node, link) == nil)
         let session = try await signIn(node, link, key: "one form")
         #expect(try await signIn(node, link, key: "one form").secret == session.secret)
-        let refused = await #expect(throws: Refused.self) {
-            _ = try await signIn(node, link, key: "another")
-        }
+        let refused = await refusal { try await signIn(node, link, key: "another") }
         #expect(refused?.code == .unauthenticated)
         #expect(try await name(node, session.secret) == "eva")
         try await signOut(node, session.secret)
@@ -100,21 +87,15 @@ import Testing
         let node = try await start()
         let admin = try node.adminToken()
         let session = try await signIn(node, admin)
-        let tokens: PBListTokensResponse = try await node.call(
-            "Directory/ListTokens",
-            PBListDirectoryRequest(),
-            token: session.secret
-        )
+        let tokens = try await node.call(DirectoryMethods.listTokens, token: session.secret)
         #expect(Set(tokens.tokens.map(\.kind)) == [.node, .session])
         let first = try #require(tokens.tokens.first { $0.kind == .node })
         func revoke() async throws {
-            let _: PBDirectoryReceipt = try await node.call(
-                "Directory/RevokeToken",
-                PBNameRequest.with { $0.name = first.tokenID },
-                token: session.secret
-            )
+            try await node.call(DirectoryMethods.revokeToken, token: session.secret) {
+                $0.name = first.tokenID
+            }
         }
-        let refused = await #expect(throws: Refused.self) { try await revoke() }
+        let refused = await refusal { try await revoke() }
         #expect(refused?.detail.kind == "last-admin")
         #expect(try await name(node, admin) == "admin")
         let own = try await node.add("bo", .admin)

@@ -4,6 +4,7 @@ import ClusterPrimitives
 import Foundation
 import RaftCore
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import CaseNode

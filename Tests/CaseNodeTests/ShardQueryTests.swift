@@ -4,6 +4,7 @@ import CaseStore
 import ClusterPrimitives
 import Foundation
 import RaftCore
+import TestSupport
 import Testing
 
 @testable import CaseFeatures

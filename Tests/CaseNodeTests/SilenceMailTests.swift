@@ -8,38 +8,22 @@ import Testing
 extension MailTests {
     @Test func aSilentCustomerIsRemindedAndToldOfTheEnd() async throws {
         try await withNode { scene in
-            let queue = PBPutQueueRequest.with {
-                $0.queue = .with {
-                    $0.name = "help"
-                    $0.team = "default"
-                    $0.addresses = ["help@example.com"]
-                    $0.remindAfter = "1s"
-                    $0.silenceAfter = "3s"
-                    $0.silenceSolves = true
-                }
+            try await scene.node.putQueue("help") {
+                $0.acknowledges = false
+                $0.remindAfter = "1s"
+                $0.silenceAfter = "3s"
+                $0.silenceSolves = true
             }
-            let admin = try scene.node.adminToken()
-            let _: PBDirectoryReceipt = try await scene.node.call(
-                "Directory/PutQueue",
-                queue,
-                token: admin
-            )
             let id = try await submit(scene, "silent@kund.example").caseID
-            _ = try await scene.node.execute(id, .assignToMe(.init()), token: scene.agent)
-            let question = PBQuestionAction.with { $0.text = "Vilken lampa?" }
-            _ = try await scene.node.execute(id, .requestInfo(question), token: scene.agent)
+            try await scene.ask(id, "Vilken lampa?")
             let solved = try await awaitCase(scene, id) {
                 $0.status == .resolved && $0.deliveries.isEmpty
             }
             #expect(solved.dueAt > solved.resolvedAt)
-            let mails = try scene.relay.mails.map { try MailParser.parse(Array($0.utf8)) }
+            let mails = try scene.mails()
             #expect(mails.count == 3)
-            let history: PBHistoryResponse = try await scene.node.call(
-                "Cases/History",
-                PBHistoryRequest.with { $0.caseID = id },
-                token: scene.agent
-            )
-            let said = history.entries.filter { $0.kind == .comment }.map(\.text)
+            let entries = try await history(scene, id)
+            let said = entries.filter { $0.kind == .comment }.map(\.text)
             #expect(said.first == "Vilken lampa?" && said.count == 3)
             for (mail, text) in zip(mails, said) { #expect(mail.text.hasPrefix(text)) }
             // The reminder and the final notice are in the customer's language and are marked as

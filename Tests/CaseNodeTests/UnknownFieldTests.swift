@@ -1,6 +1,7 @@
 import CaseProtocol
 import ClusterPrimitives
 import RPC
+import TestSupport
 import Testing
 
 @testable import CaseFeatures
@@ -12,22 +13,19 @@ import Testing
     private let unknown: [UInt8] = [0x98, 0x06, 1]
 
     @Test func aClientsRequestIsRefusedByName() async throws {
-        let temporary = try TemporaryDirectory()
-        let node = try await RunningNode.start(temporary.path + "/data")
+        let node = try await RunningNode.start()
         let token = try await node.add("olle", .supervisor)
         let request = try PBCreateRequest.with {
             $0.message = "It is dark."
             $0.requester = try PBRequester(serializedBytes: unknown)
             $0.requester.name = "Ann"
         }
-        let refused = await #expect(throws: Refused.self) {
-            try await node.call("Cases/Create", request, token: token, PBReceipt.self)
-        }
+        let refused = await refusal { try await node.reply("Cases/Create", request, token: token) }
         #expect(refused?.code == .invalidArgument)
         #expect(
             refused?.message.hasPrefix("field 99 of casecluster.v1.Requester is unknown") == true
         )
-        let list: PBListResponse = try await node.call("Cases/List", PBListRequest(), token: token)
+        let list = try await node.call(CasesMethods.list, token: token)
         #expect(list.cases.isEmpty)
         try await node.stop()
     }

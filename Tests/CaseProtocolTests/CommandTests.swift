@@ -4,119 +4,68 @@ import ClusterPrimitives
 import Testing
 
 @Suite struct CommandTests {
-    private typealias Wire = PBExecuteRequest.OneOf_Action
 
-    private func action(_ action: Wire?) throws(RequestFault) -> CaseAction {
-        try PBExecuteRequest.with { $0.action = action }.caseAction(directory: TestDirectory())
-    }
-
-    private func field(_ wire: Wire?) -> String? {
-        do {
-            _ = try action(wire)
-            return nil
-        } catch { return error.field }
+    /// The action of a request that is written in protobuf's text format.
+    private func action(_ text: String) throws -> CaseAction {
+        try PBExecuteRequest(textFormatString: text).caseAction(directory: TestDirectory())
     }
 
     @Test func everyActionBecomesTheModels() throws {
-        let link = PBCaseLink.with {
-            $0.kind = .relatedTo
-            $0.caseID = Fixture.caseID.description
-        }
-        let target = PBEscalationTarget.with { $0.target = .supervisor(true) }
-        let pairs: [(Wire, CaseAction)] = [
-            (.comment(.with { $0.text = "t" }), .comment(CaseMessage(text: "t"))),
-            (.note(.with { $0.text = "t" }), .note("t")),
-            (.assign(.with { $0.agent = "anna" }), .assign(TestDirectory.anna)),
+        let pairs: [(String, CaseAction)] = [
+            ("comment { text: 't' }", .comment(CaseMessage(text: "t"))),
+            ("note { text: 't' }", .note("t")),
+            ("assign { agent: 'anna' }", .assign(TestDirectory.anna)),
+            ("assign { agent: 'anna' reason: 'r' }", .assign(TestDirectory.anna, reason: "r")),
+            ("accept {}", .accept),
+            ("decline { reason: 'r' }", .decline(reason: "r")),
+            ("assign_to_me {}", .assignToMe),
             (
-                .assign(
-                    .with {
-                        $0.agent = "anna"
-                        $0.reason = "r"
-                    }
-                ), .assign(TestDirectory.anna, reason: "r")
+                "escalate { reason: 'r' summary: 's' target { supervisor: true } }",
+                .escalate(reason: "r", target: .supervisor, summary: "s")
             ),
-            (.accept(.init()), .accept),
-            (.decline(.with { $0.reason = "r" }), .decline(reason: "r")),
-            (.assignToMe(.init()), .assignToMe),
+            ("park { reason: 'r' until: 5 }", .park(reason: "r", until: Timestamp(rawValue: 5))),
+            ("park { reason: 'r' }", .park(reason: "r", until: nil)),
             (
-                .escalate(
-                    .with {
-                        $0.reason = "r"
-                        $0.summary = "s"
-                        $0.target = target
-                    }
-                ), .escalate(reason: "r", target: .supervisor, summary: "s")
+                "request_info { text: 'q' keep_open: true }",
+                .requestInfo(question: "q", keepsOpen: true)
             ),
+            ("helped {}", .helped), ("take_back {}", .takeBack),
+            ("answer_without_taking { text: 'a' }", .answerWithoutTaking("a")),
             (
-                .park(
-                    .with {
-                        $0.reason = "r"
-                        $0.until = 5
-                    }
-                ), .park(reason: "r", until: Timestamp(rawValue: 5))
+                "wait_for_external { party: 'p' reason: 'r' }",
+                .waitForExternal(party: "p", reason: "r")
             ),
-            (.park(.with { $0.reason = "r" }), .park(reason: "r", until: nil)),
+            ("draft { text: 'd' }", .draft("d")), ("resume {}", .resume),
             (
-                .requestInfo(
-                    .with {
-                        $0.text = "q"
-                        $0.keepOpen = true
-                    }
-                ), .requestInfo(question: "q", keepsOpen: true)
+                "propose_solution { note: 'n' message: 'm' }",
+                .proposeSolution(note: "n", message: "m")
             ),
-            (.helped(.init()), .helped), (.takeBack(.init()), .takeBack),
-            (.answerWithoutTaking(.with { $0.text = "a" }), .answerWithoutTaking("a")),
+            ("accept_solution { text: 'Thanks' }", .acceptSolution(words: "Thanks")),
+            ("reject_solution { reason: 'r' }", .rejectSolution(reason: "r")),
+            ("reopen { reason: 'r' }", .reopen(reason: "r")),
+            ("close { text: 'n' }", .close(notes: "n")),
             (
-                .waitForExternal(
-                    .with {
-                        $0.party = "p"
-                        $0.reason = "r"
-                    }
-                ), .waitForExternal(party: "p", reason: "r")
-            ),
-            (.draft(.with { $0.text = "d" }), .draft("d")), (.resume(.init()), .resume),
-            (
-                .proposeSolution(
-                    .with {
-                        $0.note = "n"
-                        $0.message = "m"
-                    }
-                ), .proposeSolution(note: "n", message: "m")
-            ),
-            (.acceptSolution(.with { $0.text = "Thanks" }), .acceptSolution(words: "Thanks")),
-            (.rejectSolution(.with { $0.reason = "r" }), .rejectSolution(reason: "r")),
-            (.reopen(.with { $0.reason = "r" }), .reopen(reason: "r")),
-            (.close(.with { $0.text = "n" }), .close(notes: "n")),
-            (
-                .transferToQueue(
-                    .with {
-                        $0.queue = "billing"
-                        $0.reason = "r"
-                    }
-                ), .transferToQueue(TestDirectory.billing, reason: "r")
+                "transfer_to_queue { queue: 'billing' reason: 'r' }",
+                .transferToQueue(TestDirectory.billing, reason: "r")
             ),
             (
-                .transferToAgent(.with { $0.agent = "anna" }),
+                "transfer_to_agent { agent: 'anna' }",
                 .transferToAgent(TestDirectory.anna, reason: "")
             ),
-            (.reassign(.with { $0.agent = "anna" }), .reassign(TestDirectory.anna, reason: "")),
-            (.delete(.with { $0.reason = "r" }), .delete(reason: "r")),
-            (.restore(PBEmptyAction()), .restore),
-            (.erase(.with { $0.reason = "r" }), .erase(reason: "r")),
-            (.withdraw(PBEmptyAction()), .withdraw),
-            (.thanks(PBEmptyAction()), .thanks), (.markRead(PBEmptyAction()), .markRead),
-            (.update(.with { $0.title = "t" }), .update(FieldUpdate(title: "t"))),
-            (.addTag(.with { $0.text = "t" }), .addTag("t")),
-            (.removeTag(.with { $0.text = "t" }), .removeTag("t")),
-            (.link(link), .link(CaseLink(kind: .relatedTo, other: Fixture.caseID))),
+            ("reassign { agent: 'anna' }", .reassign(TestDirectory.anna, reason: "")),
+            ("delete { reason: 'r' }", .delete(reason: "r")),
+            ("restore {}", .restore),
+            ("erase { reason: 'r' }", .erase(reason: "r")),
+            ("withdraw {}", .withdraw),
+            ("thanks {}", .thanks), ("mark_read {}", .markRead),
+            ("update { title: 't' }", .update(FieldUpdate(title: "t"))),
+            ("add_tag { text: 't' }", .addTag("t")),
+            ("remove_tag { text: 't' }", .removeTag("t")),
             (
-                .submitSurvey(
-                    .with {
-                        $0.rating = 5
-                        $0.text = "t"
-                    }
-                ), .submitSurvey(Survey(rating: 5, text: "t"))
+                "link { kind: LINK_KIND_RELATED_TO case_id: '\(Fixture.caseID)' }",
+                .link(CaseLink(kind: .relatedTo, other: Fixture.caseID))
             ),
+            ("submit_survey { rating: 5 text: 't' }", .submitSurvey(Survey(rating: 5, text: "t"))),
         ]
         for (wire, expected) in pairs { #expect(try action(wire) == expected) }
         // The park and assign actions each appear twice.
@@ -138,115 +87,69 @@ import Testing
             priority: .urgent,
             fields: [NamedValue("n", "")]
         )
-        #expect(try action(.update(wire)) == .update(expected))
-    }
-
-    private func escalation(_ target: PBEscalationTarget.OneOf_Target) -> PBEscalateAction {
-        .with {
-            $0.reason = "r"
-            $0.target.target = target
-        }
+        #expect(try action("update { \(wire.textFormatString()) }") == .update(expected))
     }
 
     @Test func everyFaultNamesItsField() {
         let long = Fixture.tooLong
         let name = Fixture.longName
-        let faults: [(Wire?, String)] = [
-            (nil, "action"), (.comment(.init()), "comment.text"),
-            (.comment(.with { $0.text = long }), "comment.text"), (.note(.init()), "note.text"),
-            (.assign(.init()), "assign.agent"),
-            (.assign(.with { $0.agent = "nobody" }), "assign.agent"),
-            (.assign(.with { $0.agent = name }), "assign.agent"),
+        let faults: [(String, String)] = [
+            ("", "action"), ("comment {}", "comment.text"),
+            ("comment { text: '\(long)' }", "comment.text"), ("note {}", "note.text"),
+            ("assign {}", "assign.agent"),
+            ("assign { agent: 'nobody' }", "assign.agent"),
+            ("assign { agent: '\(name)' }", "assign.agent"),
+            ("assign { agent: 'anna' reason: '\(long)' }", "assign.reason"),
+            ("escalate { reason: 'r' target { team: 'none' } }", "escalate.target.team"),
+            ("escalate { reason: 'r' target { queue: 'none' } }", "escalate.target.queue"),
+            ("decline { reason: '\(long)' }", "decline.reason"),
+            ("escalate {}", "escalate.reason"),
+            ("escalate { reason: 'r' }", "escalate.target"),
+            ("park {}", "park.reason"),
+            ("park { until: -1 }", "park.until"),
+            ("request_info {}", "request_info.text"),
+            ("wait_for_external {}", "wait_for_external.party"),
+            ("wait_for_external { party: 'p' }", "wait_for_external.reason"),
+            ("propose_solution {}", "propose_solution.note"),
+            ("propose_solution { note: 'n' message: '\(long)' }", "propose_solution.message"),
+            ("reject_solution { reason: '\(long)' }", "reject_solution.reason"),
+            ("reopen { reason: '\(long)' }", "reopen.reason"),
+            ("close { text: '\(long)' }", "close.text"),
+            ("transfer_to_queue {}", "transfer_to_queue.queue"),
+            ("transfer_to_queue { queue: 'none' }", "transfer_to_queue.queue"),
             (
-                .assign(
-                    .with {
-                        $0.agent = "anna"
-                        $0.reason = long
-                    }
-                ), "assign.reason"
+                "transfer_to_queue { queue: 'billing' reason: '\(long)' }",
+                "transfer_to_queue.reason"
             ),
-            (.escalate(escalation(.team("none"))), "escalate.target.team"),
-            (.escalate(escalation(.queue("none"))), "escalate.target.queue"),
-            (.decline(.with { $0.reason = long }), "decline.reason"),
-            (.escalate(.init()), "escalate.reason"),
-            (.escalate(.with { $0.reason = "r" }), "escalate.target"),
-            (.park(.init()), "park.reason"),
-            (.park(.with { $0.until = -1 }), "park.until"),
-            (.requestInfo(.init()), "request_info.text"),
-            (.waitForExternal(.init()), "wait_for_external.party"),
-            (.waitForExternal(.with { $0.party = "p" }), "wait_for_external.reason"),
-            (.proposeSolution(.init()), "propose_solution.note"),
-            (
-                .proposeSolution(
-                    .with {
-                        $0.note = "n"
-                        $0.message = long
-                    }
-                ), "propose_solution.message"
-            ),
-            (.rejectSolution(.with { $0.reason = long }), "reject_solution.reason"),
-            (.reopen(.with { $0.reason = long }), "reopen.reason"),
-            (.close(.with { $0.text = long }), "close.text"),
-            (.transferToQueue(.init()), "transfer_to_queue.queue"),
-            (.transferToQueue(.with { $0.queue = "none" }), "transfer_to_queue.queue"),
-            (
-                .transferToQueue(
-                    .with {
-                        $0.queue = "billing"
-                        $0.reason = long
-                    }
-                ), "transfer_to_queue.reason"
-            ),
-            (.transferToAgent(.init()), "transfer_to_agent.agent"),
-            (
-                .transferToAgent(
-                    .with {
-                        $0.agent = "anna"
-                        $0.reason = long
-                    }
-                ), "transfer_to_agent.reason"
-            ),
-            (.reassign(.init()), "reassign.agent"),
-            (.delete(.with { $0.reason = long }), "delete.reason"),
-            (.erase(.with { $0.reason = long }), "erase.reason"),
-            (.update(.with { $0.title = long }), "update.title"),
-            (.update(.with { $0.requesterName = name }), "update.requester_name"),
-            (.update(.with { $0.requesterAddress = name }), "update.requester_address"),
-            (.update(.with { $0.requesterPhone = name }), "update.requester_phone"),
-            (.update(.with { $0.priority = .UNRECOGNIZED(9) }), "update.priority"),
-            (.update(.with { $0.fields = [.init()] }), "update.fields[0].name"),
-            (
-                .update(.with { $0.fields = Array(repeating: .init(), count: 65) }),
-                "update.fields"
-            ),
-            (.addTag(.init()), "add_tag.text"),
-            (.removeTag(.with { $0.text = name }), "remove_tag.text"),
-            (.link(.init()), "link.kind"), (.link(.with { $0.kind = .relatedTo }), "link.case_id"),
-            (
-                .link(
-                    .with {
-                        $0.kind = .relatedTo
-                        $0.caseID = "0000000000001"
-                    }
-                ), "link.case_id"
-            ),
-            (.submitSurvey(.init()), "submit_survey.rating"),
-            (.submitSurvey(.with { $0.rating = 261 }), "submit_survey.rating"),
-            (
-                .submitSurvey(
-                    .with {
-                        $0.rating = 1
-                        $0.text = long
-                    }
-                ), "submit_survey.text"
-            ),
+            ("transfer_to_agent {}", "transfer_to_agent.agent"),
+            ("transfer_to_agent { agent: 'anna' reason: '\(long)' }", "transfer_to_agent.reason"),
+            ("reassign {}", "reassign.agent"),
+            ("delete { reason: '\(long)' }", "delete.reason"),
+            ("erase { reason: '\(long)' }", "erase.reason"),
+            ("update { title: '\(long)' }", "update.title"),
+            ("update { requester_name: '\(name)' }", "update.requester_name"),
+            ("update { requester_address: '\(name)' }", "update.requester_address"),
+            ("update { requester_phone: '\(name)' }", "update.requester_phone"),
+            ("update { priority: 9 }", "update.priority"),
+            ("update { fields {} }", "update.fields[0].name"),
+            ("update { \(String(repeating: "fields {} ", count: 65)) }", "update.fields"),
+            ("add_tag {}", "add_tag.text"),
+            ("remove_tag { text: '\(name)' }", "remove_tag.text"),
+            ("link {}", "link.kind"), ("link { kind: LINK_KIND_RELATED_TO }", "link.case_id"),
+            ("link { kind: LINK_KIND_RELATED_TO case_id: '0000000000001' }", "link.case_id"),
+            ("submit_survey {}", "submit_survey.rating"),
+            ("submit_survey { rating: 261 }", "submit_survey.rating"),
+            ("submit_survey { rating: 1 text: '\(long)' }", "submit_survey.text"),
         ]
-        for (wire, expected) in faults { #expect(field(wire) == expected) }
+        for (wire, expected) in faults {
+            let fault = #expect(throws: RequestFault.self) { try action(wire) }
+            #expect(fault?.field == expected)
+        }
     }
 
     @Test func aTextAtTheLimitIsTaken() throws {
         let text = String(Fixture.tooLong.dropLast())
-        #expect(try action(.note(.with { $0.text = text })) == .note(text))
+        #expect(try action("note { text: '\(text)' }") == .note(text))
     }
 }
 

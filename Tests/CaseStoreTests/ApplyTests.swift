@@ -1,6 +1,7 @@
 import CaseModel
 import ClusterPrimitives
 import RaftCore
+import TestSupport
 import Testing
 
 @testable import CaseStore
@@ -151,7 +152,7 @@ import Testing
         for id in cases {
             let version = try fixture.record(id).version
             #expect(version == 3)
-            #expect(try isIntact(id, fixture))
+            #expect(try fixture.verifiedVersions(of: id) != nil)
         }
     }
 
@@ -160,12 +161,6 @@ import Testing
         try fixture.store.file.onWriter { db throws(StoreError) in
             _ = try PreparedStatement.firstText(db, "PRAGMA max_page_count = 10000")
         }
-    }
-
-    private func isIntact(_ id: CaseID, _ fixture: ShardFixture) throws -> Bool {
-        let verdict = try fixture.store.read { reader throws(StoreError) in try reader.verify(id) }
-        guard case .intact = verdict else { return false }
-        return true
     }
 
     /// Goal: after a rollback, commands run against the state in the file and not against buffered
@@ -190,7 +185,7 @@ import Testing
         try makeRoom(fixture)
         try fixture.applyPending()
         #expect(try fixture.record(made.id).version == UInt64(fixture.log.entries.count))
-        #expect(try isIntact(made.id, fixture))
+        #expect(try fixture.verifiedVersions(of: made.id) != nil)
     }
 
     @Test func closingKeepsWhatIsOpen() throws {
@@ -235,7 +230,7 @@ import Testing
         }
         #expect(error == .diskFull)
         let state = fixture.store.state
-        #expect(try fixture.store.read { reader throws(StoreError) in try reader.state() } == state)
+        #expect(try fixture.read { try $0.state() } == state)
         #expect(try fixture.record(made.id).version == state.appliedIndex.rawValue)
         // Once there is space, the entry is accepted. It runs against the state in the file,
         // without the rolled-back changes.
@@ -254,6 +249,6 @@ import Testing
             return
         }
         #expect(receipt.version == state.appliedIndex.rawValue + 1)
-        #expect(try isIntact(made.id, fixture))
+        #expect(try fixture.verifiedVersions(of: made.id) != nil)
     }
 }

@@ -2,6 +2,7 @@ import CaseModel
 import ClusterPrimitives
 import Foundation
 import RaftCore
+import TestSupport
 import Testing
 
 @testable import CaseStore
@@ -75,11 +76,7 @@ import Testing
         let directory = try TemporaryDirectory()
         var configuration = StoreConfiguration()
         configuration.walBytesMax = 100_000
-        let store = try ShardStore(
-            at: directory.location(),
-            shard: shardUnderTest,
-            configuration: configuration
-        )
+        let store = try directory.open("shard", configuration)
         var largest = 0
         let log = RandomLog(seed: 3, count: 600)
         var rest = log.entries[...]
@@ -96,11 +93,7 @@ import Testing
         let directory = try TemporaryDirectory()
         var configuration = StoreConfiguration()
         configuration.readerAgeMax = .nanoseconds(1)
-        let store = try ShardStore(
-            at: directory.location(),
-            shard: shardUnderTest,
-            configuration: configuration
-        )
+        let store = try directory.open("shard", configuration)
         _ = try store.apply(RandomLog(seed: 4, count: 600).entries)
         #expect(throws: StoreError.readerTooOld) {
             try store.read { reader throws(StoreError) in

@@ -1,5 +1,6 @@
 import ClusterPrimitives
 import Foundation
+import TestSupport
 import Testing
 
 @testable import CaseStore

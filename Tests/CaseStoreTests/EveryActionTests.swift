@@ -17,9 +17,7 @@ import Testing
             fixture.log.now = fixture.log.now + .seconds(1)
             let receipt = try fixture.succeed(actor, action, on: id)
             if id == nil { ids.append(receipt.id) }
-            let audit = try fixture.store.read { reader throws(StoreError) in
-                try reader.audit(of: receipt.id)
-            }
+            let audit = try fixture.read { try $0.audit(of: receipt.id) }
             #expect(audit.last?.action == action.name)
             #expect(audit.last?.version == receipt.version)
             #expect(audit.count == Int(receipt.version))
@@ -37,23 +35,11 @@ import Testing
         // A split returns a different case, so `SplitTests` covers it.
         #expect(seen.union(byCoordinator).union([.split, .forward]) == Set(ActionName.allCases))
         for id in ids {
-            let verdict = try fixture.store.read { reader throws(StoreError) in
-                try reader.verify(id)
-            }
-            guard case .intact = verdict else {
-                Issue.record("\(id): \(String(describing: verdict))")
-                continue
-            }
+            #expect(try fixture.verifiedVersions(of: id) != nil, "\(id)")
         }
         let total = fixture.store.state.counts.reduce(0, +)
         #expect(total == UInt64(ids.count))
-        let feed = try fixture.store.read { reader throws(StoreError) in
-            try reader.feed(after: 0, limit: 1_000)
-        }
-        guard case .items(let items) = feed else {
-            Issue.record("\(feed)")
-            return
-        }
+        let items = try fixture.feedItems()
         #expect(
             items.count == fixture.log.entries.count - 1,
             "all but the entry that raised the version"

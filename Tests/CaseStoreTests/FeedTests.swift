@@ -8,9 +8,7 @@ import Testing
 @Suite struct FeedTests {
     private func feed(_ fixture: ShardFixture, after: UInt64, limit: Int = 1_000) throws -> FeedPage
     {
-        try fixture.store.read { reader throws(StoreError) in
-            try reader.feed(after: after, limit: limit)
-        }
+        try fixture.read { try $0.feed(after: after, limit: limit) }
     }
 
     @Test func itemsComeAsTheyWereApplied() throws {
@@ -22,10 +20,7 @@ import Testing
         let results = try fixture.applyPending()
         // The refused command produces no feed item.
         #expect(results.map(\.changes.count) == [1, 0, 1])
-        guard case .items(let items) = try feed(fixture, after: 0) else {
-            Issue.record("no items")
-            return
-        }
+        let items = try fixture.feedItems(after: 0)
         #expect(items.map(\.position) == [1, 2, 3])
         #expect(items.map(\.version) == [1, 2, 3])
         #expect(items.map(\.action) == [.create, .assignToMe, .note])
@@ -46,10 +41,7 @@ import Testing
             on: made.id
         )
         try fixture.succeed(People.sven, .note("n"), on: made.id)
-        guard case .items(let items) = try feed(fixture, after: 0) else {
-            Issue.record("no items")
-            return
-        }
+        let items = try fixture.feedItems(after: 0)
         #expect(items.map { $0.view(for: People.anna) } == [.changed, .gone, .hidden])
         #expect(items.map { $0.view(for: People.sven) } == [.hidden, .changed, .changed])
         #expect(items.map { $0.view(for: People.robot) } == [.changed, .gone, .hidden])
@@ -67,10 +59,7 @@ import Testing
         #expect(state.feedPosition == 21)
         #expect(state.feedPosition - state.feedFloor < 14)
         #expect(try feed(fixture, after: state.feedFloor - 1) == .tooOld(last: 21))
-        guard case .items(let items) = try feed(fixture, after: state.feedFloor) else {
-            Issue.record("no items")
-            return
-        }
+        let items = try fixture.feedItems(after: state.feedFloor)
         #expect(items.first?.position == state.feedFloor + 1)
         #expect(items.last?.position == 21)
         try fixture.reopen()
@@ -91,10 +80,7 @@ import Testing
         // an idle shard.
         #expect(fixture.store.state.feedFloor == 4)
         #expect(try feed(fixture, after: 0) == .tooOld(last: 5))
-        guard case .items(let items) = try feed(fixture, after: 4) else {
-            Issue.record("the newest item is gone")
-            return
-        }
+        let items = try fixture.feedItems(after: 4)
         #expect(items.map(\.position) == [5])
     }
 
@@ -129,7 +115,7 @@ import Testing
             command(People.anna, .park(reason: "r", until: until), on: made.id)
         )
         #expect(try fixture.applyPending().map(\.dueAt) == [until])
-        let next = try fixture.store.read { reader throws(StoreError) in try reader.nextDueAt() }
+        let next = try fixture.read { try $0.nextDueAt() }
         #expect(next == until)
     }
 }

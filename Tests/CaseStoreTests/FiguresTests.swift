@@ -1,5 +1,6 @@
 import CaseModel
 import ClusterPrimitives
+import TestSupport
 import Testing
 
 @testable import CaseStore

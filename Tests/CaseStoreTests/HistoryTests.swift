@@ -7,10 +7,14 @@ import Testing
 
 /// Tests which history entries each role can read, and what remains after an erasure.
 @Suite struct HistoryTests {
+    private let fixture: ShardFixture
+
+    init() throws { fixture = try ShardFixture() }
+
     private let secret = "zq-secret"
 
     /// A case whose staff-only texts all contain the secret.
-    private func confidential(_ fixture: ShardFixture) throws -> CaseID {
+    private func confidential() throws -> CaseID {
         let anna = People.anna
         let id = try fixture.succeed(People.kim, newCase(raw: Array("kim's mail".utf8))).id
         let steps: [(Actor, CaseAction)] = [
@@ -38,7 +42,7 @@ import Testing
         return id
     }
 
-    private func requesterReads(_ fixture: ShardFixture, _ id: CaseID) throws -> String {
+    private func requesterReads(_ id: CaseID) throws -> String {
         try fixture.store.read { reader throws(StoreError) in
             let entries = try reader.entries(of: id, limit: 1_000, includeStaff: false)
             var query = CaseQuery(scope: People.kim)
@@ -53,38 +57,25 @@ import Testing
     }
 
     @Test func aRequesterNeverReadsWhatStaffWrite() throws {
-        let fixture = try ShardFixture()
-        let id = try confidential(fixture)
-        let live = try requesterReads(fixture, id)
+        let id = try confidential()
+        let live = try requesterReads(id)
         #expect(!live.contains(secret))
         #expect(live.contains("A new lamp.") && live.contains("kim's mail"))
-        let staff = try fixture.store.read { reader throws(StoreError) in
-            try reader.entries(of: id, limit: 1_000, includeStaff: true)
-        }
+        let staff = try fixture.read { try $0.entries(of: id, limit: 1_000, includeStaff: true) }
         #expect("\(staff)".contains(secret))
         fixture.log.now = noon + .seconds(60)
-        try fixture.apply(.beginNight(epoch: firstEpoch, night: 1, boundary: fixture.log.now))
-        try fixture.apply(
-            .archivePage(epoch: firstEpoch, night: 1, boundary: fixture.log.now, limit: 10)
-        )
+        try fixture.archive(before: fixture.log.now)
         #expect(try fixture.record(id).status == .archived)
-        let archived = try requesterReads(fixture, id)
+        let archived = try requesterReads(id)
         #expect(!archived.contains(secret))
         #expect(archived.contains("A new lamp.") && archived.contains("kim's mail"))
     }
 
     @Test func aRequestersFeedTellsOfNoNote() throws {
-        let fixture = try ShardFixture()
         let id = try fixture.succeed(People.kim, newCase()).id
         try fixture.succeed(People.anna, .note(secret), on: id)
         try fixture.succeed(People.anna, .assignToMe, on: id)
-        let page = try fixture.store.read { reader throws(StoreError) in
-            try reader.feed(after: 0, limit: 10)
-        }
-        guard case .items(let items) = page else {
-            Issue.record("\(page)")
-            return
-        }
+        let items = try fixture.feedItems()
         #expect(items.map { $0.view(for: People.kim) } == [.changed, .hidden, .changed])
         #expect(items.map { $0.view(for: People.lee) } == [.hidden, .hidden, .hidden])
         #expect(items.map { $0.view(for: People.quality) } == [.changed, .changed, .changed])
@@ -94,7 +85,6 @@ import Testing
     /// valid.
     @Test(arguments: [false, true])
     func anErasureLeavesNoContent(isLong: Bool) throws {
-        let fixture = try ShardFixture()
         let text = isLong ? String(repeating: "\(secret) ", count: 3_000) : secret
         let other = try fixture.succeed(
             People.lee,
@@ -149,7 +139,6 @@ import Testing
     /// that the name is nowhere in the file.
     @Test(arguments: [false, true])
     func tenSecondsAfterAnErasureNothingNamesItsCustomer(isArchived: Bool) throws {
-        let fixture = try ShardFixture()
         let name = "mailto:q.zweifel@clinic.example"
         var zweifel = People.kim
         (zweifel.id, zweifel.aliases) = (PrincipalID(name), [])
@@ -159,16 +148,11 @@ import Testing
         if isArchived {
             fixture.log.now = noon + .seconds(60)
             let boundary = fixture.log.now
-            try fixture.apply(.beginNight(epoch: firstEpoch, night: 1, boundary: boundary))
-            try fixture.apply(
-                .archivePage(epoch: firstEpoch, night: 1, boundary: boundary, limit: 10)
-            )
+            try fixture.archive(before: boundary)
         }
         try fixture.succeed(People.boss, .erase(reason: "asked for"), on: id)
         func feed() throws -> FeedPage {
-            try fixture.store.read { reader throws(StoreError) in
-                try reader.feed(after: 0, limit: 100)
-            }
+            try fixture.read { try $0.feed(after: 0, limit: 100) }
         }
         guard case .items(let items) = try feed() else { throw FixtureError.noAnswer }
         #expect(items.last?.view(for: zweifel) == .gone)
@@ -177,11 +161,7 @@ import Testing
         #expect(try fixture.apply(sweep) == .swept(count: 1, more: false, nextDueAt: nil))
         #expect(try !"\(feed())".contains(name))
         #expect(fixture.store.state.erasedIndex == fixture.store.appliedIndex)
-        let verdict = try fixture.store.read { reader throws(StoreError) in try reader.verify(id) }
-        guard case .intact(_, 1) = verdict else {
-            Issue.record("\(String(describing: verdict))")
-            return
-        }
+        #expect(try fixture.verifiedVersions(of: id) == 1)
         #expect(try fixture.store.checkpoint().isComplete)
         for path in [fixture.location.path, fixture.location.walPath] {
             let bytes = try Data(contentsOf: URL(fileURLWithPath: path))
@@ -194,18 +174,16 @@ import Testing
         "salt = x'', staff = x''", "names = x'1a0178'",
     ])
     func aChangedRowIsNoticed(change: String) throws {
-        let fixture = try ShardFixture()
         let id = try fixture.succeed(People.kim, newCase()).id
         try fixture.succeed(People.anna, .note("as it was"), on: id)
         try fixture.store.file.write { db throws(StoreError) in
             try PreparedStatement(db, "UPDATE changes SET \(change) WHERE position = 2").run()
         }
-        let verdict = try fixture.store.read { reader throws(StoreError) in try reader.verify(id) }
+        let verdict = try fixture.read { try $0.verify(id) }
         #expect(verdict == .broken(version: 2, fault: .changedContent))
     }
 
     @Test func aChangedRawMessageIsNoticed() throws {
-        let fixture = try ShardFixture()
         let id = try fixture.succeed(People.kim, newCase()).id
         try fixture.succeed(
             People.anna,
@@ -215,12 +193,11 @@ import Testing
         try fixture.store.file.write { db throws(StoreError) in
             try PreparedStatement(db, "UPDATE raw SET message = x'02'").run()
         }
-        let verdict = try fixture.store.read { reader throws(StoreError) in try reader.verify(id) }
+        let verdict = try fixture.read { try $0.verify(id) }
         #expect(verdict == .broken(version: 2, fault: .changedContent))
     }
 
     @Test func pagesOfAHistoryAddUp() throws {
-        let fixture = try ShardFixture()
         let id = try fixture.succeed(People.kim, newCase()).id
         for number in 0..<20 {
             let action: CaseAction =
@@ -248,13 +225,10 @@ import Testing
     }
 
     @Test func aPageEndsAtItsBytes() throws {
-        let fixture = try ShardFixture()
         let id = try fixture.succeed(People.kim, newCase()).id
         let text = String(repeating: "t", count: CaseLimits.textBytesMax)
         for _ in 0..<40 { try fixture.succeed(People.boss, .note(text), on: id) }
-        let page = try fixture.store.read { reader throws(StoreError) in
-            try reader.entries(of: id, limit: 1_000, includeStaff: true)
-        }
+        let page = try fixture.read { try $0.entries(of: id, limit: 1_000, includeStaff: true) }
         let bytes = page.reduce(0) { $0 + $1.event.encodedBytes.count }
         #expect(bytes <= StoreLimits.readPageBytesMax)
         #expect(page.count > 25)

@@ -1,6 +1,7 @@
 import CaseModel
 import ClusterPrimitives
 import CoordinatorCore
+import TestSupport
 import Testing
 
 @testable import CaseStore

@@ -44,13 +44,7 @@ struct NaiveShard {
     var deliveries: [Delivery] = []
     var automatic: [String: (hour: Int64, count: UInt32)] = [:]
     var refused: Set<String> = []
-    var feed: [FeedItem] = []
     var version = ClusterVersion.first
-
-    init(shard: ShardID, retention: StoreRetention) {
-        self.shard = shard
-        self.retention = retention
-    }
 
     mutating func apply(_ command: ShardCommand, at: Timestamp, index: UInt64) -> ShardResult {
         now = max(now, at)

@@ -7,7 +7,11 @@ import Testing
 /// Tests nightly runs and the archive's compact rows. A run archives each case closed before its
 /// boundary exactly once.
 @Suite struct NightTests {
-    private func close(_ fixture: ShardFixture, raw: [UInt8] = []) throws -> CaseID {
+    private let fixture: ShardFixture
+
+    init() throws { fixture = try ShardFixture() }
+
+    private func close(raw: [UInt8] = []) throws -> CaseID {
         let made = try fixture.succeed(People.kim, newCase(raw: raw))
         try fixture.succeed(People.anna, .note("inside"), on: made.id)
         try fixture.succeed(People.anna, .close(notes: "done"), on: made.id)
@@ -15,7 +19,6 @@ import Testing
     }
 
     private func begin(
-        _ fixture: ShardFixture,
         _ night: UInt64,
         _ boundary: Timestamp
     ) throws -> ShardResult {
@@ -23,7 +26,6 @@ import Testing
     }
 
     private func archive(
-        _ fixture: ShardFixture,
         _ night: UInt64,
         _ boundary: Timestamp,
         limit: UInt32 = 100
@@ -36,61 +38,54 @@ import Testing
     private let done = ShardResult.swept(count: 0, more: false, nextDueAt: nil)
 
     @Test func aNightRaisesTheTimeAndLeavesWhatClosesLater() throws {
-        let fixture = try ShardFixture()
-        let early = try close(fixture)
+        let early = try close()
         let boundary = noon + .seconds(30)
-        #expect(
-            try begin(fixture, 1, boundary) == .swept(count: 0, more: true, nextDueAt: nil)
-        )
+        #expect(try begin(1, boundary) == .swept(count: 0, more: true, nextDueAt: nil))
         #expect(fixture.store.shardTime == boundary)
         // The leader's clock is still before the boundary; the shard's time is not.
-        let late = try close(fixture)
+        let late = try close()
         #expect(try fixture.record(late).closedAt == boundary)
-        #expect(
-            try archive(fixture, 1, boundary) == .swept(count: 1, more: false, nextDueAt: nil)
-        )
+        #expect(try archive(1, boundary) == .swept(count: 1, more: false, nextDueAt: nil))
         #expect(try fixture.record(early).status == .archived)
         #expect(try fixture.record(late).status == .closed)
         let next = noon + .days(1)
         fixture.log.now = next
-        _ = try begin(fixture, 2, next)
-        _ = try archive(fixture, 2, next)
+        _ = try begin(2, next)
+        _ = try archive(2, next)
         #expect(try fixture.record(late).status == .archived)
     }
 
     @Test func aNightRunsOnceHoweverOftenItIsAskedFor() throws {
-        let fixture = try ShardFixture()
-        let ids = try (0..<3).map { _ in try close(fixture) }
+        let ids = try (0..<3).map { _ in try close() }
         let boundary = noon + .seconds(30)
-        _ = try begin(fixture, 1, boundary)
-        _ = try archive(fixture, 1, boundary, limit: 2)
+        _ = try begin(1, boundary)
+        _ = try archive(1, boundary, limit: 2)
         // Beginning the same run again with another boundary keeps the first boundary.
         let moved = noon + .seconds(90)
-        _ = try begin(fixture, 1, moved)
+        _ = try begin(1, moved)
         #expect(fixture.store.state.nightBoundary == boundary)
         #expect(fixture.store.shardTime == boundary)
         #expect(
-            try archive(fixture, 1, boundary, limit: 2)
+            try archive(1, boundary, limit: 2)
                 == .swept(count: 1, more: false, nextDueAt: nil)
         )
-        for _ in 0..<2 { #expect(try archive(fixture, 1, boundary) == done) }
+        for _ in 0..<2 { #expect(try archive(1, boundary) == done) }
         #expect(try ids.map { try fixture.record($0).version } == [4, 4, 4])
         #expect(fixture.store.state.count(.archived) == 3)
     }
 
     @Test func aNightThatHasNotBegunArchivesNothing() throws {
-        let fixture = try ShardFixture()
-        let id = try close(fixture)
+        let id = try close()
         let boundary = noon + .seconds(30)
-        guard case .refused(.invalid(field: "night", _)) = try archive(fixture, 1, boundary) else {
+        guard case .refused(.invalid(field: "night", _)) = try archive(1, boundary) else {
             Issue.record("archived without a beginning")
             return
         }
-        _ = try begin(fixture, 2, boundary)
+        _ = try begin(2, boundary)
         // An earlier run counts as done once a later one has begun. A request with the wrong
         // boundary is refused.
-        #expect(try archive(fixture, 1, noon) == done)
-        guard case .refused = try archive(fixture, 2, boundary + .seconds(1)) else {
+        #expect(try archive(1, noon) == done)
+        guard case .refused = try archive(2, boundary + .seconds(1)) else {
             Issue.record("archived with another boundary")
             return
         }
@@ -98,9 +93,8 @@ import Testing
     }
 
     @Test func aBoundaryFarAheadIsRefused() throws {
-        let fixture = try ShardFixture()
         try fixture.succeed(People.kim, newCase())
-        guard case .refused(.invalid(field: "boundary", _)) = try begin(fixture, 1, noon + .days(2))
+        guard case .refused(.invalid(field: "boundary", _)) = try begin(1, noon + .days(2))
         else {
             Issue.record("the shard's time was pushed ahead")
             return
@@ -110,13 +104,12 @@ import Testing
     }
 
     @Test func anArchivedCaseReadsAsBefore() throws {
-        let fixture = try ShardFixture()
-        let id = try close(fixture, raw: Array("raw mail".utf8))
+        let id = try close(raw: Array("raw mail".utf8))
         let boundary = noon + .seconds(30)
-        let before = try history(fixture, id)
-        _ = try begin(fixture, 1, boundary)
-        _ = try archive(fixture, 1, boundary)
-        let after = try history(fixture, id)
+        let before = try history(id)
+        _ = try begin(1, boundary)
+        _ = try archive(1, boundary)
+        let after = try history(id)
         #expect(Array(after.prefix(before.count)) == before)
         #expect(after.count == before.count + 1)
         let counts = try fixture.store.read { reader throws(StoreError) -> [Int64] in
@@ -136,62 +129,44 @@ import Testing
             let audit = try reader.audit(of: id)
             #expect(audit.map(\.version) == [1, 2, 3, 4])
         }
-        try expectIntact(fixture, id)
+        #expect(try fixture.verifiedVersions(of: id) == Int(fixture.record(id).version))
     }
 
     @Test func whatComesAfterTheArchiveIsFoundBesideIt() throws {
-        let fixture = try ShardFixture()
-        let id = try close(fixture)
-        _ = try begin(fixture, 1, noon + .seconds(30))
-        _ = try archive(fixture, 1, noon + .seconds(30))
-        let count = try history(fixture, id).count
+        let id = try close()
+        _ = try begin(1, noon + .seconds(30))
+        _ = try archive(1, noon + .seconds(30))
+        let count = try history(id).count
         let survey = Survey(rating: 2, text: "slow")
         try fixture.succeed(People.kim, .submitSurvey(survey), on: id)
         #expect(try fixture.record(id).survey == survey)
         #expect(try fixture.record(id).status == .archived)
-        #expect(try history(fixture, id).count == count + 1)
-        #expect(try history(fixture, id).map(\.number) == Array(1...UInt64(count) + 1))
+        #expect(try history(id).count == count + 1)
+        #expect(try history(id).map(\.number) == Array(1...UInt64(count) + 1))
         try fixture.reopen()
-        try expectIntact(fixture, id)
+        #expect(try fixture.verifiedVersions(of: id) == Int(fixture.record(id).version))
     }
 
     @Test func aLongHistoryStaysInItsTables() throws {
-        let fixture = try ShardFixture()
         let made = try fixture.succeed(People.kim, newCase())
         let text = String(repeating: "long ", count: 50_000)
         for _ in 0..<18 { try fixture.succeed(People.boss, .note(text), on: made.id) }
         try fixture.succeed(People.boss, .close(notes: "done"), on: made.id)
-        _ = try begin(fixture, 1, noon + .seconds(30))
+        _ = try begin(1, noon + .seconds(30))
         let before = try fixture.record(made.id).entryCount
-        _ = try archive(fixture, 1, noon + .seconds(30))
+        _ = try archive(1, noon + .seconds(30))
         #expect(try fixture.record(made.id).status == .archived)
         var seen: UInt64 = 0
-        while let last = try history(fixture, made.id, after: seen).last { seen = last.number }
+        while let last = try history(made.id, after: seen).last { seen = last.number }
         #expect(seen == before + 1)
-        try expectIntact(fixture, made.id)
+        #expect(try fixture.verifiedVersions(of: made.id) == Int(fixture.record(made.id).version))
     }
 
     private func history(
-        _ fixture: ShardFixture,
         _ id: CaseID,
         after: UInt64 = 0
     ) throws -> [HistoryEntry] {
-        try fixture.store.read { reader throws(StoreError) in
-            try reader.entries(of: id, after: after, limit: 1_000, includeStaff: true)
-        }
+        try fixture.read { try $0.entries(of: id, after: after, limit: 1_000, includeStaff: true) }
     }
 
-    private func expectIntact(
-        _ fixture: ShardFixture,
-        _ id: CaseID,
-        sourceLocation: SourceLocation = #_sourceLocation
-    ) throws {
-        let verdict = try fixture.store.read { reader throws(StoreError) in try reader.verify(id) }
-        let version = try fixture.record(id).version
-        guard case .intact(_, let checked) = verdict else {
-            Issue.record("\(String(describing: verdict))", sourceLocation: sourceLocation)
-            return
-        }
-        #expect(checked == Int(version), sourceLocation: sourceLocation)
-    }
 }

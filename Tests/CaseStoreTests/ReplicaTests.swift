@@ -1,6 +1,7 @@
 import CaseModel
 import ClusterPrimitives
 import Foundation
+import TestSupport
 import Testing
 
 @testable import CaseStore
@@ -21,12 +22,7 @@ import Testing
         _ directory: TemporaryDirectory,
         _ name: String
     ) throws -> ShardStore {
-        try ShardStore(
-            at: directory.location(name),
-            shard: shardUnderTest,
-            configuration: StoreConfiguration(),
-            retention: Self.retention
-        )
+        try directory.open(name, retention: Self.retention)
     }
 
     @Test(arguments: UInt64(1)...24)

@@ -50,10 +50,7 @@ import Testing
         let cases = try (0..<6).map { try make("Lamp \($0)") }
         for place in [2, 0] { try end(cases[place]) }
         let boundary = fixture.log.now + .seconds(1)
-        try fixture.apply(.beginNight(epoch: firstEpoch, night: 1, boundary: boundary))
-        try fixture.apply(
-            .archivePage(epoch: firstEpoch, night: 1, boundary: boundary, limit: 10)
-        )
+        try fixture.archive(before: boundary)
         for place in [4, 3] { try end(cases[place]) }
         #expect(try fixture.record(cases[0]).status == .archived)
         try fixture.succeed(
@@ -67,9 +64,7 @@ import Testing
             (query.sort, query.words, query.limit) = (.liveFirst, CaseWords("lamp"), limit)
             var found: [CaseID] = []
             repeat {
-                let page = try fixture.store.read { reader throws(StoreError) in
-                    try reader.list(query)
-                }
+                let page = try fixture.read { try $0.list(query) }
                 found += page.records.map(\.id)
                 query.after = page.next
             } while query.after != nil
@@ -103,9 +98,7 @@ import Testing
             var last = CaseSortKey([0, .min])
             repeat {
                 let begin = clock.now
-                let page = try fixture.store.read { reader throws(StoreError) in
-                    try reader.list(query)
-                }
+                let page = try fixture.read { try $0.list(query) }
                 longest = max(longest, clock.now - begin)
                 (found, pages) = (found + page.records.count, pages + 1)
                 if let next = page.next {

@@ -2,28 +2,28 @@ import CaseModel
 import ClusterPrimitives
 import Foundation
 import RaftCore
+import TestSupport
 import Testing
 
 @testable import CaseStore
 
-/// A unique directory that is removed at the end of the test.
-final class TemporaryDirectory {
-    let path: String
-
-    init() throws {
-        let url = FileManager.default.temporaryDirectory
-            .appendingPathComponent("case-store-\(UUID().uuidString)")
-        try FileManager.default.createDirectory(at: url, withIntermediateDirectories: true)
-        path = url.path
-    }
-
-    deinit {
-        // Ignore errors, because leftover temporary files are harmless.
-        _ = try? FileManager.default.removeItem(atPath: path)
-    }
-
+extension TemporaryDirectory {
     func location(_ name: String = "shard") -> StoreLocation {
         StoreLocation(directory: path, name: name)
+    }
+
+    /// Opens a store of the shard under test.
+    func open(
+        _ name: String = "shard",
+        _ configuration: StoreConfiguration = StoreConfiguration(),
+        retention: StoreRetention = StoreRetention()
+    ) throws -> ShardStore {
+        try ShardStore(
+            at: location(name),
+            shard: shardUnderTest,
+            configuration: configuration,
+            retention: retention
+        )
     }
 }
 
@@ -115,22 +115,12 @@ final class ShardFixture {
         self.retention = retention
         var configuration = StoreConfiguration()
         configuration.pagesMax = pagesMax
-        store = try ShardStore(
-            at: location,
-            shard: shardUnderTest,
-            configuration: configuration,
-            retention: retention
-        )
+        store = try directory.open("shard", configuration, retention: retention)
     }
 
     func reopen() throws {
         try store.close()
-        store = try ShardStore(
-            at: location,
-            shard: shardUnderTest,
-            configuration: StoreConfiguration(),
-            retention: retention
-        )
+        store = try directory.open(retention: retention)
     }
 
     /// Applies the log entries that the store has not applied yet.
@@ -179,6 +169,29 @@ final class ShardFixture {
     func record(_ id: CaseID) throws -> CaseRecord {
         let record = try store.read { reader throws(StoreError) in try reader.record(id) }
         return try #require(record)
+    }
+
+    /// Reads in one transaction. Unlike the store's own, the closure needs no typed `throws`.
+    func read<Value>(_ body: (ShardReader) throws -> Value) throws -> Value {
+        try store.read { reader throws(StoreError) in Result { try body(reader) } }.get()
+    }
+
+    /// The feed's items; any other kind of page fails the test.
+    func feedItems(after position: UInt64 = 0) throws -> [FeedItem] {
+        let page = try read { try $0.feed(after: position, limit: 1_000) }
+        guard case .items(let items) = page else { throw FixtureError.noAnswer }
+        return items
+    }
+
+    /// The number of versions whose contents the audit chain proves; nil if the chain is broken.
+    func verifiedVersions(of id: CaseID) throws -> Int? {
+        if case .intact(_, let count) = try read({ try $0.verify(id) }) { count } else { nil }
+    }
+
+    /// Runs the first night, which archives the cases that closed before `boundary`.
+    func archive(before boundary: Timestamp) throws {
+        try apply(.beginNight(epoch: firstEpoch, night: 1, boundary: boundary))
+        try apply(.archivePage(epoch: firstEpoch, night: 1, boundary: boundary, limit: 10))
     }
 
     private func answer(of results: [AppliedResult]) throws -> ShardResult {

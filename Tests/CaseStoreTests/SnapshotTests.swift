@@ -2,6 +2,7 @@ import CaseModel
 import ClusterPrimitives
 import CoordinatorCore
 import Foundation
+import TestSupport
 import Testing
 
 @testable import CaseStore

@@ -49,9 +49,7 @@ import Testing
         )
         #expect(made.copies.isEmpty && made.redactedForRequester().links.isEmpty)
         try fixture.succeed(People.boss, .erase(reason: "asked for"), on: id)
-        let raw = try fixture.store.read { reader throws(StoreError) in
-            try reader.raw(of: made.id, entry: 1, includeStaff: false)
-        }
+        let raw = try fixture.read { try $0.raw(of: made.id, entry: 1, includeStaff: false) }
         #expect(raw == [1, 2])
     }
 

@@ -6,22 +6,25 @@ import Testing
 
 /// The coordinator's paged sweeps never act early or twice, and are fenced by the epoch.
 @Suite struct SweepTests {
+    private let fixture: ShardFixture
+
+    init() throws { fixture = try ShardFixture() }
+
     private let window = TimeSpan.days(7)
 
     /// Creates a resolved case that is due to close in seven days.
-    private func resolve(_ fixture: ShardFixture) throws -> CaseID {
+    private func resolve() throws -> CaseID {
         let made = try fixture.succeed(People.anna, newCase(asOwner: true))
         try fixture.succeed(People.anna, .proposeSolution(note: "n", message: "m"), on: made.id)
         return made.id
     }
 
     private func sweep(
-        _ fixture: ShardFixture,
-        asOf: Timestamp,
+        asOf: Timestamp? = nil,
         limit: UInt32 = 100,
         epoch: Epoch = firstEpoch
     ) throws -> ShardResult {
-        try fixture.apply(.sweep(epoch: epoch, asOf: asOf, limit: limit))
+        try fixture.apply(.sweep(epoch: epoch, asOf: asOf ?? fixture.log.now, limit: limit))
     }
 
     @Test func closingWaitsForTheMailboxesAndOtherTimersDoNot() throws {
@@ -37,42 +40,32 @@ import Testing
     }
 
     @Test func nothingClosesEarly() throws {
-        let fixture = try ShardFixture()
-        let id = try resolve(fixture)
+        let id = try resolve()
         let due = noon + window
         fixture.log.now = noon + .days(30)
         let early = noon + window + TimeSpan(milliseconds: -1)
-        #expect(
-            try sweep(fixture, asOf: early) == .swept(count: 0, more: false, nextDueAt: due)
-        )
+        #expect(try sweep(asOf: early) == .swept(count: 0, more: false, nextDueAt: due))
         #expect(try fixture.record(id).status == .resolved)
-        #expect(
-            try sweep(fixture, asOf: due) == .swept(count: 1, more: false, nextDueAt: nil)
-        )
+        #expect(try sweep(asOf: due) == .swept(count: 1, more: false, nextDueAt: nil))
         #expect(try fixture.record(id).status == .closed)
     }
 
     @Test func theShardsOwnTimeDecides() throws {
-        let fixture = try ShardFixture()
-        let id = try resolve(fixture)
+        let id = try resolve()
         // The coordinator's clock is ahead of the shard's.
         fixture.log.now = noon + .days(6)
         let due = noon + window
-        #expect(try sweep(fixture, asOf: due) == .refused(.notDue(dueAt: due)))
+        #expect(try sweep(asOf: due) == .refused(.notDue(dueAt: due)))
         #expect(try fixture.record(id).status == .resolved)
     }
 
     @Test func aCaseThatWasAnsweredIsLeftAlone() throws {
-        let fixture = try ShardFixture()
-        let answered = try resolve(fixture)
-        let silent = try resolve(fixture)
+        let answered = try resolve()
+        let silent = try resolve()
         fixture.log.now = noon + .days(6)
         try fixture.succeed(People.kim, .comment(CaseMessage(text: "still dark")), on: answered)
         fixture.log.now = noon + .days(8)
-        #expect(
-            try sweep(fixture, asOf: fixture.log.now)
-                == .swept(count: 1, more: false, nextDueAt: nil)
-        )
+        #expect(try sweep() == .swept(count: 1, more: false, nextDueAt: nil))
         #expect(try fixture.record(answered).status == .open)
         #expect(try fixture.record(silent).status == .closed)
     }
@@ -80,7 +73,6 @@ import Testing
     /// A longer service level also applies to cases that are already waiting, but a late case stays
     /// late.
     @Test func whatIsPromisedNowDecides() throws {
-        let fixture = try ShardFixture()
         func promise(_ hours: Int64, version: UInt64) throws {
             let levels = [ServiceLevel(.solution, within: .seconds(hours * 3_600))]
             let service = [People.queue.id: QueueService(levels: levels)]
@@ -95,7 +87,7 @@ import Testing
             fixture.log.now = noon + .seconds(hours * 3_600)
             let next = noon + .seconds(hours < 80 ? 80 * 3_600 : 100 * 3_600)
             #expect(
-                try sweep(fixture, asOf: fixture.log.now)
+                try sweep()
                     == .swept(
                         count: [80, 100].contains(hours) ? 1 : 0,
                         more: false,
@@ -110,15 +102,14 @@ import Testing
     }
 
     @Test func aSweepGoesInPagesInTheOrderOfDueTimes() throws {
-        let fixture = try ShardFixture()
         var ids: [CaseID] = []
         for _ in 0..<5 {
-            ids.append(try resolve(fixture))
+            ids.append(try resolve())
             fixture.log.now = fixture.log.now + .seconds(60)
         }
         fixture.log.now = noon + .days(9)
         let asOf = fixture.log.now
-        guard case .swept(2, true, let next) = try sweep(fixture, asOf: asOf, limit: 2) else {
+        guard case .swept(2, true, let next) = try sweep(asOf: asOf, limit: 2) else {
             Issue.record("the first page")
             return
         }
@@ -128,28 +119,21 @@ import Testing
                 .closed, .closed, .resolved, .resolved, .resolved,
             ]
         )
-        #expect(
-            try sweep(fixture, asOf: asOf, limit: 3)
-                == .swept(count: 3, more: false, nextDueAt: nil)
-        )
+        #expect(try sweep(asOf: asOf, limit: 3) == .swept(count: 3, more: false, nextDueAt: nil))
         #expect(fixture.store.state.count(.closed) == 5)
     }
 
     @Test func whatWasParkedUntilNowGoesOn() throws {
-        let fixture = try ShardFixture()
         let made = try fixture.succeed(People.anna, newCase(asOwner: true))
         let until = noon + .seconds(600)
         try fixture.succeed(People.anna, .park(reason: "stock", until: until), on: made.id)
         fixture.log.now = until
-        #expect(
-            try sweep(fixture, asOf: until) == .swept(count: 1, more: false, nextDueAt: nil)
-        )
+        #expect(try sweep(asOf: until) == .swept(count: 1, more: false, nextDueAt: nil))
         #expect(try fixture.record(made.id).status == .open)
     }
 
     @Test func anOlderEpochIsRefusedEverywhere() throws {
-        let fixture = try ShardFixture()
-        let id = try resolve(fixture)
+        let id = try resolve()
         fixture.log.now = noon + .days(8)
         let newer = Epoch(incarnation: 1, term: Term(9))
         try fixture.apply(.ownerBack(epoch: newer, principal: People.bo.id))
@@ -168,14 +152,13 @@ import Testing
         #expect(fixture.store.state.epoch == newer)
         // A restore from a backup begins a new incarnation, whatever its term.
         let restored = Epoch(incarnation: 2, term: Term(1))
-        #expect(try sweep(fixture, asOf: now, epoch: restored) != .refused(.staleEpoch))
+        #expect(try sweep(asOf: now, epoch: restored) != .refused(.staleEpoch))
         try fixture.reopen()
-        #expect(try sweep(fixture, asOf: now, epoch: newer) == .refused(.staleEpoch))
+        #expect(try sweep(asOf: now, epoch: newer) == .refused(.staleEpoch))
     }
 
     @Test(arguments: [UInt32(0), UInt32(StoreLimits.sweepPageMax) + 1])
     func aPageHasItsBounds(limit: UInt32) throws {
-        let fixture = try ShardFixture()
         for command: ShardCommand in [
             .sweep(epoch: firstEpoch, asOf: noon, limit: limit),
             .archivePage(epoch: firstEpoch, night: 0, boundary: .zero, limit: limit),
@@ -189,7 +172,6 @@ import Testing
     }
 
     @Test func aFullPageIsDone() throws {
-        let fixture = try ShardFixture()
         for _ in 0..<StoreLimits.sweepPageMax + 1 {
             let new = newCase(asOwner: true)
             fixture.log.add(command(People.anna, new))
@@ -204,23 +186,16 @@ import Testing
         fixture.log.now = noon + .days(8)
         let limit = UInt32(StoreLimits.sweepPageMax)
         let due = noon + window
-        #expect(
-            try sweep(fixture, asOf: fixture.log.now, limit: limit)
-                == .swept(count: limit, more: true, nextDueAt: due)
-        )
-        #expect(
-            try sweep(fixture, asOf: fixture.log.now, limit: limit)
-                == .swept(count: 1, more: false, nextDueAt: nil)
-        )
+        #expect(try sweep(limit: limit) == .swept(count: limit, more: true, nextDueAt: due))
+        #expect(try sweep(limit: limit) == .swept(count: 1, more: false, nextDueAt: nil))
     }
 
     @Test func whoIsGoneOwnsNothingLive() throws {
-        let fixture = try ShardFixture()
         var ids: [CaseID] = []
         for _ in 0..<3 {
             ids.append(try fixture.succeed(People.anna, newCase(asOwner: true)).id)
         }
-        let resolved = try resolve(fixture)
+        let resolved = try resolve()
         let other = try fixture.succeed(People.bo, newCase(asOwner: true)).id
         let gone = ShardCommand.ownerGone(
             epoch: firstEpoch,
@@ -264,7 +239,7 @@ import Testing
         try fixture.succeed(People.kim, .rejectSolution(reason: "no"), on: resolved)
         #expect(try fixture.record(resolved).status == .new)
         try fixture.apply(.ownerBack(epoch: firstEpoch, principal: People.anna.id))
-        let again = try resolve(fixture)
+        let again = try resolve()
         try fixture.succeed(People.kim, .rejectSolution(reason: "no"), on: again)
         #expect(try fixture.record(again).owner == People.anna.id)
     }

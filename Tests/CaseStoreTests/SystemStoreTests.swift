@@ -1,6 +1,7 @@
 import ClusterPrimitives
 import CoordinatorCore
 import RaftCore
+import TestSupport
 import Testing
 
 @testable import CaseStore

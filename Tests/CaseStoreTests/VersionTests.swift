@@ -1,5 +1,6 @@
 import CaseModel
 import ClusterPrimitives
+import TestSupport
 import Testing
 
 @testable import CaseStore
@@ -40,11 +41,7 @@ import Testing
     @Test func anOlderProgramFollowsUpToTheEntry() throws {
         let (fixture, directory) = (try ShardFixture(), try TemporaryDirectory())
         let older = StoreConfiguration(versionKnown: 1)
-        let old = try ShardStore(
-            at: directory.location(),
-            shard: shardUnderTest,
-            configuration: older
-        )
+        let old = try directory.open("shard", older)
         _ = try callsAgain(after: .comment(CaseMessage(text: "Thanks!")), fixture)
         _ = try old.apply(fixture.log.entries)
         #expect(try old.replicaChecksum() == fixture.store.replicaChecksum())

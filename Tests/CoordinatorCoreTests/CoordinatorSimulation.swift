@@ -55,8 +55,6 @@ struct CoordinatorSimulation {
         return max(cluster.state.now, clock)
     }
 
-    var isQuiet: Bool { deliveries.isEmpty }
-
     // MARK: Leaders
 
     /// Starts a coordinator for the next term. The previous coordinator keeps running until it

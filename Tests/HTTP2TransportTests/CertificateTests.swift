@@ -1,4 +1,5 @@
 import HTTP2Transport
+import TestSupport
 import Testing
 
 #if canImport(Glibc)
@@ -10,15 +11,9 @@ import Darwin
 /// Tests the certificate authority, its PEM files and its rejection of invalid input.
 @Suite struct CertificateTests {
     @Test func keyFileIsPrivateAndNeverOverwritten() throws {
-        var template = Array("/tmp/casecluster-pem-XXXXXX".utf8CString)
-        let made = mkdtemp(&template)
-        let directory = String(cString: try #require(made))
-        defer {
-            unlink("\(directory)/key.pem")
-            rmdir(directory)
-        }
+        let directory = try TemporaryDirectory()
         let authority = try CertificateAuthority.make(commonName: "a", days: 1)
-        let path = "\(directory)/key.pem"
+        let path = "\(directory.path)/key.pem"
         try PEMFiles.write(key: authority.keyPEM, to: path)
         var status = stat()
         #expect(stat(path, &status) == 0)
@@ -93,9 +88,7 @@ import Darwin
     /// change.
     @Test func aRenewedCertificateDiffersInItsValidityAlone() throws {
         let authority = try CertificateAuthority.make(commonName: "a", days: 1)
-        let issued = try authority.issue(
-            CertificateRequest(commonName: "leaf", dnsNames: ["leaf"], usage: .both, days: 1)
-        )
+        let issued = try authority.issue("leaf")
         let renewed = try authority.renew(certificatePEM: issued.certificatePEM, days: 9)
         func validity(_ certificate: [UInt8]) throws -> CertificateValidity {
             let context = try TLSContext(
@@ -122,9 +115,7 @@ import Darwin
     /// Certificates signed before an authority's renewal remain valid under the renewed authority.
     @Test func aRenewedAuthorityIsTheSameOne() throws {
         let authority = try CertificateAuthority.make(commonName: "a", days: 1)
-        let issued = try authority.issue(
-            CertificateRequest(commonName: "leaf", dnsNames: ["leaf"], usage: .both, days: 1)
-        )
+        let issued = try authority.issue("leaf")
         let renewed = try authority.renewed(days: 9)
         #expect(renewed.certificatePEM != authority.certificatePEM)
         #expect(renewed.keyPEM == authority.keyPEM)

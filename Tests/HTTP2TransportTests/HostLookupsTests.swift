@@ -49,14 +49,17 @@ import Testing
         }
     }
 
+    private let names = Names()
+    private let lookups: HostLookups
+
+    init() { lookups = names.makeLookups() }
+
     private static let found: Result<HostLookups.Addresses, any Error> = .success(.init())
     private static let failed: Result<HostLookups.Addresses, any Error> = .failure(
         TransportError.closed
     )
 
     @Test func aSilentHostHoldsUpNoOther() {
-        let names = Names()
-        let lookups = names.makeLookups()
         _ = names.ask(lookups, "silent", as: "a")
         _ = names.ask(lookups, "there", as: "b")
         names.answer(1, Self.found)
@@ -64,8 +67,6 @@ import Testing
     }
 
     @Test func whoAsksWhileALookupIsFreshJoinsIt() {
-        let names = Names()
-        let lookups = names.makeLookups()
         _ = names.ask(lookups, "host", as: "a")
         _ = names.ask(lookups, "host", as: "b")
         #expect(names.begun == 1)
@@ -76,8 +77,6 @@ import Testing
     }
 
     @Test func aHostThatIsBackAnswersThoseWhoWaitedForASilentLookup() {
-        let names = Names()
-        let lookups = names.makeLookups()
         _ = names.ask(lookups, "host", as: "a")
         names.pass(milliseconds: HostLookups.freshMillisecondsMin)
         _ = names.ask(lookups, "host", as: "b")
@@ -89,8 +88,6 @@ import Testing
     }
 
     @Test func anOldFailureSaysNothingToThoseWhoWaitForANewerLookup() {
-        let names = Names()
-        let lookups = names.makeLookups()
         _ = names.ask(lookups, "host", as: "a")
         names.pass(milliseconds: HostLookups.freshMillisecondsMin)
         _ = names.ask(lookups, "host", as: "b")
@@ -101,8 +98,6 @@ import Testing
     }
 
     @Test func lookupsOfOneHostAreBounded() {
-        let names = Names()
-        let lookups = names.makeLookups()
         for index in 0..<100 {
             _ = names.ask(lookups, "host", as: "\(index)")
             names.pass(milliseconds: HostLookups.freshMillisecondsMax)
@@ -113,8 +108,6 @@ import Testing
     }
 
     @Test func whoIsCancelledHearsNothing() {
-        let names = Names()
-        let lookups = names.makeLookups()
         let id = names.ask(lookups, "host", as: "a")
         lookups.cancel(id, "host", port: 1)
         names.answer(0, Self.found)

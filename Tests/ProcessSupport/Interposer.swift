@@ -17,14 +17,9 @@ package enum Interposer {
     /// Builds `Tests/Interposer/<name>.c`.
     package static func build(_ name: String) throws -> Library {
         let directory = try TemporaryDirectory()
-        let source = URL(filePath: #filePath).deletingLastPathComponent()
-            .deletingLastPathComponent()
-            .appending(path: "Interposer/\(name).c")
+        let source = Checkout.path("Tests/Interposer/\(name).c")
         let library = directory.path + "/lib\(name).so"
-        let words = [
-            "-shared", "-fPIC", "-O2", "-o", library, source.path(percentEncoded: false), "-ldl",
-            "-lpthread",
-        ]
+        let words = ["-shared", "-fPIC", "-O2", "-o", library, source, "-ldl", "-lpthread"]
         guard try ChildProcess.run(.init("gcc", words)) == 0 else { throw NotBuilt(name: name) }
         return Library(directory: directory, path: library)
     }

@@ -5,10 +5,11 @@ extension NodeProcess {
         package var program = "casenode"
         /// A command and its arguments that launch the program. Empty to run the program directly.
         package var wrapper: [String] = []
+        /// Holds the data directory, and is removed with the last copy of these options.
+        package let directory: TemporaryDirectory
         package var dataDirectory: String
         /// The host that clients connect to.
-        package var host = "127.0.0.1"
-        package var port: Int
+        package var port = freePort()
         package var arguments: [String] = []
         /// Variables added to this process's environment.
         package var environment: [String: String] = [:]
@@ -22,19 +23,21 @@ extension NodeProcess {
         /// The CA certificate that clients must trust if the node generates its own certificate.
         package var authorityPath: String { dataDirectory + "/tls/ca.pem" }
 
+        /// The program's arguments.
+        package var commandLine: [String] {
+            ["--data-directory", dataDirectory, "--listen-port", "\(port)", "--log-level", "error"]
+                + arguments + (hasTLS ? [] : ["--plaintext"])
+        }
+
         package init(
-            program: String = "casenode",
-            dataDirectory: String,
-            port: Int,
-            arguments: [String] = [],
-            environment: [String: String] = [:],
-            hasTLS: Bool = false
-        ) {
-            self.program = program
-            self.dataDirectory = dataDirectory
-            self.port = port
+            _ arguments: [String] = [],
+            hasTLS: Bool = false,
+            in directory: TemporaryDirectory? = nil,
+            name: String = "data"
+        ) throws {
+            self.directory = try directory ?? TemporaryDirectory()
+            dataDirectory = "\(self.directory.path)/\(name)"
             self.arguments = arguments
-            self.environment = environment
             self.hasTLS = hasTLS
         }
     }

@@ -1,6 +1,7 @@
 import CaseClient
 import Foundation
 import Glibc
+@_exported import TestSupport
 
 /// A real `casenode` process on loopback. It uses plaintext unless `hasTLS` is set.
 package final class NodeProcess: Sendable {
@@ -15,17 +16,12 @@ package final class NodeProcess: Sendable {
 
     package let options: Options
     private let process: ChildProcess
-    private let output: Pipe
-    private let errorOutput: Pipe
+    private let output: FileHandle
+    private let errorOutput = Pipe()
 
     /// The directory that contains this build's executables.
-    package static let programs: URL = {
-        if let path = ProcessInfo.processInfo.environment["CASECLUSTER_BIN"] {
-            return URL(filePath: path)
-        }
-        return URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-            .deletingLastPathComponent().appending(path: ".build/debug")
-    }()
+    package static let programs =
+        ProcessInfo.processInfo.environment["CASECLUSTER_BIN"] ?? Checkout.path(".build/debug")
 
     /// Starts a node and waits until it reports that it is listening.
     package static func start(_ options: Options) async throws -> NodeProcess {
@@ -41,27 +37,16 @@ package final class NodeProcess: Sendable {
 
     private init(_ options: Options) throws {
         self.options = options
-        output = Pipe()
-        errorOutput = Pipe()
-        let program = Self.programs.appending(path: options.program)
-        let words = options.wrapper + [program.path(percentEncoded: false)]
-        var start = ChildProcess.Options(
-            words[0],
-            words.dropFirst() + [
-                "--data-directory", options.dataDirectory, "--listen-port", String(options.port),
-                "--log-level", "error",
-            ] + options.arguments + (options.hasTLS ? [] : ["--plaintext"])
-        )
+        let words = options.wrapper + ["\(Self.programs)/\(options.program)"]
+        var start = ChildProcess.Options(words[0], words.dropFirst() + options.commandLine)
         // Disable the console, so that the node opens only ports that the test chose.
         start.environment["CASENODE_CONSOLE_LISTEN_PORT"] = "off"
         start.environment.merge(options.environment) { $1 }
         start.environment["SWIFT_BACKTRACE"] = "enable=no"
         let errors = try options.errorPath.map { try Self.appending(to: $0) }
-        start.output = output.fileHandleForWriting.fileDescriptor
         start.errors = (errors ?? errorOutput.fileHandleForWriting).fileDescriptor
-        process = try ChildProcess.start(start)
+        (process, output) = try ChildProcess.piped(start)
         // Close the parent's write ends, so that the pipes reach EOF when the node exits.
-        output.fileHandleForWriting.closeFile()
         errorOutput.fileHandleForWriting.closeFile()
     }
 
@@ -86,7 +71,7 @@ package final class NodeProcess: Sendable {
 
     /// Waits until the node reports that it is listening. Call this only once.
     package func untilItListens() async throws {
-        let said = await firstLine(of: output.fileHandleForReading)
+        let said = await output.nextLine()
         guard said.contains("listens on") else {
             let status = await exit()
             throw DidNotStart(status: status, errors: try complaint)
@@ -97,20 +82,7 @@ package final class NodeProcess: Sendable {
     /// `untilItListens`.
     package func hadListened() async -> Bool {
         _ = await exit()
-        return await firstLine(of: output.fileHandleForReading).contains("listens on")
-    }
-
-    /// Reads one line. Returns an empty string at EOF.
-    private func firstLine(of handle: FileHandle) async -> String {
-        await withCheckedContinuation { continuation in
-            Thread.detachNewThread {
-                var line = Data()
-                while let byte = handle.readData(ofLength: 1).first, byte != UInt8(ascii: "\n") {
-                    line.append(byte)
-                }
-                continuation.resume(returning: String(decoding: line, as: UTF8.self))
-            }
-        }
+        return await output.nextLine().contains("listens on")
     }
 
     /// Waits for the node to exit. Returns the exit code, or the negated signal number.
@@ -132,18 +104,29 @@ package final class NodeProcess: Sendable {
 
     /// The token of the first admin.
     package var adminToken: String {
-        get throws {
-            try String(contentsOfFile: options.dataDirectory + "/admin.token", encoding: .utf8)
-                .trimmingCharacters(in: .whitespacesAndNewlines)
-        }
+        get throws { try Self.adminToken(in: [options.dataDirectory]) }
     }
+
+    /// The first admin's token, stored by the node that bootstrapped the cluster.
+    package static func adminToken(in dataDirectories: [String]) throws -> String {
+        let found = dataDirectories.map { $0 + "/admin.token" }
+            .filter { FileManager.default.fileExists(atPath: $0) }
+        guard found.count == 1 else { throw TokenFiles(paths: found) }
+        return try String(contentsOfFile: found[0], encoding: .utf8)
+            .trimmingCharacters(in: .whitespacesAndNewlines)
+    }
+
+    private struct TokenFiles: Error { let paths: [String] }
+
+    /// A new client with the first admin's token.
+    package func admin() throws -> CaseClient { try client(token: adminToken) }
 
     /// Returns a client for this node. One attempt may use the whole deadline, because there is no
     /// other node to try and a retry would see the first attempt's effects.
     package func client(token: String, deadline: Duration = .seconds(20)) throws -> CaseClient {
         try CaseClient(
             CaseClientConfiguration(
-                endpoints: [CaseEndpoint(host: options.host, port: options.port)],
+                endpoints: [CaseEndpoint(host: "127.0.0.1", port: options.port)],
                 security: options.hasTLS ? .tls(roots: options.authorityPath) : .plaintext,
                 token: token,
                 deadline: deadline,

@@ -23,7 +23,6 @@ struct AIAgentTests {
     }
 
     private struct Scene {
-        let node: NodeProcess
         let cast: Cast
         let agent: ChildProcess
 
@@ -44,11 +43,6 @@ struct AIAgentTests {
             try await cast.kim.create(.with { $0.message = words }).caseID
         }
 
-        func waitForPresence(_ presence: PrincipalPresence) async throws {
-            while try await cast.robot.me().presence != presence {
-                try await Task.sleep(for: .milliseconds(50))
-            }
-        }
     }
 
     /// Runs `body` with a node and the AI agent. `adjust` configures the default queue.
@@ -57,35 +51,22 @@ struct AIAgentTests {
         queue adjust: (inout QueueEntry) -> Void = { _ in },
         _ body: (Scene) async throws -> Void
     ) async throws {
-        let node = try await NodeProcess.start(
-            NodeProcess.Options(dataDirectory: directory.path + "/data", port: freePort())
-        )
-        let cast = try await Cast.make(at: node)
+        let cast = try await Cast(.init())
         var queue = try #require(try await cast.admin.queues().first { $0.name == Cast.queue })
         adjust(&queue)
         try await cast.admin.put(queue)
-        let tokenFile = directory.path + "/robot.token"
-        try await cast.admin.issueToken(for: "robot").secret
-            .write(toFile: tokenFile, atomically: true, encoding: .utf8)
-        let agent = try ChildProcess.start(
-            ChildProcess.Options(
-                NodeProcess.programs.appending(path: "caseagent").path(),
-                [
-                    "--server", "127.0.0.1:\(node.options.port)", "--plaintext", "--token-file",
-                    tokenFile, "--texts", directory.path + "/texts",
-                ] + arguments
-            )
-        )
-        let scene = Scene(node: node, cast: cast, agent: agent)
-        try await scene.waitForPresence(.available)
+        let tokenFile = try directory.write(cast.robot.token, to: "robot.token")
+        let usual = [
+            "--server", "127.0.0.1:\(cast.node.options.port)", "--plaintext", "--token-file",
+            tokenFile, "--texts", directory.path + "/texts",
+        ]
+        let agent = try ChildProcess.start(Command.options("caseagent", usual + arguments))
+        let scene = Scene(cast: cast, agent: agent)
+        try await eventually { try await cast.robot.me().presence == .available }
         try await body(scene)
         agent.signal(SIGKILL)
         _ = await agent.end()
-        for client in [
-            cast.admin, cast.anna, cast.bert, cast.supervisor, cast.reviewer, cast.robot, cast.kim,
-            cast.lou, cast.intake,
-        ] { await client.shutdown() }
-        #expect(await node.stop() == 0)
+        #expect(await cast.node.stop() == 0)
     }
 
     /// A draft is shown only to staff who reply. It does not change the case's status or owner.
@@ -165,15 +146,8 @@ struct AIAgentTests {
     }
 
     @Test func asksALanguageModel() async throws {
-        let output = Pipe()
-        let script = URL(filePath: #filePath).deletingLastPathComponent()
-            .appending(path: "Python/model.py")
-        let python = ProcessInfo.processInfo.environment["CASECLUSTER_PYTHON"] ?? "python3"
-        var options = ChildProcess.Options(python, [script.path()])
-        options.output = output.fileHandleForWriting.fileDescriptor
-        let model = try ChildProcess.start(options)
-        let port = String(decoding: output.fileHandleForReading.availableData, as: UTF8.self)
-            .trimmingCharacters(in: .whitespacesAndNewlines)
+        let (model, output) = try ChildProcess.piped(Command.python("model.py"))
+        let port = await output.nextLine()
         let url = "http://127.0.0.1:\(port)/v1"
         try await withAgent(["--model-url", url, "--model", "small"]) { scene in
             let known = try await scene.ask("My router has no internet.")

@@ -34,7 +34,7 @@ struct CalendarTests {
 
     @Test func nineDaysAndTheStartOfSummerTime() async throws {
         let clock = try FakeClock(startingAt: Self.begin)
-        let nodes = try await ThreeNodes.start { _ in try clock.environment() }
+        let nodes = try await LocalCluster { _ in try clock.environment() }
         let journey = try await Journey(nodes, clock)
         let first = try await ResolvedCases.make(Self.casesOfABatch, journey.agent)
         // The next batch becomes due on the night of the clock change, just after the nightly job
@@ -65,9 +65,8 @@ struct CalendarTests {
                 #expect(found.version == before.version + 2, "closed once and archived once")
             }
         }
-        #expect(try await nodes.areReplicasEqual(journey.token))
-        let report = await journey.end()
-        print("nine days in jumps of at most \(Self.stepHours) h:", report)
-        #expect(try await nodes.stopAll() == [0, 0, 0])
+        try await nodes.expectEqualReplicas()
+        print("nine days in jumps of at most \(Self.stepHours) h:", journey.report)
+        try await nodes.stopAll()
     }
 }

@@ -3,6 +3,8 @@ import ProcessSupport
 
 /// Test users of every role, each with their own client.
 struct Cast: Sendable {
+    /// The node that they all talk to.
+    private(set) var node: NodeProcess
     let admin: CaseClient
     /// Agents of the default team, both available.
     let anna: CaseClient
@@ -16,67 +18,46 @@ struct Cast: Sendable {
     let lou: CaseClient
     let intake: CaseClient
 
-    static let team = "default"
     static let queue = "default"
 
-    static func make(at node: NodeProcess) async throws -> Cast {
-        let admin = try node.client(token: try node.adminToken)
-        func client(
-            _ name: String,
-            _ role: PrincipalRole,
-            _ adjust: (inout Principal) -> Void = { _ in }
-        ) async throws -> CaseClient {
-            var principal = Principal()
-            principal.name = name
-            principal.role = role
-            adjust(&principal)
-            try await admin.put(principal)
-            return try node.client(token: try await admin.issueToken(for: name).secret)
-        }
-        let isInTeam: (inout Principal) -> Void = { $0.teams = [team] }
-        let cast = Cast(
-            admin: admin,
-            anna: try await client("anna", .agent, isInTeam),
-            bert: try await client("bert", .agent, isInTeam),
-            supervisor: try await client("sven", .supervisor, isInTeam),
-            reviewer: try await client("rita", .reviewer, isInTeam),
-            robot: try await client("robot", .aiAgent) { $0.queues = [queue] },
-            kim: try await client("kim", .requester) { $0.addresses = ["kim@example.com"] },
-            lou: try await client("lou", .requester) { $0.addresses = ["lou@example.com"] },
-            intake: try await client("mailgate", .intake)
-        )
-        // Require a skill that no agent has, so that no case is offered automatically.
-        try await admin.put(
-            QueueEntry.with {
-                $0.name = queue
-                $0.team = team
-                $0.skills = ["by-hand"]
-            }
-        )
-        try await cast.anna.setPresence(.available)
-        try await cast.bert.setPresence(.available)
-        return cast
+    /// Starts a node that is alone, and enrols everybody.
+    init(_ options: NodeProcess.Options) async throws {
+        node = try await NodeProcess.start(options)
+        admin = try node.admin()
+        anna = try await node.enrol("anna", .agent)
+        bert = try await node.enrol("bert", .agent)
+        supervisor = try await node.enrol("sven", .supervisor)
+        reviewer = try await node.enrol("rita", .reviewer)
+        robot = try await node.enrol("robot", .aiAgent)
+        kim = try await node.enrol("kim", .requester)
+        lou = try await node.enrol("lou", .requester)
+        intake = try await node.enrol("mailgate", .intake)
+        try await admin.assignByHand()
+        for agent in [anna, bert] { try await agent.setPresence(.available) }
+    }
+
+    /// `kill -9`, and a start on the same directory and port.
+    mutating func restartNode() async throws {
+        await node.kill()
+        node = try await NodeProcess.start(node.options)
     }
 }
 
-extension CaseDraft {
-    /// Returns a draft with the fields that an authenticated requester must provide.
-    static func saying(_ message: String, title: String = "a case") -> CaseDraft {
-        .with {
-            $0.title = title
-            $0.message = message
-        }
+extension NodeProcess {
+    /// Adds a user to the default team and returns a client with their token.
+    func enrol(_ name: String, _ role: PrincipalRole) async throws -> CaseClient {
+        let admin = try admin()
+        let token = try await admin.add(name, role)
+        await admin.shutdown()
+        return try client(token: token)
     }
+}
+
+extension CaseClient {
+    var token: String { configuration.token ?? "" }
 }
 
 /// Runs a call that is expected to fail. Returns its error, or nil if it succeeds.
-func refusal<Value>(
-    of call: () async throws(CaseClientError) -> Value
-) async -> CaseClientError? {
-    do {
-        _ = try await call()
-        return nil
-    } catch {
-        return error
-    }
+func refusal<Value>(of call: () async throws -> Value) async -> CaseClientError? {
+    await thrown(CaseClientError.self, by: call)
 }

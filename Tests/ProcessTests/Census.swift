@@ -15,30 +15,17 @@ struct Census: Equatable, Sendable {
     /// Reads everything that `client` may see.
     static func take(_ client: CaseClient) async throws -> Census {
         var census = Census()
-        var query = CaseFilter()
-        query.statuses = CaseState.allCases.filter { $0 != .unspecified }
-        query.pageSize = 200
-        repeat {
-            let page = try await client.list(query)
-            for found in page.cases { try await census.add(found.id, client) }
-            query.pageToken = page.nextPageToken
-        } while !query.pageToken.isEmpty
+        for try await found in client.cases(.everything) { try await census.add(found.id, client) }
         return census
     }
 
     private mutating func add(_ caseID: String, _ client: CaseClient) async throws {
         precondition(cases.insert(caseID).inserted, "\(caseID) was listed twice")
-        var after: UInt64 = 0
-        while true {
-            let page = try await client.history(caseID, after: after, pageSize: 500)
-            for entry in page.entries {
-                entries += 1
-                guard entry.hasRaw_p else { continue }
-                let bytes = try await client.raw(caseID, entry: entry.number)
-                raws[Raw(caseID: caseID, bytes: bytes), default: 0] += 1
-            }
-            guard page.more, let last = page.entries.last else { return }
-            after = last.number
+        for try await entry in client.entries(of: caseID) {
+            entries += 1
+            guard entry.hasRaw_p else { continue }
+            let bytes = try await client.raw(caseID, entry: entry.number)
+            raws[Raw(caseID: caseID, bytes: bytes), default: 0] += 1
         }
     }
 }

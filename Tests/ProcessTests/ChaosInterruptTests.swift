@@ -12,19 +12,13 @@ struct ChaosInterruptTests {
     /// first.
     @Test func aRunThatIsBrokenOffLeavesNothing() async throws {
         let directory = try TemporaryDirectory()
-        let output = Pipe()
-        var options = ChildProcess.Options(
-            NodeProcess.programs.appending(path: "casechaos").path(percentEncoded: false),
+        let options = Command.options(
+            "casechaos",
             ["--minutes", "0.2", "--seeds", "2", "--faults", "pause", "--workload", "register"],
-            environment: Command.environment.merging([
-                "TMPDIR": directory.path,
-                "CASECLUSTER_BIN": NodeProcess.programs.path(percentEncoded: false),
-            ]) { $1 }
+            environment: ["TMPDIR": directory.path, "CASECLUSTER_BIN": NodeProcess.programs]
         )
-        options.output = output.fileHandleForWriting.fileDescriptor
-        let process = try ChildProcess.start(options)
-        output.fileHandleForWriting.closeFile()
-        let said = await everything(from: output.fileHandleForReading) { said in
+        let (process, output) = try ChildProcess.piped(options)
+        let said = await output.rest { said in
             // Wait for a progress line that shows that the second run is serving calls.
             let runs = said.components(separatedBy: "nodes on ")
             guard runs.count == 3, runs[2].contains("calls,"), !said.contains("breaking off") else {
@@ -38,21 +32,4 @@ struct ChaosInterruptTests {
         #expect(left.isEmpty, "\(left)")
     }
 
-    /// Reads until EOF. After each chunk, calls `heard` with all text read so far.
-    private func everything(
-        from handle: FileHandle,
-        _ heard: @escaping @Sendable (String) -> Void
-    ) async -> String {
-        await withCheckedContinuation { continuation in
-            Thread.detachNewThread {
-                var said = ""
-                while true {
-                    let piece = handle.availableData
-                    guard !piece.isEmpty else { return continuation.resume(returning: said) }
-                    said += String(decoding: piece, as: UTF8.self)
-                    heard(said)
-                }
-            }
-        }
-    }
 }

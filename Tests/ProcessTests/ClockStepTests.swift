@@ -12,14 +12,12 @@ struct ClockStepTests {
     private static let step = TimeSpan.days(400)
     private static let begin = Timestamp(millisecondsSince1970: 1_773_000_000_000)
 
-    private let directory: TemporaryDirectory
     private let clock: FakeClock
     private let options: NodeProcess.Options
 
     init() throws {
-        directory = try TemporaryDirectory()
         clock = try FakeClock(startingAt: Self.begin)
-        options = NodeProcess.Options(dataDirectory: directory.path + "/node", port: freePort())
+        options = try NodeProcess.Options()
     }
 
     private func start() async throws -> NodeProcess {
@@ -29,15 +27,7 @@ struct ClockStepTests {
     }
 
     private func casectl(_ words: String..., fails: Bool = false) async throws -> String {
-        let outcome = try await Command.run(
-            "casectl",
-            words,
-            environment: [
-                "CASECTL_SERVER": "127.0.0.1:\(options.port)",
-                "CASECTL_TOKEN_FILE": options.dataDirectory + "/admin.token",
-            ],
-            directory: directory.path
-        )
+        let outcome = try await options.casectl(words)
         #expect((outcome.status != 0) == fails, "\(words): \(outcome.errors)")
         return outcome.output
     }
@@ -53,13 +43,6 @@ struct ClockStepTests {
         }
     }
 
-    private static func count(_ state: CaseState, _ status: ClusterStatus) -> UInt64 {
-        let place = state.rawValue - CaseState.new.rawValue
-        return status.groups.reduce(0) { sum, group in
-            sum + (place < group.casesByStatus.count ? group.casesByStatus[place] : 0)
-        }
-    }
-
     /// Goal: the desk asks an admin to confirm the jump, even if all certificates have expired
     /// according to the wrong clock.
     @Test func theDeskAsksAnAdmin() async throws {
@@ -69,15 +52,11 @@ struct ClockStepTests {
         options.arguments = ["--console-listen-port", "\(desk)"]
         options.environment = try clock.environment()
         let node = try await NodeProcess.start(options)
-        let admin = try node.client(token: try node.adminToken)
+        let admin = try node.admin()
         try clock.jump(to: clock.now + TimeSpan.days(8_000))
         _ = try await status(admin) { $0.hasClockStep }
-        let script = URL(filePath: #filePath).deletingLastPathComponent()
-            .appending(path: "Python/clock.py").path(percentEncoded: false)
-        let answered = try await Command.run(
-            "/usr/bin/env",
-            ["python3", script, "http://127.0.0.1:\(desk)", try node.adminToken, "wrong"]
-        )
+        let script = Command.python("clock.py", "http://127.0.0.1:\(desk)", admin.token, "wrong")
+        let answered = try await ChildProcess.outcome(script)
         #expect(answered.output == "answered\n", "\(answered.errors)")
         #expect(try await admin.clusterStatus().clockStep.refused)
         await admin.shutdown()
@@ -86,13 +65,8 @@ struct ClockStepTests {
 
     @Test func aStepAheadWaitsForAPerson() async throws {
         var node = try await start()
-        var admin = try node.client(token: try node.adminToken)
-        let eva = Principal.with {
-            $0.name = "eva"
-            $0.role = .agent
-            $0.teams = ["default"]
-        }
-        _ = try await admin.put(eva)
+        var admin = try node.admin()
+        _ = try await admin.add("eva", .agent)
         let token = try await admin.issueToken(for: "eva", lifetime: "2d").secret
         var agent = try node.client(token: token)
         let solved = try await ResolvedCases.make(1, agent)
@@ -112,7 +86,7 @@ struct ClockStepTests {
 
         await node.kill()
         node = try await start()
-        admin = try node.client(token: try node.adminToken)
+        admin = try node.admin()
         agent = try node.client(token: token)
         #expect(try await admin.clusterStatus().hasClockStep)
         #expect(try await solved.now(agent).map(\.status) == [.resolved])
@@ -130,14 +104,12 @@ struct ClockStepTests {
         await admin.shutdown()
         #expect(await node.stop() == 0)
         node = try await start()
-        admin = try node.client(token: try node.adminToken)
+        admin = try node.admin()
         #expect(try await admin.clusterStatus().hasClockStep)
         #expect(try await solved.now(agent).map(\.status) == [.resolved])
 
         #expect(try await casectl("clock", "accept").contains("time goes on from"))
-        let after = try await status(admin) {
-            Self.count(.closed, $0) + Self.count(.archived, $0) == 2
-        }
+        let after = try await status(admin) { $0.count(.closed) + $0.count(.archived) == 2 }
         #expect(!after.hasClockStep)
         await #expect(throws: CaseClientError.self) { _ = try await solved.now(agent) }
         await agent.shutdown()

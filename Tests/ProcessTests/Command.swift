@@ -1,18 +1,11 @@
 import Foundation
 import Glibc
 import ProcessSupport
-import Synchronization
+import Testing
 
 /// Runs a program to completion.
 enum Command {
-    struct Outcome: Sendable {
-        let status: Int32
-        let output: String
-        let errors: String
-    }
-
-    /// A generous timeout. When it expires, the program is killed and the test fails.
-    static let timeLimit: DispatchTimeInterval = .seconds(60)
+    typealias Outcome = ChildProcess.Outcome
 
     /// Runs an executable from this build or at an absolute path. `directory` defaults to the
     /// test's working directory. `environment` is added to the test's environment, from which
@@ -23,30 +16,25 @@ enum Command {
         environment: [String: String] = [:],
         directory: String? = nil
     ) async throws -> Outcome {
-        let path =
-            program.hasPrefix("/")
-            ? program : NodeProcess.programs.appending(path: program).path(percentEncoded: false)
-        let output = Pipe()
-        let errors = Pipe()
-        var options = ChildProcess.Options(
-            path,
-            arguments,
-            environment: Self.environment.merging(environment) { $1 }
-        )
+        var options = options(program, arguments, environment: environment)
         options.directory = directory
-        options.output = output.fileHandleForWriting.fileDescriptor
-        options.errors = errors.fileHandleForWriting.fileDescriptor
-        let process = try ChildProcess.start(options)
-        // Close the parent's write ends, so that the pipes reach EOF when the child exits.
-        output.fileHandleForWriting.closeFile()
-        errors.fileHandleForWriting.closeFile()
-        DispatchQueue.global().asyncAfter(deadline: .now() + timeLimit) {
-            process.signal(SIGKILL)
-        }
-        async let said = everything(from: output.fileHandleForReading)
-        async let complained = everything(from: errors.fileHandleForReading)
-        let status = await process.end()
-        return Outcome(status: status, output: await said, errors: await complained)
+        return try await ChildProcess.outcome(options)
+    }
+
+    /// The options with which `run` starts a program.
+    static func options(
+        _ program: String,
+        _ arguments: [String],
+        environment: [String: String] = [:]
+    ) -> ChildProcess.Options {
+        let path = program.hasPrefix("/") ? program : "\(NodeProcess.programs)/\(program)"
+        return .init(path, arguments, environment: Self.environment.merging(environment) { $1 })
+    }
+
+    /// The options for a script in `Python/`.
+    static func python(_ script: String, _ arguments: String...) -> ChildProcess.Options {
+        let path = Checkout.path("Tests/ProcessTests/Python/\(script)")
+        return .init(Checkout.python ?? "python3", [path] + arguments, environment: environment)
     }
 
     /// The test's environment without the variables that configure a node.
@@ -54,13 +42,31 @@ enum Command {
         .filter { !$0.key.hasPrefix("CASENODE_") }
         .merging(["SWIFT_BACKTRACE": "enable=no"]) { $1 }
 
-    private static func everything(from handle: FileHandle) async -> String {
-        await withCheckedContinuation { continuation in
-            Thread.detachNewThread {
-                let bytes = handle.readDataToEndOfFile()
-                continuation.resume(returning: String(decoding: bytes, as: UTF8.self))
-            }
-        }
+}
+
+extension NodeProcess.Options {
+    /// Runs casectl against this node as its first admin, optionally without one of its variables.
+    func casectl(
+        _ arguments: [String],
+        without variable: String = ""
+    ) async throws -> Command.Outcome {
+        var environment = ["CASECTL_SERVER": "127.0.0.1:\(port)"]
+        environment["CASECTL_TOKEN_FILE"] = dataDirectory + "/admin.token"
+        environment["CASECTL_CA"] = hasTLS ? authorityPath : nil
+        environment[variable] = nil
+        return try await Command.run(
+            "casectl",
+            arguments,
+            environment: environment,
+            directory: directory.path
+        )
+    }
+
+    /// Runs a node that is expected to refuse to start.
+    func expectRefusal(_ status: Int32, saying words: [String], _ place: String = "") async throws {
+        let outcome = try await Command.run(program, commandLine)
+        #expect(outcome.status == status, "\(place) \(outcome)")
+        for word in words { #expect(outcome.errors.contains(word), "\(place) \(outcome)") }
     }
 }
 

@@ -1,25 +1,25 @@
 import CaseClient
 import ClusterPrimitives
 import ProcessSupport
-import Synchronization
+import Testing
 
-/// A workload in which each worker appends numbered comments to its own case, one at a time. Each
-/// comment is retried with the same idempotency key until it is acknowledged.
+@testable import casebench
+
+/// Workers that each append numbered comments to a case of their own, one in flight each, and repeat
+/// a comment under its key until it is acknowledged, whatever happens to the node meanwhile.
+///
+/// The texts, the journal and the audit are casebench's.
 final class CommentLoad: Sendable {
-    /// The size of the workload.
-    struct Size: Sendable {
-        var workers = 64
-        /// If set to the cluster's shard count, the workers' cases are spread evenly over the
-        /// shards.
-        var evenlyOver: Int?
-        /// The size of a comment, excluding its worker and sequence numbers.
-        var textBytes = 200
-    }
-
     struct Worker: Sendable {
         let number: Int
         let caseID: String
         let shard: Int
+        /// The case's version after each acknowledged comment.
+        var versions: [UInt64] = []
+
+        fileprivate func marker(_ sequence: Int) -> Marker {
+            Marker(run: CommentLoad.run, worker: number, sequence: sequence)
+        }
     }
 
     struct Counts: Sendable {
@@ -27,149 +27,186 @@ final class CommentLoad: Sendable {
         var retried = 0
         /// The number of requests awaiting a response.
         var inFlight = 0
+        /// The first few errors that the client threw.
+        var firstErrors: [CaseClientError] = []
+    }
+
+    private struct State {
+        var workers: [Worker] = []
+        var tasks: [Task<Void, Never>] = []
+        var counts = Counts()
+        var isPaused = false
+        var isStopping = false
+        var lastAt: [Int: ContinuousClock.Instant] = [:]
+        var silences: [Int: Duration] = [:]
+        /// The workers that have received no acknowledgement since `mark`.
+        var missing: Set<Int> = []
     }
 
     /// The maximum number of errors kept for failure messages.
-    static let errorsKept = 16
+    private static let errorsKept = 16
+    private static let run = "load"
 
-    let gate = Gate()
-    let silence: ShardSilence
-    let workers: [Worker]
     let client: CaseClient
-    private let filling: String
-    private let acknowledged: Mutex<[Int]>
-    private let counts = Mutex(Counts())
-    private let errors = Mutex<[CaseClientError]>([])
-    private let isStopping = Mutex(false)
-    private let progress = Mutex<(target: Int, waiter: CheckedContinuation<Void, Never>)?>(nil)
+    private let textBytes: Int
+    private let state = Locked(State())
 
-    private init(client: CaseClient, workers: [Worker], _ size: Size) {
+    /// Makes a case for each worker, and starts the workers. `client` is an agent's.
+    /// With the cluster's number of `shards`, the cases are spread evenly over them.
+    init(
+        _ client: CaseClient,
+        workers count: Int,
+        shards: Int = 1,
+        textBytes: Int = 220
+    ) async throws {
         self.client = client
-        self.workers = workers
-        filling = String(repeating: "x", count: size.textBytes)
-        acknowledged = Mutex(Array(repeating: 0, count: workers.count))
-        silence = ShardSilence(shardOfWorker: workers.map(\.shard))
-    }
-
-    /// Creates an agent with a token, and a case for each worker.
-    static func prepare(_ node: NodeProcess, workers count: Int) async throws -> CommentLoad {
-        try await prepare(
-            admin: try node.client(token: try node.adminToken),
-            Size(workers: count)
-        ) { token in try node.client(token: token) }
-    }
-
-    /// Prepares the workload on any cluster, and shuts down `admin`.
-    static func prepare(
-        admin: CaseClient,
-        _ size: Size,
-        client: (_ token: String) throws -> CaseClient
-    ) async throws -> CommentLoad {
-        var agent = Principal()
-        agent.name = "load"
-        agent.role = .agent
-        agent.teams = ["default"]
-        _ = try await admin.put(agent)
-        let token = try await admin.issueToken(for: "load").secret
-        await admin.shutdown()
-        let client = try client(token)
-        let perShardMax = size.evenlyOver.map { (size.workers + $0 - 1) / $0 } ?? size.workers
-        var perShard: [Int: Int] = [:]
-        var workers: [Worker] = []
-        while workers.count < size.workers {
-            let number = workers.count
-            var new = CaseDraft()
-            new.title = "worker \(number)"
-            new.message = "the case of worker \(number)"
-            new.requester.name = "worker \(number)"
-            new.asOwner = true
-            let caseID = try await client.create(new).caseID
+        self.textBytes = textBytes
+        while workers.count < count {
+            let caseID = try await client.create(.entered("a worker's case", asOwner: true)).caseID
             let shard = Int(try CaseID(parsing: caseID).shard.rawValue)
             // The cluster chooses the shard. Leave the case unused if that shard already has enough
             // workers.
-            guard perShard[shard, default: 0] < perShardMax else { continue }
-            perShard[shard, default: 0] += 1
-            workers.append(Worker(number: number, caseID: caseID, shard: shard))
+            guard workers.count(where: { $0.shard == shard }) * shards < count else { continue }
+            let worker = Worker(number: workers.count, caseID: caseID, shard: shard)
+            state.withLock { $0.workers.append(worker) }
         }
-        return CommentLoad(client: client, workers: workers, size)
+        let tasks = workers.map { worker in Task { await self.work(worker) } }
+        state.withLock { $0.tasks = tasks }
     }
 
-    var total: Counts { counts.withLock { $0 } }
+    var workers: [Worker] { state.value.workers }
+    var total: Counts { state.value.counts }
 
-    /// The first few errors that the client threw.
-    var firstErrors: [CaseClientError] { errors.withLock { $0 } }
-
-    /// How many comments of a worker were acknowledged.
-    func acknowledged(of worker: Int) -> Int { acknowledged.withLock { $0[worker] } }
-
-    /// Runs all workers until `stop`.
-    func run() async {
-        await withTaskGroup(of: Void.self) { group in
-            for worker in workers { group.addTask { await self.work(worker) } }
-        }
-    }
+    /// Paused workers wait before their next attempt.
+    func pause(_ isPaused: Bool) { state.withLock { $0.isPaused = isPaused } }
 
     /// Makes the workers stop after their current comment.
-    func stop() { isStopping.withLock { $0 = true } }
+    func stop(cancelling: Bool = false) async {
+        state.withLock { $0.isStopping = true }
+        for task in state.value.tasks where cancelling { task.cancel() }
+        for task in state.value.tasks { await task.value }
+    }
 
     /// Waits until `count` more comments have been acknowledged.
     func advance(by count: Int) async {
         let target = total.acknowledged + count
-        await withCheckedContinuation { continuation in
-            let isThere = counts.withLock { counts in
-                if counts.acknowledged >= target { return true }
-                progress.withLock { $0 = (target, continuation) }
-                return false
-            }
-            if isThere { continuation.resume() }
-        }
+        await state.wait { $0.counts.acknowledged >= target }
     }
 
-    /// Waits until every worker has received an acknowledgement since `silence.mark()`.
-    func advanceEveryWorker() async { await silence.everybodyWasHeard() }
+    /// Each shard's longest time between two acknowledgements, from the start of `fault` until it has
+    /// returned and every worker was acknowledged again.
+    ///
+    /// Why the longest and not the first: what a killed node answered just before its end arrives after it.
+    func silences(during fault: () async throws -> Void) async rethrows -> [Duration] {
+        state.withLock { state in
+            state.silences = [:]
+            state.missing = Set(state.workers.indices)
+        }
+        try await fault()
+        await state.wait { $0.missing.isEmpty }
+        return state.value.silences.sorted { $0.key < $1.key }.map(\.value)
+    }
 
     private func work(_ worker: Worker) async {
-        var number = 1
-        while !isStopping.withLock({ $0 }) {
-            await gate.pass()
-            counts.withLock { $0.inFlight += 1 }
+        var number = 0
+        while await state.first({ $0.isStopping ? false : $0.isPaused ? nil : true }) {
+            state.withLock { $0.counts.inFlight += 1 }
+            defer { state.withLock { $0.counts.inFlight -= 1 } }
             do throws(CaseClientError) {
-                _ = try await client.execute(
-                    .comment(text(worker.number, number)),
+                let receipt = try await client.execute(
+                    .comment(worker.marker(number).text(bytes: textBytes)),
                     on: worker.caseID,
                     options: CaseCallOptions(idempotencyKey: "w\(worker.number)-\(number)")
                 )
-                acknowledged.withLock { $0[worker.number] = number }
-                silence.acknowledged(worker.number)
+                acknowledged(worker, version: receipt.version)
                 number += 1
-                count()
             } catch {
-                errors.withLock { if $0.count < Self.errorsKept { $0.append(error) } }
                 // The node is down or stopping. Retry the comment with the same idempotency key.
-                counts.withLock { counts in
-                    counts.retried += 1
-                    counts.inFlight -= 1
+                state.withLock { state in
+                    state.counts.retried += 1
+                    if state.counts.retried <= Self.errorsKept {
+                        state.counts.firstErrors.append(error)
+                    }
                 }
             }
         }
     }
 
-    private func count() {
-        let waiter: CheckedContinuation<Void, Never>? = counts.withLock { counts in
-            counts.acknowledged += 1
-            counts.inFlight -= 1
-            return progress.withLock { progress in
-                guard let waiting = progress, counts.acknowledged >= waiting.target else {
-                    return nil
-                }
-                progress = nil
-                return waiting.waiter
-            }
+    private func acknowledged(_ worker: Worker, version: UInt64) {
+        state.withLock { state in
+            let now = ContinuousClock.now
+            let last = state.lastAt.updateValue(now, forKey: worker.shard) ?? now
+            state.silences[worker.shard] = max(state.silences[worker.shard] ?? .zero, now - last)
+            state.missing.remove(worker.number)
+            state.workers[worker.number].versions.append(version)
+            state.counts.acknowledged += 1
         }
-        waiter?.resume()
     }
 
-    func text(_ worker: Int, _ number: Int) -> String {
-        "worker \(worker) comment \(number) " + filling
+    /// Stops the workers, and expects a clean audit.
+    func expectIntact(_ place: String = "") async throws {
+        let audit = try await audit()
+        #expect(audit.isClean, "\(place) \(audit)")
     }
+
+    /// Stops the workers, and counts the acknowledged comments that are gone.
+    func lost() async throws -> Int { try await audit().lost }
+
+    /// Reads every case and compares contents and order with what was acknowledged.
+    private func audit() async throws -> Audit {
+        await stop()
+        var audit = Audit()
+        for worker in workers {
+            let id = worker.caseID
+            var journal = Journal()
+            for (number, version) in worker.versions.enumerated() {
+                journal.add(id, worker.marker(number), .acknowledged(version: version))
+            }
+            journal.add(id, worker.marker(worker.versions.count), .unknown)
+            var stored: [Audit.Stored] = []
+            do throws(CaseClientError) {
+                for try await entry in client.entries(of: id) where entry.kind == .comment {
+                    if Marker(entry.text)?.run != Self.run {
+                        audit.fail("\(id): a foreign comment")
+                    }
+                    stored.append(
+                        .init(number: entry.number, version: entry.version, text: entry.text)
+                    )
+                }
+                if try await !client.verify(id).valid { audit.fail("\(id): a broken chain") }
+            } catch {
+                // The case and the token were acknowledged writes too, so a missing one counts as
+                // data loss.
+                guard [.notFound, .unauthenticated].contains(error.code) else { throw error }
+                audit.fail("\(id): \(error.code)")
+            }
+            audit.check(
+                id,
+                stored: stored,
+                lines: journal.lines,
+                run: Self.run,
+                payloadBytes: textBytes
+            )
+        }
+        return audit
+    }
+}
+
+extension LocalCluster {
+    /// Starts a load through all nodes.
+    func load(workers: Int, shards: Int) async throws -> CommentLoad {
+        try await CommentLoad(enrol("load", .agent), workers: workers, shards: shards)
+    }
+
+    /// Ends a test under load: every comment is there once, replicas agree, and all nodes stop cleanly.
+    func finish(_ load: CommentLoad) async throws {
+        try await load.expectIntact()
+        try await expectEqualReplicas()
+        try await stopAll()
+    }
+}
+
+extension Duration {
+    /// The duration formatted as whole milliseconds.
+    var inMilliseconds: String { "\(Int(self / .milliseconds(1))) ms" }
 }

@@ -20,17 +20,16 @@ struct DamageTests {
 
     /// A node's directory and the writes that the node acknowledged.
     private struct Scene {
-        let directory: TemporaryDirectory
         let options: NodeProcess.Options
         let load: CommentLoad
-        let agent: CaseClient
+        var agent: CaseClient { load.client }
         let caseID: String
 
         /// Copies a data directory for the test to damage. The returned options keep the port, so
         /// that existing clients can connect.
         func copy(of path: String) throws -> NodeProcess.Options {
             var options = options
-            options.dataDirectory = directory.path + "/copy"
+            options.dataDirectory = options.directory.path + "/copy"
             try copyDirectory(path, options.dataDirectory)
             return options
         }
@@ -42,47 +41,14 @@ struct DamageTests {
         _ arguments: [String] = arguments,
         comments: Int
     ) async throws -> (Scene, NodeProcess) {
-        let directory = try TemporaryDirectory()
-        let options = NodeProcess.Options(
-            dataDirectory: directory.path + "/data",
-            port: freePort(),
-            arguments: arguments
-        )
+        let options = try NodeProcess.Options(arguments)
         let node = try await NodeProcess.start(options)
-        let load = try await CommentLoad.prepare(node, workers: 4)
-        let agent = try node.client(
-            token: try await node.client(token: try node.adminToken).issueToken(for: "load").secret
-        )
-        let new = CaseDraft.with {
-            $0.message = "one more"
-            $0.requester.name = "somebody"
-            $0.asOwner = true
-        }
-        let caseID = try await agent.create(new).caseID
-        load.gate.open()
-        let running = Task { await load.run() }
+        let agent = try await node.enrol("load", .agent)
+        let caseID = try await agent.create(.entered("one more", asOwner: true)).caseID
+        let load = try await CommentLoad(agent, workers: 4)
         await load.advance(by: comments)
-        load.stop()
-        await running.value
-        let scene = Scene(
-            directory: directory,
-            options: options,
-            load: load,
-            agent: agent,
-            caseID: caseID
-        )
-        return (scene, node)
-    }
-
-    /// Runs a node that is expected to refuse to start.
-    private func refuse(_ options: NodeProcess.Options) async throws -> Command.Outcome {
-        try await Command.run(
-            "casenode",
-            [
-                "--data-directory", options.dataDirectory, "--listen-port", String(options.port),
-                "--log-level", "error", "--plaintext",
-            ] + options.arguments
-        )
+        await load.stop()
+        return (Scene(options: options, load: load, caseID: caseID), node)
     }
 
     // MARK: Torn writes
@@ -97,7 +63,7 @@ struct DamageTests {
     func aCutWriteLosesNothing(seed: UInt64) async throws {
         let (scene, first) = try await prepare(comments: 60)
         await first.kill()
-        let before = scene.directory.path + "/before"
+        let before = scene.options.directory.path + "/before"
         try copyDirectory(scene.options.dataDirectory, before)
         let key = CaseCallOptions(idempotencyKey: "one-more")
         let second = try await NodeProcess.start(scene.options)
@@ -134,8 +100,7 @@ struct DamageTests {
             let options = try scene.copy(of: before)
             try LogOnDisk(dataDirectory: options.dataDirectory).write(segment, to: name)
             let node = try await NodeProcess.start(options)
-            let verdict = try await scene.load.verify()
-            #expect(verdict.isClean, "\(place): \(verdict)")
+            try await scene.load.expectIntact(place)
             let isThere = try await comments(scene) == 1
             kept += isThere ? 1 : 0
             if cut == 0 { #expect(!isThere, "\(place): a comment out of nothing") }
@@ -192,18 +157,14 @@ struct DamageTests {
             let options = try scene.copy(of: scene.options.dataDirectory)
             try LogOnDisk(dataDirectory: options.dataDirectory).write(damaged, to: name)
             let before = try FileTree(options.dataDirectory)
-            let outcome = try await refuse(options)
-            let place = "\(how) of \(mark.offset), SEED=\(seed): \(outcome.errors)"
-            #expect(outcome.status == Self.damagedCode, "\(place)")
-            #expect(outcome.errors.contains(name), "\(place)")
-            #expect(outcome.errors.contains("offset"), "\(place)")
+            let place = "\(how) of \(mark.offset), SEED=\(seed)"
+            try await options.expectRefusal(Self.damagedCode, saying: [name, "offset"], place)
             let after = try FileTree(options.dataDirectory)
             #expect(before.changes(to: after) == [], "\(place)")
         }
         // Control: an undamaged copy starts and has all data.
         let again = try await NodeProcess.start(try scene.copy(of: scene.options.dataDirectory))
-        let verdict = try await scene.load.verify()
-        #expect(verdict.isClean, "\(verdict)")
+        try await scene.load.expectIntact()
         #expect(await again.stop() == 0)
         print("damage: \(Self.damagedPlaces) places below \(mark), all refused by name")
     }
@@ -217,7 +178,7 @@ struct DamageTests {
             comments: 150
         )
         await node.kill()
-        let middle = scene.directory.path + "/middle"
+        let middle = scene.options.directory.path + "/middle"
         try copyDirectory(scene.options.dataDirectory, middle)
         let later = try await NodeProcess.start(scene.options)
         for number in 0..<40 {
@@ -236,11 +197,7 @@ struct DamageTests {
             // Start twice: the second start must not mistake files left by the first for a new
             // node.
             for attempt in 1...2 {
-                let outcome = try await refuse(options)
-                #expect(outcome.status == status, "\(name), start \(attempt): \(outcome.errors)")
-                for word in words {
-                    #expect(outcome.errors.contains(word), "\(name): \(outcome.errors)")
-                }
+                try await options.expectRefusal(status, saying: words, "\(name), start \(attempt)")
             }
         }
         let files = FileManager.default
@@ -290,8 +247,7 @@ struct DamageTests {
         }
         // Control: an undamaged copy starts and has all data.
         let again = try await NodeProcess.start(try scene.copy(of: scene.options.dataDirectory))
-        let verdict = try await scene.load.verify()
-        #expect(verdict.isClean, "\(verdict)")
+        try await scene.load.expectIntact()
         #expect(try await comments(scene) == 40)
         #expect(await again.stop() == 0)
     }
@@ -303,8 +259,7 @@ struct DamageTests {
         let options = try scene.copy(of: scene.options.dataDirectory)
         try FileManager.default.removeItem(atPath: options.dataDirectory + "/store")
         let again = try await NodeProcess.start(options)
-        let verdict = try await scene.load.verify()
-        #expect(verdict.isClean, "\(verdict)")
+        try await scene.load.expectIntact()
         #expect(await again.stop() == 0)
     }
 }

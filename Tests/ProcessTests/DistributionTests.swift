@@ -16,30 +16,15 @@ struct DistributionTests {
     /// The interval at which an agent polls for cases.
     static let pace = Duration.milliseconds(50)
 
-    private func agent(
-        _ number: Int,
-        _ nodes: ThreeNodes,
-        _ admin: CaseClient
-    ) async throws -> CaseClient {
-        let name = "agent-\(number)"
-        try await admin.put(
-            Principal.with {
-                $0.name = name
-                $0.role = .agent
-                $0.teams = ["default"]
-                $0.maximum = UInt32(Self.maximum)
-            }
-        )
-        return try nodes.client(token: try await admin.issueToken(for: name).secret)
+    private func agent(_ number: Int, _ nodes: LocalCluster) async throws -> CaseClient {
+        let token = try await nodes.admin().add("agent-\(number)", .agent) {
+            $0.maximum = UInt32(Self.maximum)
+        }
+        return try nodes.client(token: token)
     }
 
     private static func make(_ number: Int, _ client: CaseClient) async throws -> CommandReceipt {
-        try await client.create(
-            CaseDraft.with {
-                $0.message = "Please help with number \(number)."
-                $0.requester.name = "Ann"
-            }
-        )
+        try await client.create(.entered("Please help with number \(number)."))
     }
 
     private static let inHand = CaseFilter.with {
@@ -48,25 +33,21 @@ struct DistributionTests {
     }
 
     @Test func everybodyGetsTheirShareAndNobodyTooMuch() async throws {
-        let nodes = try await ThreeNodes.start(arguments: ["--shards", "8"])
-        let admin = try nodes.client(token: nodes.adminToken)
-        let boss = try nodes.client(token: try await nodes.supervisor(admin))
+        let nodes = try await LocalCluster(["--shards", "8"])
+        let boss = try await nodes.enrol("sam", .supervisor)
         var made: [String] = []
         for number in 0..<Self.cases { made.append(try await Self.make(number, boss).caseID) }
         let done = Locked(0)
         let kills = Locked<[Date]>([])
         try await withThrowingTaskGroup(of: Void.self) { group in
             for number in 0..<Self.agents {
-                let client = try await agent(number, nodes, admin)
+                let client = try await agent(number, nodes)
                 group.addTask { try await Self.work(client, done) }
             }
             group.addTask {
                 for number in 1...2 {
-                    while done.withLock({ $0 }) < number * Self.cases / 3 {
-                        try await Task.sleep(for: Self.pace)
-                    }
-                    let token = try nodes.adminToken
-                    let victim = try await nodes.parts(askedAt: number, token).coordinator
+                    try await eventually { done.value >= number * Self.cases / 3 }
+                    let victim = try await nodes.parts(at: nodes.ids[number]).coordinator
                     kills.withLock { $0.append(Date()) }
                     try await nodes.kill(victim)
                     try await nodes.start(victim)
@@ -96,9 +77,7 @@ struct DistributionTests {
             was killed
             """
         )
-        await admin.shutdown()
-        await boss.shutdown()
-        #expect(try await nodes.stopAll() == [0, 0, 0])
+        try await nodes.stopAll()
     }
 
     /// Accepts and closes offered cases until all cases are done.
@@ -114,7 +93,6 @@ struct DistributionTests {
             }
             try await Task.sleep(for: pace)
         }
-        await client.shutdown()
     }
 
     /// Returns the longest time, in milliseconds, that an agent had free capacity while cases
@@ -153,17 +131,12 @@ struct DistributionTests {
     /// When two agents claim a case concurrently, one gets it and the other gets the reason for the
     /// refusal. Neither loses capacity.
     @Test func oneCaseHasOneTaker() async throws {
-        let nodes = try await ThreeNodes.start(arguments: ["--shards", "4"])
-        let admin = try nodes.client(token: nodes.adminToken)
-        let (one, other) = (try await agent(1, nodes, admin), try await agent(2, nodes, admin))
+        let nodes = try await LocalCluster(["--shards", "4"])
+        let (one, other) = (try await agent(1, nodes), try await agent(2, nodes))
         for number in 0..<Self.claims {
             let made = try await Self.make(number, one)
-            async let first = refusal { () async throws(CaseClientError) in
-                try await one.execute(.assignToMe, on: made.caseID)
-            }
-            async let second = refusal { () async throws(CaseClientError) in
-                try await other.execute(.assignToMe, on: made.caseID)
-            }
+            async let first = refusal { try await one.execute(.assignToMe, on: made.caseID) }
+            async let second = refusal { try await other.execute(.assignToMe, on: made.caseID) }
             let refusals = [await first, await second]
             let reasons = refusals.compactMap { $0?.kind }
             #expect(reasons == ["wrong-status"], "\(reasons)")
@@ -180,12 +153,9 @@ struct DistributionTests {
                 )
             }
             let last = try await Self.make(Self.maximum, client)
-            let refused = await refusal { () async throws(CaseClientError) in
-                try await client.execute(.assignToMe, on: last.caseID)
-            }
+            let refused = await refusal { try await client.execute(.assignToMe, on: last.caseID) }
             #expect(refused?.kind == "over-limit")
         }
-        for client in [one, other, admin] { await client.shutdown() }
-        #expect(try await nodes.stopAll() == [0, 0, 0])
+        try await nodes.stopAll()
     }
 }

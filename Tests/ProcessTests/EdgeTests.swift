@@ -12,23 +12,16 @@ struct EdgeTests {
     /// unfinished form posts from an agent's own address. Meanwhile check her pages, her calls and
     /// the health probes.
     @Test func idleAndSlowConnectionsKeepNobodyOut() async throws {
-        let directory = try TemporaryDirectory()
         // Allow the descriptors that the node needs itself, plus a few connections per listener.
         let descriptors = 330 + 6 * ProcessInfo.processInfo.processorCount
         let desk = freePort()
-        var options = NodeProcess.Options(
-            dataDirectory: directory.path + "/data",
-            port: freePort(),
-            arguments: ["--shards", "1"],
-            environment: ["CASENODE_CONSOLE_LISTEN_PORT": String(desk)]
-        )
+        var options = try NodeProcess.Options(["--shards", "1", "--console-listen-port", "\(desk)"])
         options.wrapper = [
             "/bin/sh", "-c", #"ulimit -n "$EDGE_DESCRIPTORS"; exec "$0" "$@""#,
         ]
         options.environment["EDGE_DESCRIPTORS"] = String(descriptors)
-        let node = try await NodeProcess.start(options)
-        let cast = try await Cast.make(at: node)
-        let anna = try Browser(port: desk, token: cast.anna.configuration.token ?? "")
+        let cast = try await Cast(options)
+        let anna = try Browser(port: desk, token: cast.anna.token)
         #expect(try anna.status("/desk/mine") == "200")
 
         let form = """
@@ -58,28 +51,18 @@ struct EdgeTests {
         ready.send(Array("GET /readyz HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n".utf8))
         #expect(String(decoding: ready.receive(), as: UTF8.self).hasPrefix("HTTP/1.1 200"))
         print("\(strangers.count) strangers, \(descriptors) descriptors: slowest page \(slowest)")
-        #expect(await node.stop() == 0)
+        #expect(await cast.node.stop() == 0)
     }
 
     /// Browsers get the renewed certificate without a restart. The desk can still reach its own
     /// node, which also presents a new certificate.
     @Test func theDeskTakesARenewedCertificate() async throws {
-        let directory = try TemporaryDirectory()
         let (open, local) = (freePort(), freePort())
-        func start(_ name: String, _ host: String, _ desk: Int) async throws -> NodeProcess {
-            try await NodeProcess.start(
-                NodeProcess.Options(
-                    dataDirectory: directory.path + "/" + name,
-                    port: freePort(),
-                    arguments: ["--shards", "1", "--console-listen-host", host],
-                    environment: ["CASENODE_CONSOLE_LISTEN_PORT": String(desk)],
-                    hasTLS: true
-                )
-            )
+        func start(_ host: String, _ desk: Int) async throws -> NodeProcess {
+            let console = ["--console-listen-host", host, "--console-listen-port", "\(desk)"]
+            return try await NodeProcess.start(.init(["--shards", "1"] + console, hasTLS: true))
         }
-        let nodes = [
-            try await start("open", "0.0.0.0", open), try await start("local", "127.0.0.1", local),
-        ]
+        let nodes = try await [start("0.0.0.0", open), start("127.0.0.1", local)]
         // The second desk speaks plain HTTP to browsers, and TLS to its node.
         let ports = [open, nodes[1].options.port]
         var before: [String] = []

@@ -23,13 +23,9 @@ struct ErasureTests {
     }
 
     @Test func whatIsErasedLeavesEveryDisk() async throws {
-        let nodes = try await ThreeNodes.start(arguments: ["--shards", "4"])
-        let admin = try nodes.client(token: try nodes.adminToken)
-        let supervisor = try nodes.client(token: try await nodes.supervisor(admin))
-        var gate = Principal()
-        (gate.name, gate.role) = ("mailgate", .intake)
-        try await admin.put(gate)
-        let intake = try nodes.client(token: try await admin.issueToken(for: gate.name).secret)
+        let nodes = try await LocalCluster(["--shards", "4"])
+        let supervisor = try await nodes.enrol("sam", .supervisor)
+        let intake = try await nodes.enrol("mailgate", .intake)
         let letter = Self.mail(
             "Quentin Zweifel <q.zweifel@clinic.example>",
             "About my glioblastoma",
@@ -39,29 +35,28 @@ struct ErasureTests {
         try await supervisor.execute(.note("born in 1961"), on: id)
         let other = Self.mail("Ann <ann@example.net>", "At home", Self.kept)
         let keptID = try await intake.submit(.mail(other)).caseID
-        for index in ThreeNodes.indices {
-            try await until("node \(index + 1) has what was said") {
-                try Self.words.allSatisfy { try !nodes.files(at: index, with: [$0]).isEmpty }
+        for node in nodes.ids {
+            try await until("node \(node) has what was said") {
+                try Self.words.allSatisfy { try !nodes.files(at: node, with: [$0]).isEmpty }
             }
         }
-        #expect(try await nodes.stop(2) == 0)
+        try await nodes.stop(3)
         try await supervisor.execute(.delete(reason: "sent by mistake"), on: id)
         try await supervisor.execute(.erase(reason: "asked for"), on: id)
-        for index in 0..<2 { try await untilGone(from: index, nodes) }
-        try await nodes.start(2)
-        try await untilGone(from: 2, nodes)
+        for node in UInt64(1)...2 { try await untilGone(from: node, nodes) }
+        try await nodes.start(3)
+        try await untilGone(from: 3, nodes)
 
         let left = try await supervisor.get(id)
         #expect(left.status == .deleted && left.title.isEmpty && left.requester.address.isEmpty)
         #expect(try await supervisor.verify(id).valid)
         #expect(try await supervisor.get(keptID).lastMessage.text == Self.kept)
-        for client in [admin, supervisor, intake] { await client.shutdown() }
-        #expect(try await nodes.stopAll() == [0, 0, 0])
+        try await nodes.stopAll()
     }
 
-    private func untilGone(from index: Int, _ nodes: ThreeNodes) async throws {
-        try await until("node \(index + 1) is rid of it") {
-            try nodes.files(at: index, with: Self.words).isEmpty
+    private func untilGone(from node: UInt64, _ nodes: LocalCluster) async throws {
+        try await until("node \(node) is rid of it") {
+            try nodes.files(at: node, with: Self.words).isEmpty
         }
     }
 
@@ -76,10 +71,10 @@ struct ErasureTests {
     }
 }
 
-extension ThreeNodes {
+extension LocalCluster {
     /// Returns the node's files that contain any of the words.
-    fileprivate func files(at index: Int, with words: [String]) throws -> [String] {
-        let root = options[index].dataDirectory
+    fileprivate func files(at node: UInt64, with words: [String]) throws -> [String] {
+        let root = try options(node).dataDirectory
         return try FileManager.default.subpathsOfDirectory(atPath: root).filter { name in
             let bytes: Data
             do {

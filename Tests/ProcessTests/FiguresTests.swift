@@ -10,10 +10,7 @@ import Testing
 /// the Python interpreter named by CASECLUSTER_PYTHON.
 @Suite(
     .serialized,
-    .enabled(
-        if: ProcessInfo.processInfo.environment["CASECLUSTER_PYTHON"] != nil,
-        "CASECLUSTER_PYTHON names no Python"
-    ),
+    .enabled(if: Checkout.python != nil, "CASECLUSTER_PYTHON names no Python"),
     .timeLimit(.minutes(3))
 )
 struct FiguresTests {
@@ -26,8 +23,8 @@ struct FiguresTests {
     static let levels = ["first-answer 1s", "next-answer 1s", "solution 3s"]
 
     @Test func figuresAreWhatTheCasesSay() async throws {
-        let nodes = try await ThreeNodes.start(arguments: ["--shards", "4"])
-        let admin = try nodes.client(token: nodes.adminToken)
+        let nodes = try await LocalCluster(["--shards", "4"])
+        let admin = try nodes.admin()
         for (name, team) in [("default", "default"), ("billing", "default")] {
             try await admin.put(
                 QueueEntry.with {
@@ -40,18 +37,11 @@ struct FiguresTests {
         for (name, value) in [("night", "every 1s"), ("reopen-window", "5s")] {
             try await admin.setSetting(name, to: value)
         }
-        let bossToken = try await nodes.supervisor(admin)
-        let boss = try nodes.client(token: bossToken)
-        try await admin.put(
-            Principal.with {
-                $0.name = "kim"
-                $0.role = .requester
-            }
-        )
-        let kim = try nodes.client(token: try await admin.issueToken(for: "kim").secret)
+        let boss = try await nodes.enrol("sam", .supervisor)
+        let kim = try await nodes.enrol("kim", .requester)
         var agents: [CaseClient] = []
         for number in 0..<Self.agents {
-            agents.append(try await nodes.staff("agent-\(number)", .agent, admin))
+            agents.append(try await nodes.enrol("agent-\(number)", .agent))
         }
         for round in 0..<Self.rounds {
             try await withThrowingTaskGroup(of: Void.self) { group in
@@ -61,27 +51,24 @@ struct FiguresTests {
                 }
                 group.addTask { try await Self.ask(kim, seed: TestSize.seed &+ UInt64(round)) }
                 group.addTask {
-                    try await nodes.kill(round)
-                    try await nodes.start(round)
+                    try await nodes.kill(nodes.ids[round])
+                    try await nodes.start(nodes.ids[round])
                 }
                 for try await _ in group {}
             }
         }
         // Wait until all resolved cases have been closed and archived automatically.
         let ending = CaseFilter.with { $0.statuses = [.resolved, .closed] }
-        while try await !boss.list(ending).cases.isEmpty {
-            try await Task.sleep(for: .milliseconds(100))
-        }
-        try await compare(nodes, bossToken)
-        for client in agents + [kim, boss, admin] { await client.shutdown() }
-        #expect(try await nodes.stopAll() == [0, 0, 0])
+        try await eventually { try await boss.list(ending).cases.isEmpty }
+        try await compare(nodes, boss.token)
+        try await nodes.stopAll()
     }
 
     /// Recomputes the statistics from an export during which no case changed.
-    private func compare(_ nodes: ThreeNodes, _ token: String) async throws {
+    private func compare(_ nodes: LocalCluster, _ token: String) async throws {
         let folder = nodes.directory.path
         let environment = [
-            "CASECTL_TOKEN": token, "CASECTL_SERVER": "127.0.0.1:\(nodes.options[0].port)",
+            "CASECTL_TOKEN": token, "CASECTL_SERVER": "127.0.0.1:\(try nodes.options(1).port)",
         ]
         func output(_ arguments: [String]) async throws -> String {
             let outcome = try await Command.run(
@@ -100,15 +87,12 @@ struct FiguresTests {
             export = try await output(["export"])
             after = try await output(["stats", "--days", "2"] + parts)
         } while figures != after
-        try Data(figures.utf8).write(to: URL(filePath: folder + "/figures.jsonl"))
-        try Data(export.utf8).write(to: URL(filePath: folder + "/export.jsonl"))
-        let script = URL(filePath: #filePath).deletingLastPathComponent()
-            .appending(path: "Python/figures.py").path(percentEncoded: false)
-        let python = try #require(ProcessInfo.processInfo.environment["CASECLUSTER_PYTHON"])
-        let outcome = try await Command.run(
-            python,
-            [script, folder + "/export.jsonl", folder + "/figures.jsonl"]
+        let script = try Command.python(
+            "figures.py",
+            nodes.directory.write(export, to: "export.jsonl"),
+            nodes.directory.write(figures, to: "figures.jsonl")
         )
+        let outcome = try await ChildProcess.outcome(script)
         print(outcome.output)
         #expect(outcome.status == 0, "\(outcome.output)\(outcome.errors)")
     }
@@ -160,11 +144,9 @@ struct FiguresTests {
         for number in 0..<casesOfARound {
             _ = try await client.create(CaseDraft.saying("number \(number) is broken"))
         }
-        var all = CaseFilter()
-        all.statuses = CaseState.allCases.filter { $0 != .unspecified }
-        all.pageSize = 500
         for _ in 0..<deeds {
-            guard let found = try await client.list(all).cases.randomElement(using: &random) else {
+            guard let found = try await client.list(.everything).cases.randomElement(using: &random)
+            else {
                 continue
             }
             let roll = Int.random(in: 0..<100, using: &random)
@@ -185,9 +167,7 @@ struct FiguresTests {
         on found: CaseDetails,
         _ client: CaseClient
     ) async throws {
-        let refused = await refusal { () async throws(CaseClientError) in
-            try await client.execute(action, on: found.id)
-        }
+        let refused = await refusal { try await client.execute(action, on: found.id) }
         if let refused, !refused.refused { throw refused }
     }
 }

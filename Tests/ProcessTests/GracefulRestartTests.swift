@@ -16,64 +16,52 @@ struct GracefulRestartTests {
     static let rounds = TestSize.number("CASECLUSTER_RESTARTS", else: 1)
     /// The maximum time between two acknowledgements from one shard. Set it only for a release
     /// build on an idle machine. If unset, the time is only printed.
-    static let gapMax = TestSize.number("CASECLUSTER_RESTART_GAP_MS").map {
-        Duration.milliseconds($0)
-    }
+    static let gapMax = TestSize.duration("CASECLUSTER_RESTART_GAP_MS")
 
     @Test(arguments: [TestSize.seed])
     func eachNodeInTurnUnderLoad(seed: UInt64) async throws {
         var random = SeededGenerator(seed: seed)
-        let nodes = try await ThreeNodes.start(arguments: ["--shards", "\(Self.shards)"])
-        let token = try nodes.adminToken
-        let load = try await CommentLoad.prepare(
-            admin: try nodes.client(token: token),
-            CommentLoad.Size(workers: Self.workers, evenlyOver: Self.shards)
-        ) { token in
-            try nodes.client(
-                token: token,
-                deadline: Self.gapMax == nil ? .seconds(20) : .seconds(2),
-                // Three attempts last longer than `gapMax`. Without that limit the machine may be
-                // busy, so use the default policy.
-                retry: Self.gapMax == nil ? CaseRetryPolicy() : CaseRetryPolicy(attemptsMax: 3)
-            )
+        let nodes = try await LocalCluster(["--shards", "\(Self.shards)"])
+        let client = try nodes.client(token: await nodes.admin().add("load", .agent)) {
+            // Three attempts last longer than `gapMax`. Without that limit the machine may be busy,
+            // so use the default policy.
+            guard Self.gapMax != nil else { return }
+            $0.deadline = .seconds(2)
+            $0.retry.attemptsMax = 3
         }
-        load.gate.open()
-        let running = Task { await load.run() }
+        let load = try await CommentLoad(client, workers: Self.workers, shards: Self.shards)
         await load.advance(by: 1_000)
         var gaps: [String] = []
         var worst = Duration.zero
         var inFlightLeast = Int.max
         for round in 0..<(3 * Self.rounds) {
-            let index = round % 3
-            let parts = try await nodes.parts(askedAt: (index + 1) % 3, token)
+            let id = nodes.ids[round % 3]
+            let parts = try await nodes.parts(at: id % 3 + 1)
             await load.advance(by: Int.random(in: 100...500, using: &random))
             inFlightLeast = min(inFlightLeast, load.total.inFlight)
-            load.silence.mark()
-            let clock = ContinuousClock()
-            let began = clock.now
-            #expect(try await nodes.stop(index) == 0)
-            let stopped = clock.now
-            await load.advanceEveryWorker()
-            let ofStop = load.silence.longest
-            load.silence.mark()
-            try await nodes.start(index)
-            await load.advance(by: 500)
-            await load.advanceEveryWorker()
-            let ofStart = load.silence.longest
+            var stopTime = Duration.zero
+            let ofStop = try await load.silences {
+                stopTime = try await ContinuousClock().measure { try await nodes.stop(id) }
+            }
+            let ofStart = try await load.silences {
+                try await nodes.start(id)
+                await load.advance(by: 500)
+            }
             let gap = (ofStop + ofStart).max() ?? .zero
             worst = max(worst, gap)
             let part =
-                (parts.leaderOfMost == index ? " (led most)" : "")
-                + (parts.coordinator == index ? " (coordinated)" : "")
+                (parts.leaderOfMost == id ? " (led most)" : "")
+                + (parts.coordinator == id ? " (coordinated)" : "")
             gaps.append(
-                "node \(index + 1)\(part): stop \((ofStop.max() ?? .zero).inMilliseconds), "
+                "node \(id)\(part): stop \((ofStop.max() ?? .zero).inMilliseconds), "
                     + "start \((ofStart.max() ?? .zero).inMilliseconds), "
-                    + "stopped within \((stopped - began).inMilliseconds)"
+                    + "stopped within \(stopTime.inMilliseconds)"
             )
         }
-        load.stop()
-        await running.value
-        let errors = load.firstErrors.map { "\($0.code) \($0.kind) after \($0.attempts): \($0)" }
+        await load.stop()
+        let errors = load.total.firstErrors.map {
+            "\($0.code) \($0.kind) after \($0.attempts): \($0)"
+        }
         print(
             """
             graceful restarts: acknowledged \(load.total.acknowledged), errors that a client saw \
@@ -85,9 +73,6 @@ struct GracefulRestartTests {
         #expect(errors.isEmpty, "CASECLUSTER_SEED=\(seed)")
         #expect(inFlightLeast >= Self.inFlightMin, "CASECLUSTER_SEED=\(seed)")
         if let gapMax = Self.gapMax { #expect(worst < gapMax, "CASECLUSTER_SEED=\(seed)") }
-        let verdict = try await load.verify()
-        #expect(verdict.isClean, "CASECLUSTER_SEED=\(seed) \(verdict)")
-        #expect(try await nodes.areReplicasEqual(token), "CASECLUSTER_SEED=\(seed)")
-        #expect(try await nodes.stopAll() == [0, 0, 0])
+        try await nodes.finish(load)
     }
 }

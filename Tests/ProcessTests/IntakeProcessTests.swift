@@ -2,8 +2,9 @@ import CaseClient
 import ClusterPrimitives
 import Foundation
 import ProcessSupport
-import Synchronization
 import Testing
+
+@testable import casebench
 
 /// Goal: every incoming mail becomes exactly one case or one message on a case, despite duplicates,
 /// reordering and damage. An unusable mail is refused with a specific error.
@@ -20,54 +21,23 @@ struct IntakeProcessTests {
     static let rounds = 10
     static let cutsPerMail = 40
 
-    private struct Scene {
-        let node: NodeProcess
-        let intake: CaseClient
-        let supervisor: CaseClient
-    }
-
-    private func withNode(_ body: (Scene) async throws -> Void) async throws {
-        let directory = try TemporaryDirectory()
-        let node = try await NodeProcess.start(
-            NodeProcess.Options(
-                dataDirectory: directory.path + "/data",
-                port: freePort(),
-                arguments: ["--shards", "8"]
-            )
-        )
-        let cast = try await Cast.make(at: node)
-        try await body(Scene(node: node, intake: cast.intake, supervisor: cast.supervisor))
-        #expect(await node.stop() == 0)
+    private func withNode(_ body: (Cast) async throws -> Void) async throws {
+        let cast = try await Cast(.init(["--shards", "8"]))
+        try await body(cast)
+        #expect(await cast.node.stop() == 0)
     }
 
     typealias Outcome = Result<IntakeReceipt, CaseClientError>
 
     /// Submits mails concurrently and returns the outcomes in input order.
-    private func submit(_ mails: [[UInt8]], _ client: CaseClient) async -> [Outcome] {
-        let next = Locked(0)
-        let outcomes = Locked<[Int: Outcome]>([:])
-        await withTaskGroup(of: Void.self) { group in
-            for _ in 0..<Self.atATime {
-                group.addTask {
-                    while true {
-                        let position = next.withLock { next in
-                            defer { next += 1 }
-                            return next
-                        }
-                        guard position < mails.count else { return }
-                        let outcome: Outcome
-                        do throws(CaseClientError) {
-                            outcome = .success(try await client.submit(.mail(mails[position])))
-                        } catch {
-                            outcome = .failure(error)
-                        }
-                        outcomes.withLock { $0[position] = outcome }
-                    }
-                }
+    private func submit(_ mails: [[UInt8]], _ client: CaseClient) async throws -> [Outcome] {
+        try await inParallel(mails.count, inFlight: Self.atATime) { position in
+            do throws(CaseClientError) {
+                return .success(try await client.submit(.mail(mails[position])))
+            } catch {
+                return .failure(error)
             }
         }
-        let found = outcomes.withLock { $0 }
-        return mails.indices.compactMap { found[$0] }
     }
 
     @Test func wholeMailsAreTakenOnceInAnyOrder() async throws {
@@ -89,7 +59,10 @@ struct IntakeProcessTests {
             for seed in UInt64(1)...UInt64(Self.rounds) {
                 var random = SeededGenerator(seed: seed)
                 let order = mails.shuffled(using: &random)
-                for (mail, outcome) in zip(order, await submit(order.map(\.bytes), scene.intake)) {
+                for (mail, outcome) in zip(
+                    order,
+                    try await submit(order.map(\.bytes), scene.intake)
+                ) {
                     let receipt = try outcome.get()
                     #expect(receipt.duplicate, "\(mail.name) SEED=\(seed)")
                     #expect(receipt.caseID == first[mail.name]?.caseID, "\(mail.name) SEED=\(seed)")
@@ -112,7 +85,7 @@ struct IntakeProcessTests {
         var random = SeededGenerator(seed: seed)
         let order = mails.flatMap { Array(repeating: $0, count: copies) }.shuffled(using: &random)
         try await withNode { scene in
-            let outcomes = await submit(order.map(\.bytes), scene.intake)
+            let outcomes = try await submit(order.map(\.bytes), scene.intake)
             var taken: [String: Int] = [:]
             var refused = 0
             for (mail, outcome) in zip(order, outcomes) {
@@ -147,7 +120,7 @@ struct IntakeProcessTests {
             }
             .shuffled(using: &random)
         try await withNode { scene in
-            let outcomes = await submit(cuts.map(\.bytes), scene.intake)
+            let outcomes = try await submit(cuts.map(\.bytes), scene.intake)
             try #require(outcomes.count == cuts.count)
             var expected: [Census.Raw: Int] = [:]
             var homes: [String: Set<String>] = [:]
@@ -203,9 +176,7 @@ struct IntakeProcessTests {
             let census = try await Census.take(scene.supervisor)
             let isWhole = census.raws == [Census.Raw(caseID: receipt.caseID, bytes: longest): 1]
             #expect(isWhole)
-            let tooLarge = await refusal { () async throws(CaseClientError) in
-                try await scene.intake.submit(.mail(mail(most + 1)))
-            }
+            let tooLarge = await refusal { try await scene.intake.submit(.mail(mail(most + 1))) }
             #expect(tooLarge?.kind == "intake-too-large" && tooLarge?.field == "contact")
             #expect(tooLarge?.code == .invalidArgument && tooLarge?.attempts == 1)
             #expect(
@@ -213,9 +184,7 @@ struct IntakeProcessTests {
                 "\(String(describing: tooLarge))"
             )
             // A mail far above the message size limit is rejected without being read.
-            let error = await refusal { () async throws(CaseClientError) in
-                try await scene.intake.submit(.mail(mail(most * 2)))
-            }
+            let error = await refusal { try await scene.intake.submit(.mail(mail(most * 2))) }
             #expect(error?.code == .resourceExhausted && error?.attempts == 1)
             #expect(error?.message.contains("limit") == true, "\(String(describing: error))")
             let isUnchanged = try await Census.take(scene.supervisor) == census

@@ -16,66 +16,36 @@ struct JoinCommandTests {
         let groups: [Group]
     }
 
-    private let directory: TemporaryDirectory
     private let first: NodeProcess.Options
 
-    init() throws {
-        directory = try TemporaryDirectory()
-        first = NodeProcess.Options(
-            dataDirectory: directory.path + "/node-1",
-            port: freePort(),
-            hasTLS: true
-        )
-    }
+    init() throws { first = try NodeProcess.Options(hasTLS: true) }
 
     private func casectl(_ arguments: String...) async throws -> Command.Outcome {
-        try await Command.run(
-            "casectl",
-            arguments,
-            environment: environment
-        )
+        try await first.casectl(arguments)
     }
 
     @Test func aNodeWithoutOptionsTakesTwoOthersIn() async throws {
         let tls = first.dataDirectory + "/tls"
         var nodes = [try await NodeProcess.start(first)]
-        let client = try nodes[0].client(token: try nodes[0].adminToken)
-        let sam = try await supervisor(client)
-        await client.shutdown()
-        let reader = try nodes[0].client(token: sam)
-        var new = CaseDraft()
-        new.message = "before anybody came"
-        new.requester.name = "Anna"
-        let receipt = try await reader.create(new)
+        let reader = try await nodes[0].enrol("sam", .supervisor)
+        let receipt = try await reader.create(.entered("before anybody came"))
         for id in 2...3 {
             let made = try await casectl("tls", "node", "--directory", tls, "--id", "\(id)")
             #expect(made.status == 0, "\(made.errors)")
             let address = "127.0.0.1:\(freePort())"
             let join = ["node", "join", "--id", "\(id)", "--peer-address", address]
-            let asked = try await Command.run(
-                "casectl",
-                join + ["--no-wait", "--output", "json"],
-                environment: environment
-            )
+            let asked = try await first.casectl(join + ["--no-wait", "--output", "json"])
             #expect(asked.status == 0, "\(asked.errors)")
             let entry = try JSONDecoder().decode(Entry.self, from: Data(asked.output.utf8))
-            nodes.append(
-                try await NodeProcess.start(
-                    NodeProcess.Options(
-                        dataDirectory: "\(directory.path)/node-\(id)",
-                        port: freePort(),
-                        arguments: [
-                            "--node-id", "\(id)", "--cluster-id", entry.cluster_id, "--join",
-                            entry.join, "--certificate", "\(tls)/node-\(id).pem", "--key",
-                            "\(tls)/node-\(id).key", "--peer-certificate", "\(tls)/node-\(id).pem",
-                            "--peer-key", "\(tls)/node-\(id).key", "--peer-roots", "\(tls)/ca.pem",
-                        ],
-                        hasTLS: true
-                    )
-                )
-            )
+            let arguments = [
+                "--node-id", "\(id)", "--cluster-id", entry.cluster_id, "--join",
+                entry.join, "--certificate", "\(tls)/node-\(id).pem", "--key",
+                "\(tls)/node-\(id).key", "--peer-certificate", "\(tls)/node-\(id).pem",
+                "--peer-key", "\(tls)/node-\(id).key", "--peer-roots", "\(tls)/ca.pem",
+            ]
+            nodes.append(try await NodeProcess.start(.init(arguments, hasTLS: true)))
             // Repeating the command resumes watching the join, and exits when the join is complete.
-            let done = try await Command.run("casectl", join, environment: environment)
+            let done = try await first.casectl(join)
             #expect(done.status == 0, "\(done.errors)")
             #expect(done.output.contains("node \(id) holds all 17 groups"), "\(done.output)")
         }
@@ -87,7 +57,7 @@ struct JoinCommandTests {
         // The first node finds the others when it is restarted with its original options.
         #expect(await nodes[0].stop() == 0)
         nodes[0] = try await NodeProcess.start(first)
-        let again = try nodes[0].client(token: sam)
+        let again = try nodes[0].client(token: reader.token)
         #expect(try await again.get(receipt.caseID).version == 1)
         await again.shutdown()
         for node in nodes { #expect(await node.stop() == 0) }
@@ -101,7 +71,7 @@ struct JoinCommandTests {
     private struct Members: Decodable { let nodes: [Node] }
 
     private func refusal(_ words: String...) async throws -> String {
-        let outcome = try await Command.run("casectl", words, environment: environment)
+        let outcome = try await first.casectl(words)
         #expect(outcome.status != 0, "\(words)")
         return outcome.errors
     }
@@ -118,27 +88,18 @@ struct JoinCommandTests {
         #expect(far.contains("--listen-host 0.0.0.0 --advertise NAME:7400"))
 
         let (wrong, right) = ("127.0.0.1:\(freePort())", freePort())
-        let folder = directory.path + "/for-2"
+        let folder = first.directory.path + "/for-2"
         let words = join + ["2", "--peer-address", wrong, "--to", folder]
-        let asked = try await Command.run(
-            "casectl",
-            words,
-            environment: environment,
-            directory: directory.path
-        )
+        let asked = try await first.casectl(words)
         #expect(asked.status == 0 && asked.output.contains("casenode --config"), "\(asked.errors)")
         // Start the node from its generated folder, but on a different port than the join command
         // specified.
-        let options = NodeProcess.Options(
-            dataDirectory: directory.path + "/node-2",
-            port: freePort(),
-            arguments: [
-                "--config", folder + "/casenode.yaml", "--certificate", folder + "/node.pem",
-                "--key", folder + "/node.key", "--peer-roots", folder + "/ca.pem",
-                "--peer-listen-port", "\(right)",
-            ],
-            hasTLS: true
-        )
+        let arguments = [
+            "--config", folder + "/casenode.yaml", "--certificate", folder + "/node.pem",
+            "--key", folder + "/node.key", "--peer-roots", folder + "/ca.pem",
+            "--peer-listen-port", "\(right)",
+        ]
+        let options = try NodeProcess.Options(arguments, hasTLS: true)
         async let starting = NodeProcess.start(options)
         let again = try await refusal(
             "node",
@@ -160,7 +121,7 @@ struct JoinCommandTests {
         let second = try await NodeProcess.start(options)
 
         let never = join + ["3", "--peer-address", "127.0.0.1:\(freePort())"]
-        #expect(try await Command.run("casectl", never, environment: environment).status == 0)
+        #expect(try await first.casectl(never).status == 0)
         #expect(try await members().keys.sorted() == [1, 2, 3])
         #expect(try await casectl("node", "remove", "--id", "3").status == 0)
         #expect(try await refusal("node", "remove", "--id", "1").contains("casectl node replace"))
@@ -173,7 +134,7 @@ struct JoinCommandTests {
         #expect(await second.exit() == 77)
         let used = try await refusal("node", "join", "--id", "2", "--peer-address", address)
         #expect(used.contains("the next free one is 4"))
-        let client = try node.client(token: try node.adminToken)
+        let client = try node.admin()
         _ = try await client.setSetting("centre-name", to: "Alone")
         await client.shutdown()
         #expect(await node.stop() == 0)
@@ -186,19 +147,4 @@ struct JoinCommandTests {
         return Dictionary(uniqueKeysWithValues: status.nodes.map { ($0.node_id, $0.peer_address) })
     }
 
-    private func supervisor(_ admin: CaseClient) async throws -> String {
-        var sam = Principal()
-        sam.name = "sam"
-        sam.role = .supervisor
-        sam.teams = ["default"]
-        _ = try await admin.put(sam)
-        return try await admin.issueToken(for: "sam").secret
-    }
-
-    private var environment: [String: String] {
-        [
-            "CASECTL_SERVER": "127.0.0.1:\(first.port)", "CASECTL_CA": first.authorityPath,
-            "CASECTL_TOKEN_FILE": first.dataDirectory + "/admin.token",
-        ]
-    }
 }

@@ -5,7 +5,6 @@ import Testing
 
 /// Moves three nodes through several days by making their clock jump.
 final class Journey {
-    let token: String
     let agent: CaseClient
     let reader: CaseClient
     private let admin: CaseClient
@@ -19,24 +18,21 @@ final class Journey {
 
     /// Uses the default settings except for the time zone, because the default zone has no daylight
     /// saving time.
-    init(_ nodes: ThreeNodes, _ clock: FakeClock) async throws {
+    init(_ nodes: LocalCluster, _ clock: FakeClock) async throws {
         self.clock = clock
-        let token = try nodes.adminToken
-        self.token = token
-        each = try ThreeNodes.indices.map { try nodes.client(token: token, first: $0, alone: true) }
-        admin = try nodes.client(token: token)
+        each = try nodes.ids.map { try nodes.admin([$0]) }
+        admin = try nodes.admin()
         _ = try await admin.setSetting("zone", to: CalendarTests.zone)
-        agent = try await nodes.staff("anna", .agent, admin)
-        reader = try await nodes.staff("sven", .supervisor, admin)
+        agent = try await nodes.enrol("anna", .agent)
+        reader = try await nodes.enrol("sven", .supervisor)
     }
 
-    /// Shuts down the clients and returns a summary.
-    func end() async -> String {
-        for client in [admin, agent, reader] + each { await client.shutdown() }
-        return """
-            \(jumps) jumps, \(nightsSeen) nights; closed at most \(latestClose.milliseconds) ms after \
-            the seven days, archived at most \(latestArchive.milliseconds) ms after the night began
-            """
+    /// A summary for the test's log.
+    var report: String {
+        """
+        \(jumps) jumps, \(nightsSeen) nights; closed at most \(latestClose.milliseconds) ms after \
+        the seven days, archived at most \(latestArchive.milliseconds) ms after the night began
+        """
     }
 
     /// Runs every nightly job before `end`. Does nothing if clock jumps are a day or longer.

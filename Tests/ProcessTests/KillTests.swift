@@ -27,7 +27,7 @@ struct KillTests {
         var kills = 0
         var hits = [Int](repeating: 0, count: PhaseFile.names.count)
         var counts = CommentLoad.Counts()
-        var verdict = CommentLoad.Verdict()
+        var lost = 0
         var refusals: [String] = []
 
         var table: String {
@@ -37,13 +37,12 @@ struct KillTests {
 
     @Test(arguments: [UInt64(1)])
     func killsLoseNothing(seed: UInt64) async throws {
-        let outcome = try await Self.run(kills: Self.kills, seed: seed, program: "casenode")
+        let outcome = try await Self.run(kills: Self.kills, seed: seed)
         print(
             "kill -9, \(outcome.kills) times: acknowledged \(outcome.counts.acknowledged), repeated",
             "\(outcome.counts.retried); kills inside \(outcome.table)"
         )
         #expect(outcome.refusals.isEmpty, "KILL_SEED=\(seed) \(outcome.refusals)")
-        #expect(outcome.verdict.isClean, "KILL_SEED=\(seed) \(outcome.verdict)")
         #expect(outcome.counts.acknowledged > Self.kills * 20)
         for phase in Self.targets {
             #expect(outcome.hits[phase] > 0, "no kill landed inside \(PhaseFile.names[phase])")
@@ -52,69 +51,49 @@ struct KillTests {
 
     @Test(arguments: [UInt64(1)])
     func killsWithUnsyncedDataThrownAwayLoseNothing(seed: UInt64) async throws {
-        let library = try Interposer.build("unsynced")
-        let outcome = try await Self.run(
-            kills: Self.kills / 2,
-            seed: seed,
-            program: "casenode",
-            interposer: library.path
-        )
+        let outcome = try await Self.run(kills: Self.kills / 2, seed: seed, losesUnsynced: true)
         print(
             "kill -9 with unsynced data thrown away, \(outcome.kills) times: acknowledged",
             "\(outcome.counts.acknowledged); kills inside \(outcome.table)"
         )
         #expect(outcome.refusals.isEmpty, "KILL_SEED=\(seed) \(outcome.refusals)")
-        #expect(outcome.verdict.isClean, "KILL_SEED=\(seed) \(outcome.verdict)")
     }
 
     /// Negative control: a node that does not sync must lose data. Otherwise the test above proves
     /// nothing.
     @Test func aNodeThatDoesNotSyncLosesData() async throws {
-        let library = try Interposer.build("unsynced")
-        let outcome = try await Self.run(
-            kills: 1,
-            seed: 1,
-            program: "casenode-control",
-            interposer: library.path,
-            expectsLoss: true
-        )
-        print(
-            "the control lost \(outcome.verdict.lost.count), refused \(outcome.refusals.count) starts"
-        )
-        #expect(!outcome.verdict.lost.isEmpty || !outcome.refusals.isEmpty)
+        let outcome = try await Self.run(kills: 1, seed: 1, losesUnsynced: true, expectsLoss: true)
+        print("the control lost \(outcome.lost), refused \(outcome.refusals.count) starts")
+        #expect(outcome.lost > 0 || !outcome.refusals.isEmpty)
     }
 
     /// Runs the load and the kills.
     static func run(
         kills: Int,
         seed: UInt64,
-        program: String,
-        interposer: String? = nil,
+        losesUnsynced: Bool = false,
         expectsLoss: Bool = false
     ) async throws -> Outcome {
         var random = SeededGenerator(seed: seed)
         let directory = try TemporaryDirectory()
         var outcome = Outcome()
         let phases = directory.path + "/phases"
-        var options = NodeProcess.Options(
-            program: program,
-            dataDirectory: directory.path + "/data",
-            port: freePort(),
-            arguments: smallArguments + ["--phase-report", phases]
-        )
+        var options = try NodeProcess.Options(smallArguments, in: directory)
+        options.arguments += ["--phase-report", phases]
+        if expectsLoss { options.program = "casenode-control" }
+        let interposer = losesUnsynced ? try Interposer.build("unsynced") : nil
+        defer { withExtendedLifetime(interposer) {} }
         if let interposer {
             try FileManager.default.createDirectory(
                 atPath: options.dataDirectory,
                 withIntermediateDirectories: true
             )
             options.environment = [
-                "LD_PRELOAD": interposer, "UNSYNCED_ROOT": options.dataDirectory,
+                "LD_PRELOAD": interposer.path, "UNSYNCED_ROOT": options.dataDirectory,
             ]
         }
         var node = try await NodeProcess.start(options)
-        let load = try await CommentLoad.prepare(node, workers: workers)
-        load.gate.open()
-        let running = Task { await load.run() }
+        let load = try await CommentLoad(node.enrol("load", .agent), workers: workers)
         for round in 0..<kills + extraKillsMax {
             let missed = targets.filter { outcome.hits[$0] == 0 }
             if round >= kills, missed.isEmpty || kills < Self.kills { break }
@@ -126,26 +105,26 @@ struct KillTests {
                 round < kills ? targets[round % targets.count] : missed[round % missed.count]
             aim(at: target, file)
             await node.kill()
-            load.gate.close()
+            load.pause(true)
             for phase in file.inside { outcome.hits[phase] += 1 }
             do {
                 node = try await NodeProcess.start(options)
             } catch let error as NodeProcess.DidNotStart {
                 outcome.refusals.append("\(error)")
-                running.cancel()
-                load.stop()
-                load.gate.open()
+                await load.stop(cancelling: true)
                 return outcome
             }
-            load.gate.open()
+            load.pause(false)
         }
         // Do not wait for progress if loss is expected, because comments on lost cases never
         // succeed.
-        if !expectsLoss { await load.advance(by: workers) }
-        load.stop()
-        await running.value
+        if expectsLoss {
+            outcome.lost = try await load.lost()
+        } else {
+            await load.advance(by: workers)
+            try await load.expectIntact("KILL_SEED=\(seed)")
+        }
         outcome.counts = load.total
-        outcome.verdict = try await load.verify()
         #expect(await node.stop() == 0)
         return outcome
     }

@@ -11,43 +11,24 @@ struct LeaderSpreadTests {
     static let workers = 12
 
     @Test func leadershipGoesBackToWhoWasAway() async throws {
-        let nodes = try await ThreeNodes.start(arguments: ["--shards", "\(Self.shards)"])
-        let token = try nodes.adminToken
-        let load = try await nodes.load(
-            CommentLoad.Size(workers: Self.workers, evenlyOver: Self.shards)
-        )
-        load.gate.open()
-        let running = Task { await load.run() }
+        let nodes = try await LocalCluster(["--shards", "\(Self.shards)"])
+        let load = try await nodes.load(workers: Self.workers, shards: Self.shards)
         // Leadership must become balanced regardless of the first election results.
-        try await awaitEvenSpread(nodes, askedAt: 0, token)
-        try await nodes.kill(0)
-        while try await led(nodes, askedAt: 1, token)[0] > 0 {}
-        await load.advanceEveryWorker()
-        try await nodes.start(0)
-        try await awaitEvenSpread(nodes, askedAt: 1, token)
-        await load.advanceEveryWorker()
-        load.stop()
-        await running.value
-        #expect(load.firstErrors.isEmpty)
-        #expect(try await nodes.areReplicasEqual(token))
-        #expect(try await nodes.stopAll() == [0, 0, 0])
+        while try await led(nodes, at: 1) != [2, 2, 2] {}
+        try await nodes.kill(1)
+        while try await led(nodes, at: 2)[0] > 0 {}
+        try await nodes.start(1)
+        while try await led(nodes, at: 2) != [2, 2, 2] {}
+        await load.stop()
+        #expect(load.total.firstErrors.isEmpty)
+        try await nodes.expectEqualReplicas()
+        try await nodes.stopAll()
     }
 
     /// How many shards each node leads.
-    private func led(
-        _ nodes: ThreeNodes,
-        askedAt index: Int,
-        _ token: String
-    ) async throws -> [Int] {
-        let shards = try await nodes.status(askedAt: index, token).groups.filter { $0.group > 0 }
+    private func led(_ nodes: LocalCluster, at id: UInt64) async throws -> [Int] {
+        let shards = try await nodes.status(at: id).groups.filter { $0.group > 0 }
         return (1...3).map { node in shards.count { $0.leader == node } }
     }
 
-    private func awaitEvenSpread(
-        _ nodes: ThreeNodes,
-        askedAt index: Int,
-        _ token: String
-    ) async throws {
-        while try await led(nodes, askedAt: index, token) != [2, 2, 2] {}
-    }
 }

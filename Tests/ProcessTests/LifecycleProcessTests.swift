@@ -14,52 +14,34 @@ struct LifecycleProcessTests {
     /// A marker included in all text that requesters must never see.
     static let mark = "HEMLIGT"
 
-    private struct Scene {
-        var node: NodeProcess
-        let cast: Cast
-        let directory: TemporaryDirectory
-    }
-
-    private func begin(night: String = "every 1s") async throws -> Scene {
-        let directory = try TemporaryDirectory()
-        let node = try await NodeProcess.start(
-            NodeProcess.Options(
-                dataDirectory: directory.path + "/data",
-                port: freePort(),
-                arguments: ["--shards", "4", "--checkpoint-entries", "16"]
-            )
-        )
-        let cast = try await Cast.make(at: node)
+    private func begin(night: String = "every 1s") async throws -> Cast {
+        let cast = try await Cast(.init(["--shards", "4", "--checkpoint-entries", "16"]))
         try await cast.admin.setSetting("night", to: night)
-        return Scene(node: node, cast: cast, directory: directory)
-    }
-
-    private func kill(_ scene: inout Scene) async throws {
-        await scene.node.kill()
-        scene.node = try await NodeProcess.start(scene.node.options)
+        return cast
     }
 
     // MARK: Every status, every action
 
     @Test func everyStatusAndEveryAction() async throws {
-        var scene = try await begin()
+        var cast = try await begin()
         let script = Script()
-        let long = try await wholeLife(scene, script)
-        try await sideRoads(scene, script, related: long)
+        let long = try await wholeLife(cast, script)
+        try await sideRoads(cast, script, related: long)
         let kinds = script.kinds
         #expect(kinds.count == 29, "\(kinds.sorted())")
         try await script.repeatAll()
-        try await kill(&scene)
+        try await cast.restartNode()
         try await script.repeatAll()
         // The repeated commands left no trace in the case.
-        #expect(try await scene.cast.supervisor.verify(long).valid)
+        #expect(try await cast.supervisor.verify(long).valid)
         print("lifecycle: \(script.count) commands of \(kinds.count) kinds, each sent four times")
-        #expect(await scene.node.stop() == 0)
+        try await noRequesterSeesWhatStaffWrite(cast)
+        #expect(await cast.node.stop() == 0)
     }
 
     /// Takes one case through all ten statuses.
-    private func wholeLife(_ scene: Scene, _ script: Script) async throws -> String {
-        let (kim, anna, sven) = (scene.cast.kim, scene.cast.anna, scene.cast.supervisor)
+    private func wholeLife(_ cast: Cast, _ script: Script) async throws -> String {
+        let (kim, anna, sven) = (cast.kim, cast.anna, cast.supervisor)
         let mark = Self.mark
         let id = try await script.create(.saying("the door is stuck"), by: kim)
         try await script.act(sven, .assign(to: "anna", reason: mark), on: id, to: .assigned)
@@ -84,9 +66,9 @@ struct LifecycleProcessTests {
         try await script.act(kim, .rejectSolution(reason: "still stuck"), on: id, to: .open)
         // Shorten the window only now. Otherwise the case could have closed before the rejection
         // above.
-        try await scene.cast.admin.setSetting("reopen-window", to: "1s")
+        try await cast.admin.setSetting("reopen-window", to: "1s")
         let resolved = try await script.act(anna, solution, on: id, to: .resolved)
-        try await scene.cast.admin.setSetting("reopen-window", to: "7d")
+        try await cast.admin.setSetting("reopen-window", to: "7d")
         let closed = try await events(of: id, until: .closed, by: sven).last
         #expect(closed?.action == "close-by-timer" && closed?.version == resolved.version + 1)
         let late = (closed?.at ?? 0) - resolved.at - 1_000
@@ -111,9 +93,9 @@ struct LifecycleProcessTests {
     }
 
     /// Performs the actions that `wholeLife` does not cover.
-    private func sideRoads(_ scene: Scene, _ script: Script, related: String) async throws {
-        let (kim, anna, bert) = (scene.cast.kim, scene.cast.anna, scene.cast.bert)
-        let (sven, robot) = (scene.cast.supervisor, scene.cast.robot)
+    private func sideRoads(_ cast: Cast, _ script: Script, related: String) async throws {
+        let (kim, anna, bert) = (cast.kim, cast.anna, cast.bert)
+        let (sven, robot) = (cast.supervisor, cast.robot)
         let mark = Self.mark
         let second = try await script.create(.saying("the window too"), by: kim)
         try await script.act(sven, .assign(to: "anna"), on: second, to: .assigned)
@@ -159,35 +141,26 @@ struct LifecycleProcessTests {
 
     // MARK: The requester's view
 
-    @Test func noRequesterSeesWhatStaffWrite() async throws {
-        var scene = try await begin()
-        let script = Script()
-        let long = try await wholeLife(scene, script)
-        try await sideRoads(scene, script, related: long)
-        try await kill(&scene)
-        let staff = try await everything(scene.cast.supervisor)
+    private func noRequesterSeesWhatStaffWrite(_ cast: Cast) async throws {
+        let staff = try await everything(cast.supervisor)
         // Control: staff do see the marker.
         #expect(staff.count { $0.contains(Self.mark) } > 20)
-        let seen = try await everything(scene.cast.kim)
+        let seen = try await everything(cast.kim)
         #expect(seen.count > 30)
         for text in seen { #expect(!text.contains(Self.mark), "\(text)") }
         // The requester also cannot see the link that staff added between the cases.
         #expect(!seen.contains { $0.contains("RELATED_TO") })
         #expect(staff.contains { $0.contains("RELATED_TO") })
         // A different requester sees nothing of these cases.
-        #expect(try await everything(scene.cast.lou).allSatisfy { $0.contains("heartbeat") })
+        #expect(try await everything(cast.lou).allSatisfy { $0.contains("heartbeat") })
         print("requester: \(seen.count) messages without what staff wrote, of \(staff.count)")
-        #expect(await scene.node.stop() == 0)
     }
 
     /// Returns, as text, everything that a client can read about cases through list, get, history
     /// and the feed.
     private func everything(_ client: CaseClient) async throws -> [String] {
-        var query = CaseFilter()
-        query.statuses = CaseState.allCases.filter { $0 != .unspecified }
-        query.pageSize = 500
         var texts: [String] = []
-        for found in try await client.list(query).cases {
+        for found in try await client.list(.everything).cases {
             texts.append(try found.jsonString())
             texts.append(try await client.get(found.id).jsonString())
             for entry in try await client.history(found.id, pageSize: 500).entries {
@@ -198,9 +171,7 @@ struct LifecycleProcessTests {
         request.fromStart = true
         // Create a sentinel case. When it appears in the feed, all earlier events have been
         // delivered. Both requesters and staff can create one.
-        var last = CaseDraft.saying("the end of the feed")
-        last.requester.name = "nobody"
-        let end = try await client.create(last).caseID
+        let end = try await client.create(.entered("the end of the feed")).caseID
         for try await event in try client.watch(request, includesHeartbeats: true) {
             if event.caseID == end { break }
             texts.append(try event.jsonString())
@@ -211,11 +182,11 @@ struct LifecycleProcessTests {
     // MARK: Versions, reopening, owners who leave
 
     @Test func staleDecisionsAreRefusedAndReopeningRestartsTheClock() async throws {
-        let scene = try await begin(night: "02:00")
-        let (kim, anna) = (scene.cast.kim, scene.cast.anna)
+        let cast = try await begin(night: "02:00")
+        let (kim, anna) = (cast.kim, cast.anna)
         let id = try await kim.create(.saying("again and again")).caseID
         let taken = try await anna.execute(.assignToMe, on: id, expecting: 1)
-        let stale = await refusal { () async throws(CaseClientError) in
+        let stale = await refusal {
             try await anna.execute(.close(notes: "too late"), on: id, expecting: 1)
         }
         #expect(stale?.kind == "stale-version" && stale?.code == .aborted)
@@ -243,21 +214,21 @@ struct LifecycleProcessTests {
         }
         #expect(dues.count == 10)
         #expect(try await anna.verify(id).valid)
-        #expect(await scene.node.stop() == 0)
+        #expect(await cast.node.stop() == 0)
     }
 
     @Test func whoLeavesTheDirectoryLeavesTheirCases() async throws {
-        var scene = try await begin(night: "02:00")
-        let (kim, bert, sven) = (scene.cast.kim, scene.cast.bert, scene.cast.supervisor)
+        var cast = try await begin(night: "02:00")
+        let (kim, bert, sven) = (cast.kim, cast.bert, cast.supervisor)
         var ids: [String] = []
         for number in 0..<6 {
             let id = try await kim.create(.saying("case \(number)")).caseID
             try await bert.execute(.assignToMe, on: id)
             ids.append(id)
         }
-        try await scene.cast.admin.removePrincipal("bert")
+        try await cast.admin.removePrincipal("bert")
         // Kill the node while the cases are being released.
-        try await kill(&scene)
+        try await cast.restartNode()
         for id in ids {
             let released = try await events(of: id, until: .new, version: 2, by: sven)
             #expect(released.last?.action == "release" && released.last?.owner == "")
@@ -265,11 +236,9 @@ struct LifecycleProcessTests {
             let found = try await sven.get(id)
             #expect(found.status == .new && found.owner.isEmpty && found.queue == Cast.queue)
         }
-        let stranger = await refusal { () async throws(CaseClientError) in
-            try await bert.get(ids[0])
-        }
+        let stranger = await refusal { try await bert.get(ids[0]) }
         #expect(stranger?.code == .unauthenticated)
-        #expect(await scene.node.stop() == 0)
+        #expect(await cast.node.stop() == 0)
     }
 
     // MARK: The feed
@@ -278,8 +247,8 @@ struct LifecycleProcessTests {
     /// reconnects automatically and a series of watches that resume from a token, as a restarted
     /// consumer would.
     @Test func theFeedHasNoGapAndNoRepeatOverKills() async throws {
-        var scene = try await begin(night: "02:00")
-        let (kim, sven) = (scene.cast.kim, scene.cast.supervisor)
+        var cast = try await begin(night: "02:00")
+        let (kim, sven) = (cast.kim, cast.supervisor)
         var ids: [String] = []
         for number in 0..<3 { ids.append(try await kim.create(.saying("case \(number)")).caseID) }
         let perRound = 20
@@ -312,7 +281,7 @@ struct LifecycleProcessTests {
                 token = event.resumeToken
                 if pieces.count == wanted { break }
             }
-            if round < rounds - 1 { try await kill(&scene) }
+            if round < rounds - 1 { try await cast.restartNode() }
         }
         var request = WatchRequest()
         request.resumeToken = token
@@ -327,6 +296,6 @@ struct LifecycleProcessTests {
             }
         }
         print("feed: \(total) changes over \(rounds - 1) kills, twice without gap or repeat")
-        #expect(await scene.node.stop() == 0)
+        #expect(await cast.node.stop() == 0)
     }
 }

@@ -11,7 +11,7 @@ import Testing
 @Suite(
     .serialized,
     .enabled(
-        if: ProcessInfo.processInfo.environment["CASECLUSTER_PYTHON"] != nil,
+        if: Checkout.python != nil,
         "CASECLUSTER_PYTHON names no Python with grpcio and grpcio-tools"
     ),
     .timeLimit(.minutes(2))
@@ -37,46 +37,14 @@ struct PythonClientTests {
         let priority: String
         let version: UInt64
         let texts: [String]
-        let seen: [[Word]]
+        let seen: [[String]]
         let errors: [String: Failure]
     }
 
-    /// A JSON string or number, decoded as text.
-    private struct Word: Decodable {
-        let text: String
-
-        init(from decoder: any Decoder) throws {
-            let container = try decoder.singleValueContainer()
-            do {
-                text = try container.decode(String.self)
-            } catch {
-                text = String(try container.decode(UInt64.self))
-            }
-        }
-    }
-
-    private static let here = URL(filePath: #filePath).deletingLastPathComponent()
-
     @Test(arguments: [true, false])
     func worksFromTheProtoFilesAlone(hasTLS: Bool) async throws {
-        let directory = try TemporaryDirectory()
-        let node = try await NodeProcess.start(
-            NodeProcess.Options(
-                dataDirectory: directory.path + "/data",
-                port: freePort(),
-                arguments: ["--shards", "4"],
-                hasTLS: hasTLS
-            )
-        )
-        let admin = try node.client(token: try node.adminToken)
-        try await admin.put(
-            Principal.with {
-                $0.name = "python"
-                $0.role = .agent
-                $0.teams = [Cast.team]
-            }
-        )
-        let token = try await admin.issueToken(for: "python").secret
+        let node = try await NodeProcess.start(.init(["--shards", "4"], hasTLS: hasTLS))
+        let token = try await node.admin().add("python", .agent)
         let report = try await run(node, token: token)
         try check(report)
         // The Swift client sees the Python client's changes.
@@ -86,16 +54,11 @@ struct PythonClientTests {
     }
 
     private func run(_ node: NodeProcess, token: String) async throws -> Report {
-        let python = try #require(ProcessInfo.processInfo.environment["CASECLUSTER_PYTHON"])
-        let protocolFolder = Self.here.deletingLastPathComponent().deletingLastPathComponent()
-            .appending(path: "Protocol").path(percentEncoded: false)
-        let script = Self.here.appending(path: "Python/client.py").path(percentEncoded: false)
-        let authority = node.options.hasTLS ? [node.options.authorityPath] : []
-        let outcome = try await Command.run(
-            python,
-            [script, protocolFolder, "127.0.0.1:\(node.options.port)"] + authority,
-            environment: ["CASECLUSTER_TOKEN": token]
-        )
+        let address = "127.0.0.1:\(node.options.port)"
+        var script = Command.python("client.py", Checkout.path("Protocol"), address)
+        if node.options.hasTLS { script.arguments.append(node.options.authorityPath) }
+        script.environment["CASECLUSTER_TOKEN"] = token
+        let outcome = try await ChildProcess.outcome(script)
         try #require(outcome.status == 0, "\(outcome.errors)")
         return try JSONDecoder().decode(Report.self, from: Data(outcome.output.utf8))
     }
@@ -112,8 +75,7 @@ struct PythonClientTests {
         #expect(report.title == "Räksmörgåsen")
         #expect(report.status == "CASE_STATUS_OPEN" && report.priority == "PRIORITY_HIGH")
         #expect(report.texts == ["går inte att öppna 🦐", "Vi tittar på det."])
-        let seen = report.seen.map { $0.map(\.text) }
-        #expect(seen == [["create-as-owner", "1"], ["comment", "2"]])
+        #expect(report.seen == [["create-as-owner", "1"], ["comment", "2"]])
         for (name, failure) in report.errors.sorted(by: { $0.key < $1.key }) {
             #expect(failure.hasDetail && !failure.message.isEmpty, "\(name): \(failure)")
         }

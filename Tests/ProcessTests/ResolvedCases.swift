@@ -1,5 +1,8 @@
 import CaseClient
 import ClusterPrimitives
+import ProcessSupport
+
+@testable import casebench
 
 /// Snapshots of cases taken right after they were resolved, keyed by ID.
 struct ResolvedCases: Sendable {
@@ -15,32 +18,12 @@ struct ResolvedCases: Sendable {
 
     /// Creates cases and resolves them.
     static func make(_ count: Int, _ agent: CaseClient) async throws -> ResolvedCases {
-        try await withThrowingTaskGroup(of: [CaseDetails].self) { group in
-            for worker in 0..<min(workers, count) {
-                group.addTask {
-                    var made: [CaseDetails] = []
-                    for _ in stride(from: worker, to: count, by: workers) {
-                        made.append(try await makeOne(agent))
-                    }
-                    return made
-                }
-            }
-            var all = ResolvedCases()
-            for try await made in group {
-                for one in made { all.records[one.id] = one }
-            }
-            return all
+        let made = try await inParallel(count, inFlight: workers) { _ in
+            let id = try await agent.create(.entered("it squeaks", asOwner: true)).caseID
+            try await agent.execute(.proposeSolution(note: "oil", message: "Oil it"), on: id)
+            return (id, try await agent.get(id))
         }
-    }
-
-    private static func makeOne(_ agent: CaseClient) async throws -> CaseDetails {
-        var new = CaseDraft()
-        new.message = "it squeaks"
-        new.requester.name = "Kim"
-        new.asOwner = true
-        let id = try await agent.create(new).caseID
-        _ = try await agent.execute(.proposeSolution(note: "oil", message: "Oil it"), on: id)
-        return try await agent.get(id)
+        return ResolvedCases(records: Dictionary(uniqueKeysWithValues: made))
     }
 
     /// Fetches the current state of the cases.

@@ -6,29 +6,12 @@ import Testing
 
 /// Sends each command twice with the same idempotency key, and records it for later replay.
 final class Script {
-    private struct Line {
-        let client: CaseClient
-        let action: CaseOperation
-        let caseID: String
-        let key: String
-        let receipt: CommandReceipt
-    }
 
-    private var lines: [Line] = []
-    private var creations: [(client: CaseClient, new: CaseDraft, receipt: CommandReceipt)] = []
-
+    private var repeats: [() async throws -> Void] = []
     /// The kinds of actions done so far, by their names in the protocol.
-    var kinds: Set<String> {
-        Set(
-            lines.compactMap { line in
-                let wire = Mirror(reflecting: line.action).children.first?.value
-                let action = (wire as? PBExecuteRequest)?.action
-                return action.flatMap { Mirror(reflecting: $0).children.first?.label }
-            }
-        )
-    }
+    private(set) var kinds: Set<String> = []
 
-    var count: Int { lines.count + creations.count }
+    var count: Int { repeats.count }
 
     /// Sends a create request twice, then checks that a different request with the same key is
     /// refused.
@@ -39,11 +22,9 @@ final class Script {
         #expect(try await client.create(new) == receipt)
         var other = new
         other.message += "!"
-        let error = await refusal { () async throws(CaseClientError) in
-            try await client.create(other)
-        }
+        let error = await refusal { try await client.create(other) }
         #expect(error?.kind == "key-reused" && error?.code == .alreadyExists)
-        creations.append((client, new, receipt))
+        repeats.append { () async throws in #expect(try await client.create(new) == receipt) }
         return receipt.caseID
     }
 
@@ -58,38 +39,25 @@ final class Script {
         let options = CaseCallOptions(idempotencyKey: client.makeKey())
         let receipt = try await client.execute(action, on: caseID, options: options)
         #expect(receipt.status == status, "\(action)")
-        let again = try await client.execute(action, on: caseID, options: options)
-        #expect(again == receipt, "\(action)")
-        let error = await refusal { () async throws(CaseClientError) in
+        repeats.append {
+            let again = try await client.execute(action, on: caseID, options: options)
+            #expect(again == receipt, "\(action)")
+        }
+        try await repeats.last?()
+        let error = await refusal {
             try await client.execute(.addTag("other"), on: caseID, options: options)
         }
         #expect(error?.kind == "key-reused", "\(action): \(String(describing: error))")
-        lines.append(
-            Line(
-                client: client,
-                action: action,
-                caseID: caseID,
-                key: options.idempotencyKey ?? "",
-                receipt: receipt
-            )
-        )
+        let request = Mirror(reflecting: action).children.first?.value as? PBExecuteRequest
+        let wire = try #require(request?.action)
+        kinds.formUnion(Mirror(reflecting: wire).children.compactMap(\.label))
         return receipt
     }
 
     /// Resends all commands. Each must get its original response, regardless of the case's current
     /// state.
     func repeatAll() async throws {
-        for line in lines {
-            let again = try await line.client.execute(
-                line.action,
-                on: line.caseID,
-                options: CaseCallOptions(idempotencyKey: line.key)
-            )
-            #expect(again == line.receipt, "\(line.action)")
-        }
-        for creation in creations {
-            #expect(try await creation.client.create(creation.new) == creation.receipt)
-        }
+        for send in repeats { try await send() }
     }
 }
 

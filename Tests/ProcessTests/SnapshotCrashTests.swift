@@ -19,7 +19,7 @@ struct SnapshotCrashTests {
         "--log-segment-bytes", "1048576",
     ]
     /// Uses large comments, so that a snapshot is sent in several chunks.
-    static let size = CommentLoad.Size(workers: 64, evenlyOver: shards, textBytes: 4_000)
+    static let textBytes = 4_000
     /// The number of comments written before the first pause. They put a few megabytes in each
     /// store.
     static let commentsBefore = 600
@@ -35,8 +35,6 @@ struct SnapshotCrashTests {
     func aFollowerThatNeedsASnapshotComesBack(seed: UInt64) async throws {
         let scene = try await Scene(seed)
         let load = scene.load
-        load.gate.open()
-        let running = Task { await load.run() }
         await load.advance(by: Self.commentsBefore)
         for _ in 0..<Self.rounds {
             try await scene.killInTransfer()
@@ -45,28 +43,22 @@ struct SnapshotCrashTests {
             }
             try await scene.comeBack()
         }
-        load.stop()
-        await running.value
-        #expect(try await scene.nodes.areReplicasEqual(scene.token), "CASECLUSTER_SEED=\(seed)")
-        let verdict = try await load.verify()
-        #expect(verdict.isClean, "CASECLUSTER_SEED=\(seed) \(verdict)")
         print(
             "a follower killed \(scene.kills.count) times on a snapshot's way, comments acknowledged:",
             "\(load.total.acknowledged); what each kill left:\n  "
                 + scene.kills.joined(separator: "\n  ")
         )
-        #expect(try await scene.nodes.stopAll() == [0, 0, 0])
+        try await scene.nodes.finish(load)
     }
 }
 
 /// A cluster under load and the follower being tested.
 private final class Scene {
-    let nodes: ThreeNodes
-    let token: String
+    let nodes: LocalCluster
     let load: CommentLoad
     private(set) var kills: [String] = []
-    private let follower: Int
-    private let others: [Int]
+    private let follower: UInt64
+    private let others: [UInt64]
     private let store: String
     private let aim: SnapshotAim
     private let watch: DirectoryWatch
@@ -80,20 +72,20 @@ private final class Scene {
         let library = try Interposer.build("unsynced")
         let losesUnsynced = Locked(false)
         self.losesUnsynced = losesUnsynced
-        nodes = try await ThreeNodes.start(arguments: SnapshotCrashTests.arguments) { directory in
+        nodes = try await LocalCluster(SnapshotCrashTests.arguments) { directory in
             losesUnsynced.withLock { $0 }
                 ? ["LD_PRELOAD": library.path, "UNSYNCED_ROOT": directory] : [:]
         }
-        let nodes = nodes
-        token = try nodes.adminToken
-        load = try await CommentLoad.prepare(
-            admin: try nodes.client(token: token),
-            SnapshotCrashTests.size
-        ) { try nodes.client(token: $0) }
-        let follower = try await nodes.parts(askedAt: 0, token).leaderOfFewest
+        load = try await CommentLoad(
+            nodes.enrol("load", .agent),
+            workers: 64,
+            shards: SnapshotCrashTests.shards,
+            textBytes: SnapshotCrashTests.textBytes
+        )
+        let follower = try await nodes.parts(at: 1).leaderOfFewest
         self.follower = follower
-        others = ThreeNodes.indices.filter { $0 != follower }
-        store = nodes.options[follower].dataDirectory + "/store"
+        others = nodes.ids.filter { $0 != follower }
+        store = try nodes.options(follower).dataDirectory + "/store"
         let aim = SnapshotAim()
         self.aim = aim
         watch = try DirectoryWatch(store) { aim.saw($0) }
@@ -108,7 +100,7 @@ private final class Scene {
         // Messages in flight may still reach the follower. Wait until the others consider it down
         // and stop sending.
         for other in others {
-            while try await nodes.status(askedAt: other, token).nodes[follower].alive {
+            while try await nodes.status(at: other).nodes[Int(follower) - 1].alive {
                 await load.advance(by: 10)
             }
         }
@@ -126,13 +118,12 @@ private final class Scene {
     func killAtStart(_ step: SnapshotAim.Step) async throws {
         try await leaveItBehind()
         losesUnsynced.withLock { $0 = true }
-        try nodes.begin(follower)
-        aim.shoot(try nodes.node(follower), at: step)
+        aim.shoot(try nodes.begin(follower), at: step)
         try await noteKill(step)
     }
 
     private func noteKill(_ step: SnapshotAim.Step) async throws {
-        let status = try await nodes.awaitEnd(follower)
+        let status = try await nodes.exit(follower)
         #expect(status == -SIGKILL, "CASECLUSTER_SEED=\(seed) \(step.rawValue)")
         let left = try FileManager.default.contentsOfDirectory(atPath: store)
             .filter { $0.contains(".incoming.") || $0.contains(".snapshot-") }.sorted()
@@ -170,7 +161,7 @@ private final class Scene {
         }
     }
 
-    private func shards(_ index: Int) async throws -> [ClusterGroup] {
-        try await nodes.status(askedAt: index, token).groups.filter { $0.group > 0 }
+    private func shards(_ id: UInt64) async throws -> [ClusterGroup] {
+        try await nodes.status(at: id).groups.filter { $0.group > 0 }
     }
 }

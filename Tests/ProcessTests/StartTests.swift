@@ -20,21 +20,13 @@ struct StartTests {
         // Override the port only if another test or program is using the default.
         let isDefaultFree = isFree(port: 7_400)
         let port = isDefaultFree ? 7_400 : freePort()
-        let output = Pipe()
-        var options = ChildProcess.Options(
-            NodeProcess.programs.appending(path: "casenode").path(percentEncoded: false),
-            [],
-            environment: Command.environment.merging(
-                isDefaultFree ? [:] : ["CASENODE_LISTEN_PORT": String(port)]
-            ) { $1 }
-        )
+        var options = Command.options("casenode", [])
+        if !isDefaultFree { options.environment["CASENODE_LISTEN_PORT"] = String(port) }
         options.directory = directory.path
-        options.output = output.fileHandleForWriting.fileDescriptor
         options.errors = ChildProcess.nowhere
-        let process = try ChildProcess.start(options)
-        output.fileHandleForWriting.closeFile()
+        let (process, output) = try ChildProcess.piped(options)
         defer { process.signal(SIGKILL) }
-        let words = lines(2, of: output.fileHandleForReading)
+        let words = await [output.nextLine(), output.nextLine()]
         #expect(words.first == "casenode listens on 127.0.0.1:\(port), TLS", "\(words)")
         let data = directory.path + "/casenode-data"
         let tokenPath = data + "/admin.token"
@@ -43,8 +35,7 @@ struct StartTests {
         let mode = try FileManager.default.attributesOfItem(atPath: tokenPath)[.posixPermissions]
         #expect(mode as? Int == 0o600)
 
-        let token = try String(contentsOfFile: tokenPath, encoding: .utf8)
-            .trimmingCharacters(in: .whitespacesAndNewlines)
+        let token = try NodeProcess.adminToken(in: [data])
         let endpoint = CaseEndpoint(host: "127.0.0.1", port: port)
         let client = try CaseClient(
             CaseClientConfiguration(
@@ -60,11 +51,7 @@ struct StartTests {
         let plain = try CaseClient(
             CaseClientConfiguration(endpoints: [endpoint], token: token, retry: .none)
         )
-        #expect(
-            await refusal { () async throws(CaseClientError) in
-                try await plain.clusterStatus()
-            } != nil
-        )
+        #expect(await refusal { try await plain.clusterStatus() } != nil)
         process.signal(SIGTERM)
         #expect(await process.end() == 0)
     }
@@ -78,94 +65,43 @@ struct StartTests {
         }
     }
 
-    private func lines(_ count: Int, of handle: FileHandle) -> [String] {
-        var lines: [String] = []
-        var line = Data()
-        while lines.count < count, let byte = handle.readData(ofLength: 1).first {
-            if byte == UInt8(ascii: "\n") {
-                lines.append(String(decoding: line, as: UTF8.self))
-                line = Data()
-            } else {
-                line.append(byte)
-            }
-        }
-        return lines
-    }
-
     // MARK: Asked to stop
 
     @Test func aStopUnderLoadLosesNothing() async throws {
-        let directory = try TemporaryDirectory()
-        let options = NodeProcess.Options(
-            dataDirectory: directory.path + "/data",
-            port: freePort(),
-            arguments: ["--shards", "4"]
-        )
+        let options = try NodeProcess.Options(["--shards", "4"])
         var node = try await NodeProcess.start(options)
-        let load = try await CommentLoad.prepare(node, workers: 32)
-        load.gate.open()
-        let running = Task { await load.run() }
-        var seconds: [Double] = []
+        let load = try await CommentLoad(node.enrol("load", .agent), workers: 32)
+        var times: [String] = []
         for _ in 0..<3 {
             await load.advance(by: 150)
             let began = ContinuousClock.now
             #expect(await node.stop() == 0)
-            let took = ContinuousClock.now - began
-            seconds.append(
-                Double(took.components.attoseconds) / 1e18 + Double(took.components.seconds)
-            )
+            times.append((ContinuousClock.now - began).inMilliseconds)
             node = try await NodeProcess.start(options)
         }
         await load.advance(by: 32)
-        load.stop()
-        await running.value
-        let verdict = try await load.verify()
-        #expect(verdict.isClean, "\(verdict)")
+        try await load.expectIntact()
         #expect(await node.stop() == 0)
-        let times = seconds.map { String(format: "%.2f", $0) }.joined(separator: ", ")
-        print(
-            "stops under load after \(times) s; acknowledged \(load.total.acknowledged), all there"
-        )
+        print("stops under load after \(times); acknowledged \(load.total.acknowledged), all there")
     }
 
     // MARK: Directories that are not its own
 
-    private func start(
-        _ data: String,
-        port: Int = 0,
-        _ arguments: [String] = []
-    ) async throws -> Command.Outcome {
-        try await Command.run(
-            "casenode",
-            [
-                "--data-directory", data, "--listen-port", String(port), "--plaintext",
-                "--log-level", "error",
-            ] + arguments
-        )
-    }
-
     /// Checks that the node refuses to start on this directory and leaves it unchanged.
-    private func refuse(_ data: String, _ words: String) async throws {
+    private func refuse(_ options: NodeProcess.Options, _ words: String) async throws {
+        let data = options.dataDirectory
         let before = try FileTree(data)
-        let outcome = try await start(data)
-        #expect(outcome.status == Self.configurationCode, "\(outcome)")
-        #expect(outcome.errors.contains(words), "\(outcome)")
-        #expect(outcome.errors.contains(data), "\(outcome)")
+        try await options.expectRefusal(Self.configurationCode, saying: [words, data])
         #expect(before.changes(to: try FileTree(data)) == [], "\(words)")
     }
 
     @Test func foreignAndNewerDirectoriesAreLeftAlone() async throws {
-        let directory = try TemporaryDirectory()
-        let foreign = directory.path + "/photos"
-        try FileManager.default.createDirectory(atPath: foreign, withIntermediateDirectories: true)
-        try Data("sun".utf8).write(to: URL(filePath: foreign + "/holiday.jpg"))
+        var foreign = try NodeProcess.Options()
+        foreign.dataDirectory = foreign.directory.path
+        try foreign.directory.write("sun", to: "holiday.jpg")
         try await refuse(foreign, "holds unrelated files")
 
-        let options = NodeProcess.Options(
-            dataDirectory: directory.path + "/data",
-            port: freePort(),
-            arguments: ["--shards", "1"]
-        )
+        let options = try NodeProcess.Options(["--shards", "1"])
         let node = try await NodeProcess.start(options)
         #expect(await node.stop() == 0)
         let identity = options.dataDirectory + "/identity"
@@ -175,20 +111,18 @@ struct StartTests {
             try Data(text.replacing(old, with: new).utf8).write(to: URL(filePath: identity))
         }
         try rewrite("format 4", "format 5")
-        try await refuse(options.dataDirectory, "run a newer casenode")
+        try await refuse(options, "run a newer casenode")
         try rewrite("format 4", "format 1")
-        try await refuse(options.dataDirectory, "run the casenode that made it")
+        try await refuse(options, "run the casenode that made it")
         try rewrite("format 4", "shape 2")
-        try await refuse(options.dataDirectory, "has no format")
+        try await refuse(options, "has no format")
         try rewrite("casecluster data directory", "somebody's directory")
-        try await refuse(options.dataDirectory, "holds unrelated files")
+        try await refuse(options, "holds unrelated files")
         // With another cluster's ID in the identity file, the node rejects the log.
         let line = try #require(text.split(separator: "\n").first { $0.hasPrefix("cluster ") })
         try rewrite(String(line), "cluster 00112233445566778899aabbccddeeff")
         let before = try FileTree(options.dataDirectory)
-        let outcome = try await start(options.dataDirectory)
-        #expect(outcome.status == Self.configurationCode, "\(outcome)")
-        #expect(outcome.errors.contains("is not this node's log"), "\(outcome)")
+        try await options.expectRefusal(Self.configurationCode, saying: ["is not this node's log"])
         #expect(before.changes(to: try FileTree(options.dataDirectory)) == [])
         // Control: the node starts once its identity is restored.
         try Data(text.utf8).write(to: URL(filePath: identity))
@@ -196,22 +130,20 @@ struct StartTests {
     }
 
     @Test func aDirectoryInUseIsRefused() async throws {
-        let directory = try TemporaryDirectory()
-        let options = NodeProcess.Options(
-            dataDirectory: directory.path + "/data",
-            port: freePort(),
-            arguments: ["--shards", "1"]
-        )
+        let options = try NodeProcess.Options(["--shards", "1"])
         let node = try await NodeProcess.start(options)
-        let second = try await start(options.dataDirectory)
-        #expect(second.status == Self.configurationCode, "\(second)")
-        #expect(second.errors.contains("in use by another casenode"), "\(second)")
-        let client = try node.client(token: try node.adminToken)
+        var second = options
+        second.port = 0
+        try await second.expectRefusal(
+            Self.configurationCode,
+            saying: ["in use by another casenode"]
+        )
+        let client = try node.admin()
         #expect(try await client.clusterStatus().shardCount == 1)
         // A port in use is not a configuration error. The message names the port.
-        let third = try await start(directory.path + "/other", port: options.port)
-        #expect(third.status == 1, "\(third)")
-        #expect(third.errors.contains("127.0.0.1:\(options.port)"), "\(third)")
+        var third = try NodeProcess.Options()
+        third.port = options.port
+        try await third.expectRefusal(1, saying: ["127.0.0.1:\(options.port)"])
         #expect(await node.stop() == 0)
     }
 
@@ -255,16 +187,16 @@ struct StartTests {
 
     @Test func aBadValueNamesOptionAndSource() async throws {
         let directory = try TemporaryDirectory()
-        let yaml = directory.path + "/node.yaml"
-        try Data("shards: many\n".utf8).write(to: URL(filePath: yaml))
-        let broken = directory.path + "/broken.json"
-        try Data("{\"shards\": ".utf8).write(to: URL(filePath: broken))
-        let unknownYAML = directory.path + "/unknown.yaml"
-        try Data("# a comment\nshards: 4\n\"listen-prot\": 7401\n".utf8)
-            .write(to: URL(filePath: unknownYAML))
-        let unknownJSON = directory.path + "/unknown.json"
-        try Data("{\"shards\": 4, \"listen_port\": 7401}".utf8)
-            .write(to: URL(filePath: unknownJSON))
+        let yaml = try directory.write("shards: many\n", to: "node.yaml")
+        let broken = try directory.write("{\"shards\": ", to: "broken.json")
+        let unknownYAML = try directory.write(
+            "# a comment\nshards: 4\n\"listen-prot\": 7401\n",
+            to: "unknown.yaml"
+        )
+        let unknownJSON = try directory.write(
+            "{\"shards\": 4, \"listen_port\": 7401}",
+            to: "unknown.json"
+        )
         let missing = directory.path + "/missing.yaml"
         for (arguments, environment, words) in [
             (["--shards", "0"], [:], ["--shards", "flag", "1 to 1024"]),

@@ -83,17 +83,13 @@ struct SupportTests {
         under clock: FakeClock,
         shell words: String
     ) async throws -> (shown: Timestamp?, pid: pid_t) {
-        let pipe = Pipe()
         var options = ChildProcess.Options("sh", ["-c", words])
         options.environment.merge(try clock.environment()) { $1 }
         options.environment["LIBRARIES"] = clock.libraries
         options.environment["LD_PRELOAD"] = nil
-        options.output = pipe.fileHandleForWriting.fileDescriptor
-        let child = try ChildProcess.start(options)
-        pipe.fileHandleForWriting.closeFile()
-        let said = try pipe.fileHandleForReading.readToEnd() ?? Data()
+        let (child, output) = try ChildProcess.piped(options)
+        let text = await output.rest()
         #expect(await child.end() == 0)
-        let text = String(decoding: said, as: UTF8.self)
         let seconds = Int64(text.trimmingCharacters(in: .whitespacesAndNewlines))
         return (seconds.map { Timestamp(millisecondsSince1970: $0 * 1_000) }, child.pid)
     }

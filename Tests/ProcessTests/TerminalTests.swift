@@ -5,35 +5,15 @@ import Testing
 
 /// Tests the exit codes and output of the real command-line program.
 @Suite(.serialized, .timeLimit(.minutes(2))) struct TerminalTests {
-    private let directory: TemporaryDirectory
     private let options: NodeProcess.Options
 
-    init() throws {
-        directory = try TemporaryDirectory()
-        options = NodeProcess.Options(
-            dataDirectory: directory.path + "/data",
-            port: freePort(),
-            arguments: ["--shards", "2"],
-            hasTLS: true
-        )
-    }
-
-    private var environment: [String: String] {
-        [
-            "CASECTL_SERVER": "127.0.0.1:\(options.port)", "CASECTL_CA": options.authorityPath,
-            "CASECTL_TOKEN_FILE": options.dataDirectory + "/admin.token",
-        ]
-    }
+    init() throws { options = try NodeProcess.Options(["--shards", "2"], hasTLS: true) }
 
     private func casectl(
         _ arguments: String...,
         without variable: String = ""
     ) async throws -> Command.Outcome {
-        try await Command.run(
-            "casectl",
-            arguments,
-            environment: environment.filter { $0.key != variable }
-        )
+        try await options.casectl(arguments, without: variable)
     }
 
     /// The first command for a new cluster can wait for the node to start. Other commands fail
@@ -78,21 +58,18 @@ import Testing
                 "billing: display name (none) -> Money"
             ),
         ] {
-            func run(_ words: [String]) async throws -> Command.Outcome {
-                try await Command.run("casectl", words, environment: environment)
-            }
-            let added = try await run(add)
+            let added = try await options.casectl(add)
             #expect(added.status == 0, "\(added)")
-            let refused = try await run(add + again)
+            let refused = try await options.casectl(add + again)
             #expect(refused.status != 0 && refused.errors.contains("exists"), "\(refused)")
-            let done = try await run([add[0], "set", add[2]] + set)
+            let done = try await options.casectl([add[0], "set", add[2]] + set)
             #expect(done.status == 0 && done.output == change + "\n", "\(done)")
-            let same = try await run([add[0], "set", add[2]] + set)
+            let same = try await options.casectl([add[0], "set", add[2]] + set)
             #expect(same.output == "\(add[2]) is as it was\n", "\(same)")
-            let missing = try await run([add[0], "set", "nobody"] + set)
+            let missing = try await options.casectl([add[0], "set", "nobody"] + set)
             #expect(missing.status != 0 && missing.errors.contains("nobody"), "\(missing)")
         }
-        let admin = try node.client(token: try node.adminToken)
+        let admin = try node.admin()
         let sam = try await admin.principals().first { $0.name == "sam" }
         #expect(sam?.role == .supervisor && sam?.teams == ["night"])
         let billing = try await admin.queues().first { $0.name == "billing" }

@@ -13,8 +13,9 @@ enum TestSize {
     }
 
     /// Returns the variable's value, or nil if it is unset.
-    static func number(_ variable: String) -> Int? {
-        ProcessInfo.processInfo.environment[variable].map { _ in number(variable, else: 0) }
+    static func duration(_ variable: String) -> Duration? {
+        let milliseconds = number(variable, else: 0)
+        return milliseconds > 0 ? .milliseconds(milliseconds) : nil
     }
 
     /// The random seed. Set `CASECLUSTER_SEED` to reproduce a run.

@@ -22,9 +22,7 @@ struct ThreeNodeKillTests {
     static let killsOfAll = TestSize.number("CASECLUSTER_KILLS_OF_ALL", else: 2)
     /// The maximum time a shard may be unavailable. Set it only for a release build on an idle
     /// machine. If unset, the time is only printed.
-    static let silenceMax = TestSize.number("CASECLUSTER_SILENCE_MS").map {
-        Duration.milliseconds($0)
-    }
+    static let silenceMax = TestSize.duration("CASECLUSTER_SILENCE_MS")
 
     /// The role of the node to kill.
     enum Role: String, CaseIterable {
@@ -38,96 +36,61 @@ struct ThreeNodeKillTests {
     @Test(arguments: [TestSize.seed])
     func killedNodesLoseNothing(seed: UInt64) async throws {
         var random = SeededGenerator(seed: seed)
-        let nodes = try await ThreeNodes.start(arguments: Self.arguments)
-        let token = try nodes.adminToken
-        let load = try await Self.load(nodes, token)
-        load.gate.open()
-        let running = Task { await load.run() }
+        let nodes = try await LocalCluster(Self.arguments)
+        let load = try await nodes.load(workers: Self.workers, shards: Self.shards)
         var report = SilenceReport(shards: Self.shards)
         for round in 0..<Self.kills {
             let role = Role.allCases[round % Role.allCases.count]
-            let parts = try await nodes.parts(askedAt: round % 3, token)
+            let parts = try await nodes.parts(at: nodes.ids[round % 3])
             let victim =
                 switch role {
                 case .leaderOfMost: parts.leaderOfMost
                 case .follower: parts.leaderOfFewest
                 case .coordinator: parts.coordinator
-                case .starting, .anyone: Int.random(in: ThreeNodes.indices, using: &random)
+                case .starting, .anyone: UInt64.random(in: 1...3, using: &random)
                 }
             await load.advance(by: Int.random(in: 50...500, using: &random))
             report.inFlight(load.total.inFlight)
-            load.silence.mark()
-            try await nodes.kill(victim)
-            await load.advanceEveryWorker()
-            report.take(load.silence.longest, of: role == .starting ? .anyone : role)
+            let silences = try await load.silences { try await nodes.kill(victim) }
+            report.take(silences, of: role == .starting ? .anyone : role)
             if role == .starting {
-                try nodes.begin(victim)
+                let starting = try nodes.begin(victim)
                 await load.advance(by: Int.random(in: 1...400, using: &random))
-                let starting = try nodes.node(victim)
-                load.silence.mark()
-                try await nodes.kill(victim)
-                await load.advanceEveryWorker()
-                report.take(load.silence.longest, of: role)
+                let silences = try await load.silences { try await nodes.kill(victim) }
+                report.take(silences, of: role)
                 if await !starting.hadListened() { report.diedBeforeListening += 1 }
             }
             try await nodes.start(victim)
         }
-        load.stop()
-        await running.value
-        try await Self.judge(load, nodes, token, seed)
+        try await nodes.finish(load)
         print("kill -9 of single nodes:", report.text(load.total))
         Self.judge(report, seed)
-        #expect(try await nodes.stopAll() == [0, 0, 0])
     }
 
     @Test(arguments: [TestSize.seed])
     func allKilledAtOnceWithUnsyncedDataThrownAwayLoseNothing(seed: UInt64) async throws {
         var random = SeededGenerator(seed: seed)
         let library = try Interposer.build("unsynced")
-        let nodes = try await ThreeNodes.start(arguments: Self.arguments) { dataDirectory in
+        let nodes = try await LocalCluster(Self.arguments) { dataDirectory in
             ["LD_PRELOAD": library.path, "UNSYNCED_ROOT": dataDirectory]
         }
-        let token = try nodes.adminToken
-        let load = try await Self.load(nodes, token)
-        load.gate.open()
-        let running = Task { await load.run() }
+        let load = try await nodes.load(workers: Self.workers, shards: Self.shards)
         var report = SilenceReport(shards: Self.shards)
         for _ in 0..<Self.killsOfAll {
             await load.advance(by: Int.random(in: 100...1_000, using: &random))
             report.inFlight(load.total.inFlight)
-            load.silence.mark()
-            await nodes.killAll()
-            try await nodes.startAll()
-            await load.advanceEveryWorker()
-            report.take(load.silence.longest, of: .anyone)
+            let silences = try await load.silences {
+                try await nodes.kill(1, 2, 3)
+                try await nodes.startAll()
+            }
+            report.take(silences, of: .anyone)
         }
-        load.stop()
-        await running.value
-        try await Self.judge(load, nodes, token, seed)
+        try await nodes.finish(load)
         print("kill -9 of all three, unsynced data thrown away:", report.text(load.total))
         Self.judge(report, seed)
-        #expect(try await nodes.stopAll() == [0, 0, 0])
     }
 
     // MARK: Steps
-
-    private static func load(_ nodes: ThreeNodes, _ token: String) async throws -> CommentLoad {
-        try await CommentLoad.prepare(
-            admin: try nodes.client(token: token),
-            CommentLoad.Size(workers: workers, evenlyOver: shards)
-        ) { token in try nodes.client(token: token) }
-    }
-
-    private static func judge(
-        _ load: CommentLoad,
-        _ nodes: ThreeNodes,
-        _ token: String,
-        _ seed: UInt64
-    ) async throws {
-        let verdict = try await load.verify()
-        #expect(verdict.isClean, "CASECLUSTER_SEED=\(seed) \(verdict)")
-        #expect(try await nodes.areReplicasEqual(token), "CASECLUSTER_SEED=\(seed)")
-    }
 
     private static func judge(_ report: SilenceReport, _ seed: UInt64) {
         #expect(report.inFlightLeast >= inFlightMin, "CASECLUSTER_SEED=\(seed)")

@@ -7,11 +7,10 @@ import Testing
 @Suite(.serialized, .timeLimit(.minutes(5)))
 struct ThreeNodeTests {
     @Test func everyNodeTakesEveryCall() async throws {
-        let nodes = try await ThreeNodes.start(arguments: ["--shards", "4"])
-        let token = try nodes.adminToken
-        let clients = try (0..<3).map { try nodes.client(token: token, first: $0, alone: true) }
-        let secret = try await nodes.supervisor(clients[0])
-        let readers = try (0..<3).map { try nodes.client(token: secret, first: $0, alone: true) }
+        let nodes = try await LocalCluster(["--shards", "4"])
+        let clients = try nodes.ids.map { try nodes.admin([$0]) }
+        let secret = try await clients[0].add("sam", .supervisor)
+        let readers = try nodes.ids.map { try nodes.client([$0], token: secret) }
         for (index, client) in clients.enumerated() {
             // A user added through one node can be used immediately through another.
             let name = "agent-\(index)"
@@ -22,10 +21,8 @@ struct ThreeNodeTests {
             _ = try await client.put(agent)
             let next = (index + 1) % 3
             let secret = try await clients[next].issueToken(for: name).secret
-            let other = try nodes.client(token: secret, first: (index + 2) % 3, alone: true)
-            var new = CaseDraft()
-            new.message = "told to one node"
-            new.requester.name = "Anna"
+            let other = try nodes.client([nodes.ids[(index + 2) % 3]], token: secret)
+            let new = CaseDraft.entered("told to one node")
             let receipt = try await other.create(new)
             for reader in readers {
                 #expect(try await reader.get(receipt.caseID).version == 1)
@@ -39,43 +36,31 @@ struct ThreeNodeTests {
                 again.insert(try await reader.create(new, options: key).caseID)
             }
             #expect(again.count == 1)
-            await other.shutdown()
         }
         for (client, reader) in zip(clients, readers) {
             let status = try await client.clusterStatus()
             #expect(status.nodes.map(\.alive) == [true, true, true])
-            let ports = nodes.options.map { "127.0.0.1:\($0.port)" }
+            let ports = try nodes.ids.map { "127.0.0.1:\(try nodes.options($0).port)" }
             #expect(status.nodes.map(\.address) == ports)
             #expect(try await reader.list().cases.count == 6)
         }
-        for client in clients + readers { await client.shutdown() }
-        #expect(try await nodes.stopAll() == [0, 0, 0])
+        try await nodes.stopAll()
     }
 
     @Test func aMinorityAnswersNothingAndTheQuorumGoesOn() async throws {
-        let nodes = try await ThreeNodes.start(arguments: ["--shards", "2"])
-        let admin = try nodes.client(token: try nodes.adminToken)
-        let token = try await nodes.supervisor(admin)
-        await admin.shutdown()
-        try await nodes.kill(2)
+        let nodes = try await LocalCluster(["--shards", "2"])
+        let token = try await nodes.admin().add("sam", .supervisor)
+        try await nodes.kill(3)
         let client = try nodes.client(token: token)
-        var new = CaseDraft()
-        new.message = "two are enough"
-        new.requester.name = "Anna"
-        let receipt = try await client.create(new)
-        await client.shutdown()
-        try await nodes.kill(1)
-        let alone = try nodes.client(token: token, alone: true, deadline: .seconds(3))
-        let refused = await refusal { () async throws(CaseClientError) in
-            try await alone.get(receipt.caseID)
-        }
+        let receipt = try await client.create(.entered("two are enough"))
+        try await nodes.kill(2)
+        let alone = try nodes.client([1], token: token) { $0.deadline = .seconds(3) }
+        let refused = await refusal { try await alone.get(receipt.caseID) }
         #expect(refused?.code == .unavailable || refused?.code == .deadlineExceeded)
-        await alone.shutdown()
-        try await nodes.start(1)
+        try await nodes.start(2)
         let again = try nodes.client(token: token)
         #expect(try await again.get(receipt.caseID).version == 1)
-        await again.shutdown()
-        try await nodes.start(2)
-        #expect(try await nodes.stopAll() == [0, 0, 0])
+        try await nodes.start(3)
+        try await nodes.stopAll()
     }
 }

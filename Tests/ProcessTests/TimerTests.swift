@@ -28,25 +28,21 @@ struct TimerTests {
     ///   other checks apply either way.
     private func killsInTime() async throws -> Bool {
         let clock = try FakeClock(startingAt: Self.begin)
-        let nodes = try await ThreeNodes.start { _ in try clock.environment() }
-        let token = try nodes.adminToken
-        let admin = try nodes.client(token: token)
-        let anna = try await nodes.staff("anna", .agent, admin)
-        let sven = try await nodes.staff("sven", .supervisor, admin)
-        await admin.shutdown()
+        let nodes = try await LocalCluster { _ in try clock.environment() }
+        let anna = try await nodes.enrol("anna", .agent)
+        let sven = try await nodes.enrol("sven", .supervisor)
         let resolved = try await ResolvedCases.make(Self.dueCases, anna)
-        await anna.shutdown()
-        await nodes.killAll()
+        try await nodes.kill(1, 2, 3)
         try #require(clock.now < resolved.firstDue, "resolving them took longer than seven days")
         try clock.jump(to: resolved.lastDue)
         try await nodes.startAll()
-        let atKill = try await killCoordinatorAmid(nodes, token)
+        let atKill = try await killCoordinatorAmid(nodes)
         let rest = try await writeAlong(sven) { client in
-            while try await closedCount(client) < Self.dueCases {}
+            while try await client.clusterStatus().count(.closed) < Self.dueCases {}
         }
         let end = ContinuousClock.now + rest.time
         let calm = try await writeAlong(sven) { client in
-            while .now < end { _ = try await closedCount(client) }
+            while .now < end { _ = try await client.clusterStatus().count(.closed) }
         }
         try await judge(resolved, sven)
         print(
@@ -55,12 +51,9 @@ struct TimerTests {
             \(rest.time) after the kill; meanwhile \(rest.writes) comments, in as much time afterwards \(calm.writes)
             """
         )
-        await sven.shutdown()
-        for index in ThreeNodes.indices where !nodes.isRunning(index) {
-            try await nodes.start(index)
-        }
-        #expect(try await nodes.areReplicasEqual(token))
-        #expect(try await nodes.stopAll() == [0, 0, 0])
+        try await nodes.startAll()
+        try await nodes.expectEqualReplicas()
+        try await nodes.stopAll()
         // Use the count before the kill. Shards finish the sweeps they already received, so the
         // later count may be higher.
         return atKill.lowerBound <= Self.dueCases * 9 / 10
@@ -72,11 +65,7 @@ struct TimerTests {
         _ client: CaseClient,
         until isDone: (CaseClient) async throws -> Void
     ) async throws -> (writes: Int, time: Duration) {
-        let new = CaseDraft.with {
-            $0.message = "it squeaks again"
-            $0.requester.name = "Lou"
-        }
-        let id = try await client.create(new).caseID
+        let id = try await client.create(.entered("it squeaks again")).caseID
         let begin = ContinuousClock.now
         let isOver = Locked(false)
         async let writes = Self.comments(on: id, client) { isOver.withLock { $0 } }
@@ -104,48 +93,27 @@ struct TimerTests {
         query.statuses = [.closed]
         query.pageSize = 500
         var seen: Set<String> = []
-        repeat {
-            let page = try await client.list(query)
-            for found in page.cases {
-                #expect(seen.insert(found.id).inserted, "\(found.id) was listed twice")
-                let before = try #require(resolved.records[found.id])
-                #expect(before.dueAt == before.resolvedAt + ResolvedCases.window.milliseconds)
-                #expect(found.version == before.version + 1, "\(found.id) was closed once")
-                #expect(found.closedAt >= before.dueAt, "\(found.id) was closed early")
-            }
-            query.pageToken = page.nextPageToken
-        } while !query.pageToken.isEmpty
-        #expect(seen.count == Self.dueCases)
-    }
-
-    private func closedCount(_ client: CaseClient) async throws -> Int {
-        closedCount(try await client.clusterStatus())
-    }
-
-    private func closedCount(_ status: ClusterStatus) -> Int {
-        let place = CaseState.closed.rawValue - CaseState.new.rawValue
-        return status.groups.reduce(0) { sum, group in
-            sum + (place < group.casesByStatus.count ? Int(group.casesByStatus[place]) : 0)
+        for try await found in client.cases(query) {
+            #expect(seen.insert(found.id).inserted, "\(found.id) was listed twice")
+            let before = try #require(resolved.records[found.id])
+            #expect(before.dueAt == before.resolvedAt + ResolvedCases.window.milliseconds)
+            #expect(found.version == before.version + 1, "\(found.id) was closed once")
+            #expect(found.closedAt >= before.dueAt, "\(found.id) was closed early")
         }
+        #expect(seen.count == Self.dueCases)
     }
 
     /// Kills the coordinator's node while 10% to 90% of the cases are closed.
     /// - Returns: the number of closed cases just before and just after the kill.
-    private func killCoordinatorAmid(
-        _ nodes: ThreeNodes,
-        _ token: String
-    ) async throws -> ClosedRange<Int> {
+    private func killCoordinatorAmid(_ nodes: LocalCluster) async throws -> ClosedRange<Int> {
         var status = ClusterStatus()
-        let client = try nodes.client(token: token)
-        while closedCount(status) < Self.dueCases / 10 {
+        let client = try nodes.admin()
+        while status.count(.closed) < Self.dueCases / 10 {
             status = try await client.clusterStatus()
         }
-        let coordinator = Int(status.coordinator) - 1
-        try await nodes.kill(coordinator)
-        await client.shutdown()
-        let next = (coordinator + 1) % 3
-        let after = closedCount(try await nodes.status(askedAt: next, token))
-        let before = closedCount(status)
+        try await nodes.kill(status.coordinator)
+        let after = try await nodes.status(at: status.coordinator % 3 + 1).count(.closed)
+        let before = status.count(.closed)
         return before...max(before, after)
     }
 }

@@ -45,14 +45,16 @@ struct TopTests {
         let errors: String
     }
 
-    private func environment(_ nodes: ThreeNodes) throws -> [String: String] {
+    private func environment(_ nodes: LocalCluster) throws -> [String: String] {
         [
-            "CASECTL_SERVER": nodes.options.map { "127.0.0.1:\($0.port)" }.joined(separator: ","),
+            "CASECTL_SERVER": try nodes.ids.map { "127.0.0.1:\(try nodes.options($0).port)" }
+                .joined(separator: ","),
             "CASECTL_TOKEN": try nodes.adminToken,
         ]
     }
 
-    private func top(_ nodes: ThreeNodes, _ arguments: String...) async throws -> Command.Outcome {
+    private func top(_ nodes: LocalCluster, _ arguments: String...) async throws -> Command.Outcome
+    {
         try await Command.run(
             "casectl",
             ["cluster", "top"] + arguments,
@@ -61,12 +63,8 @@ struct TopTests {
     }
 
     @Test func samplesSayWhatTheNodesDo() async throws {
-        let nodes = try await ThreeNodes.start(arguments: ["--shards", "4"])
-        let load = try await nodes.load(
-            CommentLoad.Size(workers: 8, evenlyOver: 4)
-        )
-        load.gate.open()
-        let running = Task { await load.run() }
+        let nodes = try await LocalCluster(["--shards", "4"])
+        let load = try await nodes.load(workers: 8, shards: 4)
         await load.advance(by: 50)
         var samples: [Sample] = []
         // Retry, because leadership may change while the nodes are queried in turn.
@@ -96,10 +94,9 @@ struct TopTests {
             #expect(sample.groups.allSatisfy { $0.leader != nil && $0.lag_entries != nil })
             #expect(sample.groups.allSatisfy { $0.store_bytes > 0 })
         }
-        load.stop()
-        await running.value
+        await load.stop()
         // A killed node is shown as not responding.
-        try await nodes.kill(2)
+        try await nodes.kill(3)
         let rest = try await top(nodes, "--once", "--interval", "100ms")
         #expect(rest.status == 0, "\(rest.errors)")
         #expect(rest.output.contains("NO ANSWER"), "\(rest.output)")
@@ -110,27 +107,27 @@ struct TopTests {
             environment: try environment(nodes).merging(["CASECTL_TOKEN": "nobody"]) { $1 }
         )
         #expect(refused.status == 77)
-        await load.client.shutdown()
-        #expect(try await nodes.stopAll() == [0, 0])
+        try await nodes.stopAll()
     }
 
     @Test(arguments: ["q", "^C"])
     func aTerminalIsDrawnAnewAndGivenBack(key: String) async throws {
-        let nodes = try await ThreeNodes.start(arguments: ["--shards", "4"])
-        let script = URL(filePath: #filePath).deletingLastPathComponent()
-            .appending(path: "Python/terminal.py").path(percentEncoded: false)
-        let casectl = NodeProcess.programs.appending(path: "casectl").path(percentEncoded: false)
-        let run = try await Command.run(
-            "/usr/bin/env",
-            ["python3", script, key, "shard 3", casectl, "cluster", "top", "--interval", "300ms"],
-            environment: try environment(nodes)
+        let nodes = try await LocalCluster(["--shards", "4"])
+        var script = Command.python(
+            "terminal.py",
+            key,
+            "shard 3",
+            NodeProcess.programs + "/casectl"
         )
+        script.arguments += ["cluster", "top", "--interval", "300ms"]
+        script.environment.merge(try environment(nodes)) { $1 }
+        let run = try await ChildProcess.outcome(script)
         let seen = try JSONDecoder().decode(Seen.self, from: Data(run.output.utf8))
         #expect(seen.status == 0 && seen.errors.isEmpty, "\(seen)")
         #expect(seen.wasShown && seen.pages >= 2, "\(seen)")
         #expect(seen.begins.hasPrefix("\u{1B}[?1049h"), "\(seen)")
         #expect(seen.ends.hasSuffix("\u{1B}[?25h\u{1B}[?1049l"), "\(seen)")
         #expect(seen.isRestored, "\(seen)")
-        #expect(try await nodes.stopAll() == [0, 0, 0])
+        try await nodes.stopAll()
     }
 }

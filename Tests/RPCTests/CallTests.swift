@@ -43,19 +43,13 @@ struct CallTests {
 
     @Test func statusAndItsDetail() async throws {
         try await Harness.run { harness in
-            let failed = await status { () throws(RPCStatus) in
-                try await harness.client.unary(Echo.fail, [])
-            }
+            let failed = await status { try await harness.client.unary(Echo.fail, []) }
             #expect(failed?.code == .aborted)
             #expect(failed?.message == "väry %bad\n")
             #expect(failed?.metadata["retry"] == "no")
-            let missing = await status { () throws(RPCStatus) in
-                try await harness.client.unary("/test.Echo/Nothing", [])
-            }
+            let missing = await status { try await harness.client.unary("/test.Echo/Nothing", []) }
             #expect(missing?.code == .unimplemented)
-            let dropped = await status { () throws(RPCStatus) in
-                try await harness.client.unary(Echo.drop, [])
-            }
+            let dropped = await status { try await harness.client.unary(Echo.drop, []) }
             #expect(dropped?.code == .internalError)
         }
     }
@@ -64,9 +58,7 @@ struct CallTests {
     /// the whole status.
     @Test func aLongTextArrivesShortened() async throws {
         try await Harness.run { harness in
-            let failed = await status { () throws(RPCStatus) in
-                try await harness.client.unary(Echo.talk, [])
-            }
+            let failed = await status { try await harness.client.unary(Echo.talk, []) }
             #expect(failed?.code == .aborted)
             let text = failed?.message ?? ""
             #expect(text.hasSuffix("å…") && (1_000...1_100).contains(text.utf8.count))
@@ -83,7 +75,7 @@ struct CallTests {
     func whoMayCallAndHowMuch(who: String, bytes: Int, refusal: RPCStatusCode?) async throws {
         try await Harness.run { harness in
             let message = [UInt8](repeating: 7, count: bytes)
-            let failed = await status { () throws(RPCStatus) in
+            let failed = await status {
                 let reply = try await harness.client.unary(
                     Echo.gated,
                     message,
@@ -229,10 +221,7 @@ struct CallTests {
             _ = try await harness.client.unary(Echo.unary, [])
             first.cancel()
             await harness.echo.waitCancelled(1)
-            let ended = await status { () throws(RPCStatus) in
-                var messages = first.messages.makeAsyncIterator()
-                return try await messages.next()
-            }
+            let ended = await status { try await first.messages.first { _ in true } }
             #expect(ended?.code == .cancelled)
             if case .closed(let status) = first.writer.write([2]) {
                 #expect(status.code == .cancelled)
@@ -249,10 +238,7 @@ struct CallTests {
                 deadline: .now() + .milliseconds(50)
             )
             await harness.echo.waitCancelled(3)
-            let late = await status { () throws(RPCStatus) in
-                var messages = deadline.messages.makeAsyncIterator()
-                return try await messages.next()
-            }
+            let late = await status { try await deadline.messages.first { _ in true } }
             #expect(late?.code == .deadlineExceeded)
         }
     }
@@ -262,10 +248,7 @@ struct CallTests {
         try await Harness.run { harness in
             let call = harness.client.stream(Echo.chat)
             let reading = Task {
-                await status { () throws(RPCStatus) in
-                    var messages = call.messages.makeAsyncIterator()
-                    return try await messages.next()
-                }
+                await status { try await call.messages.first { _ in true } }
             }
             reading.cancel()
             #expect(await reading.value?.code == .cancelled)
@@ -279,9 +262,7 @@ struct CallTests {
     @Test func drainCutsWhatHangs() async throws {
         try await Harness.run { harness in
             let hanging = Task {
-                await status { () throws(RPCStatus) in
-                    try await harness.client.unary(Echo.hold, [])
-                }
+                await status { try await harness.client.unary(Echo.hold, []) }
             }
             await harness.echo.waitHeld(1)
             await harness.server.drain(within: .milliseconds(50))

@@ -2,6 +2,7 @@ import HTTP2Transport
 import NIOCore
 import NIOPosix
 import RPC
+import TestSupport
 import Testing
 
 /// Tests the client against servers that misbehave, refuse calls, disconnect or stay silent.
@@ -13,9 +14,7 @@ struct ClientTests {
     ) async throws {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
         let server = try await RawServer.listen(group: group)
-        var configuration = RPCClient.Configuration(
-            targets: [RPCTarget(host: "127.0.0.1", port: server.port)]
-        )
+        var configuration = RPCClient.Configuration.loopback(server.port)
         adjust(&configuration)
         let client = RPCClient(configuration, group: group)
         try await body(server, client)
@@ -24,19 +23,18 @@ struct ClientTests {
         try await group.shutdownGracefully()
     }
 
-    private static let head = RawPeer.block([
-        (":status", "200"), ("content-type", "application/grpc"),
-    ])
+    private static let fields = [(":status", "200"), ("content-type", "application/grpc")]
+    private static let head = RawPeer.headers(1, fields)
+    private static let message = RawPeer.message(1, [1], endStream: false)
+
+    private static func end(_ fields: [(String, String)]) -> [UInt8] {
+        RawPeer.headers(1, fields, endStream: true)
+    }
 
     private static func answer(_ stream: UInt32, _ message: [UInt8]) -> [UInt8] {
-        RawPeer.frame(RawFrame.headers, flags: 4, stream: stream, head)
+        RawPeer.headers(stream, fields)
             + RawPeer.message(stream, message, endStream: false)
-            + RawPeer.frame(
-                RawFrame.headers,
-                flags: 5,
-                stream: stream,
-                RawPeer.block([("grpc-status", "0")])
-            )
+            + RawPeer.headers(stream, [("grpc-status", "0")], endStream: true)
     }
 
     private func reply(
@@ -171,68 +169,16 @@ struct ClientTests {
     /// Tests the handling of invalid responses.
     @Test(
         arguments: [
-            (
-                RawPeer.frame(
-                    RawFrame.headers,
-                    flags: 5,
-                    stream: 1,
-                    RawPeer.block([(":status", "503")])
-                ), 14
-            ),
-            (
-                RawPeer.frame(
-                    RawFrame.headers,
-                    flags: 5,
-                    stream: 1,
-                    RawPeer.block([(":status", "404")])
-                ), 12
-            ),
-            (RawPeer.frame(RawFrame.headers, flags: 5, stream: 1, head), 13),
-            (
-                RawPeer.frame(
-                    RawFrame.headers,
-                    flags: 4,
-                    stream: 1,
-                    RawPeer.block([(":status", "200"), ("content-type", "text/html")])
-                ), 2
-            ),
-            (
-                RawPeer.frame(RawFrame.headers, flags: 4, stream: 1, head)
-                    + RawPeer.frame(RawFrame.data, flags: 1, stream: 1), 13
-            ),
-            (
-                RawPeer.frame(RawFrame.headers, flags: 4, stream: 1, head)
-                    + RawPeer.message(1, [1], flag: 1, endStream: false), 13
-            ),
-            (
-                RawPeer.frame(RawFrame.headers, flags: 4, stream: 1, head)
-                    + RawPeer.frame(RawFrame.data, stream: 1, [0, 255, 255, 255, 255]), 8
-            ),
-            (
-                RawPeer.frame(RawFrame.headers, flags: 4, stream: 1, head)
-                    + RawPeer.message(1, [1], endStream: false)
-                    + RawPeer.message(1, [1], endStream: false), 13
-            ),
-            (
-                RawPeer.frame(RawFrame.headers, flags: 4, stream: 1, head)
-                    + RawPeer.frame(
-                        RawFrame.headers,
-                        flags: 5,
-                        stream: 1,
-                        RawPeer.block([("grpc-status", "0")])
-                    ), 13
-            ),
-            (
-                RawPeer.frame(
-                    RawFrame.headers,
-                    flags: 5,
-                    stream: 1,
-                    RawPeer.block([
-                        (":status", "200"), ("content-type", "application/grpc"),
-                        ("grpc-status", "77"), ("grpc-message", "a%20b%zz"),
-                    ])
-                ), 77
-            ),
+            (end([(":status", "503")]), 14),
+            (end([(":status", "404")]), 12),
+            (end(fields), 13),
+            (RawPeer.headers(1, [(":status", "200"), ("content-type", "text/html")]), 2),
+            (head + RawPeer.frame(RawFrame.data, flags: 1, stream: 1), 13),
+            (head + RawPeer.message(1, [1], flag: 1, endStream: false), 13),
+            (head + RawPeer.frame(RawFrame.data, stream: 1, [0, 255, 255, 255, 255]), 8),
+            (head + message + message, 13),
+            (head + end([("grpc-status", "0")]), 13),
+            (end(fields + [("grpc-status", "77"), ("grpc-message", "a%20b%zz")]), 77),
             (RawPeer.reset(1, 11), 8),
             (RawPeer.reset(1, 2), 13),
         ] as [([UInt8], Int)]
@@ -244,10 +190,7 @@ struct ClientTests {
             _ = await peer.next(RawFrame.data)
             peer.send(bytes)
             let outcome = await reply
-            guard case .failure(let status) = outcome else {
-                Issue.record("it was taken for an answer")
-                return
-            }
+            let status = try #require(throws: RPCStatus.self) { try outcome.get() }
             #expect(status.code.rawValue == code, "\(status)")
             if code == 77 { #expect(status.message == "a b%zz") }
         }
@@ -265,11 +208,8 @@ struct ClientTests {
             _ = await peer.next(RawFrame.data)
             let ping = await peer.next { $0.kind == RawFrame.ping && $0.flags == 0 }
             #expect(ping != nil)
-            if case .failure(let status) = await reply {
-                #expect(status.code == .unavailable)
-            } else {
-                Issue.record("nothing was answered")
-            }
+            let outcome = await reply
+            #expect(await status { try outcome.get() }?.code == .unavailable)
         }
     }
 
@@ -280,16 +220,10 @@ struct ClientTests {
         let server = try await RawServer.listen(group: group)
         let port = server.port
         try await server.channel.close()
-        let client = RPCClient(
-            RPCClient.Configuration(targets: [RPCTarget(host: "127.0.0.1", port: port)]),
-            group: group
-        )
+        let client = RPCClient(.loopback(port), group: group)
         for _ in 0..<3 {
             let outcome = await reply(client)
-            guard case .failure(let status) = outcome else {
-                Issue.record("nobody could answer")
-                break
-            }
+            let status = try #require(throws: RPCStatus.self) { try outcome.get() }
             #expect(status.code == .unavailable && status.isNeverSent)
         }
         await client.shutdown()
@@ -310,9 +244,7 @@ struct ClientTests {
                 $0.targets = [RPCTarget(host: target.host, port: target.port, serverName: name)]
             }
         ) { harness in
-            let failed = await status { () throws(RPCStatus) in
-                try await harness.client.unary(Echo.unary, [])
-            }
+            let failed = await status { try await harness.client.unary(Echo.unary, []) }
             #expect(failed?.code == .unavailable)
             #expect(failed?.message.contains("mismatch") == true, "\(String(describing: failed))")
         }
@@ -320,45 +252,18 @@ struct ClientTests {
 
     /// Calls fail if the server's CA is untrusted or a required client certificate is missing.
     @Test func untrusted() async throws {
-        let other = try Certificates()
-        try await Harness.run(
-            .tls,
-            client: { configuration in
-                configuration.tls = nil
-                do {
-                    configuration.tls = try other.clientContext(.tls)
-                } catch {
-                    Issue.record(error)
-                }
-            }
-        ) { harness in
-            let failed = await status { () throws(RPCStatus) in
-                try await harness.client.unary(Echo.unary, [])
-            }
+        let other = try Certificates().clientContext(.tls)
+        try await Harness.run(.tls, client: { $0.tls = other }) { harness in
+            let failed = await status { try await harness.client.unary(Echo.unary, []) }
             #expect(failed?.code == .unavailable)
             #expect(failed?.message.contains("certificate") == true)
         }
         let certificates = try Certificates()
-        try await Harness.run(
-            .plain,
-            server: { configuration in
-                do {
-                    configuration.tls = try certificates.serverContext(.mutualTLS)
-                } catch {
-                    Issue.record(error)
-                }
-            },
-            client: { configuration in
-                do {
-                    configuration.tls = try certificates.clientContext(.tls)
-                } catch {
-                    Issue.record(error)
-                }
-            }
-        ) { harness in
-            let failed = await status { () throws(RPCStatus) in
-                try await harness.client.unary(Echo.unary, [])
-            }
+        let strict = try certificates.serverContext(.mutualTLS)
+        let anonymous = try certificates.clientContext(.tls)
+        try await Harness.run(server: { $0.tls = strict }, client: { $0.tls = anonymous }) {
+            harness in
+            let failed = await status { try await harness.client.unary(Echo.unary, []) }
             #expect(failed?.code == .unavailable)
         }
     }
@@ -390,7 +295,7 @@ struct ClientTests {
             ),
             group: group
         )
-        let done = Counter()
+        let done = Locked(0)
         try await withThrowingTaskGroup(of: Void.self) { tasks in
             for worker in 0..<20 {
                 tasks.addTask {
@@ -398,13 +303,13 @@ struct ClientTests {
                         let message = Array("\(worker) \(number)".utf8)
                         let reply = try await client.unary(Echo.unary, message)
                         #expect(reply.message == message)
-                        done.increment()
+                        done.withLock { $0 += 1 }
                     }
                 }
             }
             let draining = servers[0]
             tasks.addTask {
-                await done.reached(300)
+                await done.wait { $0 >= 300 }
                 await draining.drain(within: .seconds(10))
             }
             try await tasks.waitForAll()

@@ -3,6 +3,7 @@ import NIOCore
 import NIOPosix
 import RPC
 import Synchronization
+import TestSupport
 import Testing
 
 /// How the connections of a test are secured.
@@ -88,6 +89,7 @@ struct Harness {
     /// Starts the server and client, runs `body`, and shuts everything down.
     static func run(
         _ security: Security = .plain,
+        router: RPCRouter? = nil,
         server adjustServer: (inout RPCServer.Configuration) -> Void = { _ in },
         client adjustClient: (inout RPCClient.Configuration) -> Void = { _ in },
         _ body: (Harness) async throws -> Void
@@ -101,11 +103,10 @@ struct Harness {
             tls: try certificates.serverContext(security)
         )
         adjustServer(&configuration)
-        let server = try await RPCServer.start(configuration, router: echo.router(), group: group)
-        var clientConfiguration = RPCClient.Configuration(
-            targets: [RPCTarget(host: "127.0.0.1", port: server.port)],
-            tls: try certificates.clientContext(security)
-        )
+        let router = router ?? echo.router()
+        let server = try await RPCServer.start(configuration, router: router, group: group)
+        var clientConfiguration = RPCClient.Configuration.loopback(server.port)
+        clientConfiguration.tls = try certificates.clientContext(security)
         adjustClient(&clientConfiguration)
         let client = RPCClient(clientConfiguration, group: group)
         let harness = Harness(group: group, server: server, client: client, echo: echo)
@@ -133,8 +134,8 @@ struct Harness {
 /// The service under test.
 final class Echo: Sendable {
     private let held = Mutex<[UnaryCall]>([])
-    private let heldCalls = Counter()
-    private let cancelledCalls = Counter()
+    private let heldCalls = Locked(0)
+    private let cancelledCalls = Locked(0)
 
     static let unary = "/test.Echo/Unary"
     static let hold = "/test.Echo/Hold"
@@ -169,9 +170,9 @@ final class Echo: Sendable {
             call.complete(call.message, metadata: trailers)
         }
         router.unary(Self.hold) { call in
-            call.context.onCancel { self.cancelledCalls.increment() }
+            call.context.onCancel { self.cancelledCalls.withLock { $0 += 1 } }
             self.held.withLock { $0.append(call) }
-            self.heldCalls.increment()
+            self.heldCalls.withLock { $0 += 1 }
         }
         router.unary(Self.fail) { call in
             call.fail(
@@ -247,7 +248,7 @@ final class Echo: Sendable {
         // Accepts the call and reads nothing until it is cancelled.
         router.stream(Self.stuck) { call in
             call.context.onCancel {
-                self.cancelledCalls.increment()
+                self.cancelledCalls.withLock { $0 += 1 }
                 call.writer.finish(RPCStatus(.cancelled))
             }
         }
@@ -265,10 +266,10 @@ final class Echo: Sendable {
     }
 
     /// Waits until `count` calls to `hold` have arrived.
-    func waitHeld(_ count: Int) async { await heldCalls.reached(count) }
+    func waitHeld(_ count: Int) async { await heldCalls.wait { $0 >= count } }
 
     /// Waits until `count` handlers have been notified of cancellation.
-    func waitCancelled(_ count: Int) async { await cancelledCalls.reached(count) }
+    func waitCancelled(_ count: Int) async { await cancelledCalls.wait { $0 >= count } }
 
     /// The number of calls currently held.
     var heldCount: Int { held.withLock { $0.count } }
@@ -284,48 +285,12 @@ final class Echo: Sendable {
 }
 
 /// Returns the status that an operation throws, or nil if it succeeds.
-func status<Result>(
-    _ operation: () async throws(RPCStatus) -> Result
-) async -> RPCStatus? {
-    do {
-        _ = try await operation()
-        return nil
-    } catch {
-        return error
-    }
+func status<Value>(_ operation: () async throws -> Value) async -> RPCStatus? {
+    await thrown(RPCStatus.self, by: operation)
 }
 
-/// A counter that several tasks can increment.
-final class Counter: Sendable {
-    private struct State {
-        var count = 0
-        var waiters: [(count: Int, continuation: CheckedContinuation<Void, Never>)] = []
-    }
-
-    private let state = Mutex(State())
-
-    var value: Int { state.withLock { $0.count } }
-
-    func increment() {
-        let woken = state.withLock { state in
-            state.count += 1
-            let count = state.count
-            let woken = state.waiters.filter { $0.count <= count }
-            state.waiters.removeAll { $0.count <= count }
-            return woken
-        }
-        for waiter in woken { waiter.continuation.resume() }
-    }
-
-    /// Waits until the counter reaches `count`.
-    func reached(_ count: Int) async {
-        await withCheckedContinuation { continuation in
-            let isThere = state.withLock { state in
-                if state.count >= count { return true }
-                state.waiters.append((count, continuation))
-                return false
-            }
-            if isThere { continuation.resume() }
-        }
+extension RPCClient.Configuration {
+    static func loopback(_ port: Int) -> Self {
+        .init(targets: [RPCTarget(host: "127.0.0.1", port: port)])
     }
 }

@@ -13,7 +13,7 @@ struct HostileClientTests {
         _ body: (RawPeer, Harness) async throws -> Void
     ) async throws {
         try await Harness.run(server: adjust) { harness in
-            let peer = try await RawPeer.connect(port: harness.server.port, group: harness.group)
+            let peer = try await RawPeer.connect(to: harness)
             try await body(peer, harness)
             peer.channel.close(promise: nil)
             let reply = try await harness.client.unary(Echo.unary, [4, 2])
@@ -30,10 +30,15 @@ struct HostileClientTests {
             (["content-type": "application/grpc+proto"], [], ":status", "200"),
             ([":method": "GET"], [], ":status", "405"),
             (["te": nil], [], "grpc-status", "3"),
+            (["te": nil], [], "grpc-message", "te"),
+            ([:], [("grpc-timeout", "1x")], "grpc-message", "grpc-timeout"),
+            ([:], [("grpc-timeout", "1n")], "grpc-message", "deadline"),
+            ([:], [("grpc-encoding", "gzip")], "grpc-message", "encoding"),
             ([:], [("grpc-timeout", "1x")], "grpc-status", "3"),
             ([:], [("grpc-timeout", "123456789S")], "grpc-status", "3"),
             ([:], [("grpc-encoding", "gzip")], "grpc-status", "12"),
             ([:], [("grpc-encoding", "gzip")], "grpc-accept-encoding", "identity"),
+            ([:], [("grpc-timeout", "1n")], "grpc-status", "4"),
             ([:], [("token-bin", "a")], "grpc-status", "3"),
             ([":path": "/test.Echo/Nothing"], [], "grpc-status", "12"),
             ([:], [("long", String(repeating: "x", count: 16_000))], "grpc-status", "8"),
@@ -52,7 +57,8 @@ struct HostileClientTests {
                     + RawPeer.message(1, [1])
             )
             let head = await peer.next(RawFrame.headers, stream: 1)
-            #expect(head?.headers[name] == value, "\(String(describing: head?.headers))")
+            let found = try #require(head?.headers[name])
+            #expect(name == "grpc-message" ? found.contains(value) : found == value, "\(found)")
         }
     }
 
@@ -77,21 +83,28 @@ struct HostileClientTests {
     /// Tests request bodies that are not exactly one valid gRPC message.
     @Test(
         arguments: [
-            (RawPeer.message(1, [1], flag: 1), "13"),
-            (RawPeer.message(1, [1], flag: 7), "13"),
-            (RawPeer.frame(RawFrame.data, flags: 1, stream: 1, []), "13"),
-            (RawPeer.frame(RawFrame.data, flags: 1, stream: 1, [0, 0, 0]), "13"),
-            (RawPeer.frame(RawFrame.data, flags: 1, stream: 1, [0, 0, 0, 0, 9, 1, 2]), "13"),
-            (RawPeer.message(1, [1], endStream: false) + RawPeer.message(1, [2]), "13"),
-            (RawPeer.frame(RawFrame.data, stream: 1, [0, 0, 0x41, 0, 0]), "8"),
-            (RawPeer.frame(RawFrame.data, stream: 1, [0, 255, 255, 255, 255]), "8"),
-        ] as [([UInt8], String)]
+            (RawPeer.message(1, [1], flag: 1), "13", "compressed"),
+            (RawPeer.message(1, [1], flag: 7), "13", "flag"),
+            (RawPeer.frame(RawFrame.data, flags: 1, stream: 1, []), "13", "message"),
+            (RawPeer.frame(RawFrame.data, flags: 1, stream: 1, [0, 0, 0]), "13", "message"),
+            (
+                RawPeer.frame(RawFrame.data, flags: 1, stream: 1, [0, 0, 0, 0, 9, 1, 2]), "13",
+                "message"
+            ),
+            (
+                RawPeer.message(1, [1], endStream: false) + RawPeer.message(1, [2]), "13",
+                "more than one"
+            ),
+            (RawPeer.frame(RawFrame.data, stream: 1, [0, 0, 0x41, 0, 0]), "8", "4259840"),
+            (RawPeer.frame(RawFrame.data, stream: 1, [0, 255, 255, 255, 255]), "8", "4294967295"),
+        ] as [([UInt8], String, String)]
     )
-    func bodies(body: [UInt8], status: String) async throws {
+    func bodies(body: [UInt8], status: String, words: String) async throws {
         try await run { peer, _ in
             peer.send(RawPeer.hello() + RawPeer.request(1, Echo.unary) + body)
             let head = await peer.next(RawFrame.headers, stream: 1)
             #expect(head?.headers["grpc-status"] == status)
+            #expect(head?.headers["grpc-message"]?.contains(words) == true)
             #expect(head?.endsStream == true)
         }
     }
@@ -147,7 +160,7 @@ struct HostileClientTests {
             var bytes = RawPeer.hello()
             for index in 0..<UInt32(5_000) {
                 let stream = index * 2 + 1
-                bytes += RawPeer.request(stream, Echo.hold) + RawPeer.message(stream, [1])
+                bytes += RawPeer.call(stream, Echo.hold)
                 bytes += RawPeer.reset(stream, 8)
             }
             peer.send(bytes)
@@ -169,7 +182,7 @@ struct HostileClientTests {
             var bytes = RawPeer.hello()
             for index in 0..<UInt32(400) {
                 let stream = index * 2 + 1
-                bytes += RawPeer.request(stream, Echo.hold) + RawPeer.message(stream, [1])
+                bytes += RawPeer.call(stream, Echo.hold)
                 // A window above the protocol's limit is a stream error, so the server must reset
                 // the stream.
                 bytes += RawPeer.frame(
@@ -196,7 +209,7 @@ struct HostileClientTests {
                 let streams = stride(from: stream, to: stream + 1_000, by: 2)
                 stream += 1_000
                 for stream in streams {
-                    peer.send(RawPeer.request(stream, Echo.hold) + RawPeer.message(stream, [1]))
+                    peer.send(RawPeer.call(stream, Echo.hold))
                     // Standard gRPC clients also send a WINDOW_UPDATE before the response arrives.
                     peer.send(
                         RawPeer.frame(RawFrame.windowUpdate, stream: stream, RawPeer.bytes(1))
@@ -217,7 +230,7 @@ struct HostileClientTests {
         try await run(server: { $0.http2.abandonedHandlersMax = 3 }) { peer, harness in
             var bytes = RawPeer.hello()
             for stream in [UInt32(1), 3, 5] {
-                bytes += RawPeer.request(stream, Echo.hold) + RawPeer.message(stream, [1])
+                bytes += RawPeer.call(stream, Echo.hold)
             }
             peer.send(bytes)
             await harness.echo.waitHeld(3)
@@ -283,7 +296,7 @@ struct HostileClientTests {
     /// A frame on a closed stream gets a STREAM_CLOSED error.
     @Test func framesOnAClosedStream() async throws {
         try await run { peer, _ in
-            peer.send(RawPeer.hello() + RawPeer.request(1, Echo.unary) + RawPeer.message(1, [1]))
+            peer.send(RawPeer.hello() + RawPeer.call(1, Echo.unary))
             _ = await peer.next { $0.stream == 1 && $0.endsStream }
             peer.send(RawPeer.message(1, [2]))
             let answer = await peer.next { [RawFrame.reset, RawFrame.goAway].contains($0.kind) }
@@ -318,10 +331,7 @@ struct HostileClientTests {
             _ = await known.next(RawFrame.data, stream: 1)
             var silent: [RawPeer] = []
             for _ in 0..<12 {
-                let peer = try await RawPeer.connect(
-                    port: harness.server.port,
-                    group: harness.group
-                )
+                let peer = try await RawPeer.connect(to: harness)
                 peer.send(RawPeer.hello())
                 _ = await peer.next(RawFrame.settings)
                 silent.append(peer)
@@ -355,10 +365,7 @@ struct HostileClientTests {
             var peers: [RawPeer] = []
             var refused = 0
             for _ in 0..<6 {
-                let peer = try await RawPeer.connect(
-                    port: harness.server.port,
-                    group: harness.group
-                )
+                let peer = try await RawPeer.connect(to: harness)
                 peers.append(peer)
                 peer.send(RawPeer.hello())
                 _ = await peer.next(RawFrame.settings)
@@ -516,8 +523,8 @@ struct HostileClientTests {
     @Test func drain() async throws {
         // Use a long timeout, so that only the PING acknowledgement triggers the second GOAWAY.
         try await Harness.run(server: { $0.http2.drainNoticeTime = .seconds(60) }) { harness in
-            let peer = try await RawPeer.connect(port: harness.server.port, group: harness.group)
-            peer.send(RawPeer.hello() + RawPeer.request(1, Echo.hold) + RawPeer.message(1, [1]))
+            let peer = try await RawPeer.connect(to: harness)
+            peer.send(RawPeer.hello() + RawPeer.call(1, Echo.hold))
             await harness.echo.waitHeld(1)
             async let drained: Void = harness.server.drain(within: .seconds(20))
             let notice = await peer.next(RawFrame.goAway)

@@ -3,65 +3,27 @@ import HTTP2Transport
 import NIOCore
 import NIOPosix
 import RPC
+import TestSupport
 import Testing
 
 /// Tests interoperability with the official gRPC implementation. Requires a Python with `grpcio`,
 /// named by CASECLUSTER_PYTHON. Skipped otherwise, because the build does not provide one.
 @Suite(
-    .enabled(
-        if: ProcessInfo.processInfo.environment["CASECLUSTER_PYTHON"] != nil,
-        "CASECLUSTER_PYTHON names no Python with grpcio"
-    ),
+    .enabled(if: Checkout.python != nil, "CASECLUSTER_PYTHON names no Python with grpcio"),
     .timeLimit(.minutes(2))
 )
 struct PythonTests {
-    private struct Outcome {
-        let status: Int32
-        let text: String
-    }
 
-    private func makeProcess(_ script: String, _ arguments: [String]) throws -> Process {
-        let process = Process()
-        let python = try #require(ProcessInfo.processInfo.environment["CASECLUSTER_PYTHON"])
-        process.executableURL = URL(fileURLWithPath: python)
-        process.arguments = ["-c", script] + arguments
-        return process
-    }
-
-    private func run(_ script: String, _ arguments: [String]) async throws -> Outcome {
-        let process = try makeProcess(script, arguments)
-        let output = Pipe()
-        process.standardOutput = output
-        process.standardError = output
-        let status = try await withCheckedThrowingContinuation {
-            (continuation: CheckedContinuation<Int32, any Error>) in
-            process.terminationHandler = { continuation.resume(returning: $0.terminationStatus) }
-            do {
-                try process.run()
-            } catch {
-                continuation.resume(throwing: error)
-            }
-        }
-        let bytes = try output.fileHandleForReading.readToEnd() ?? Data()
-        return Outcome(status: status, text: String(decoding: bytes, as: UTF8.self))
+    private func python(_ script: String, _ arguments: [String] = []) throws -> ChildProcess.Options
+    {
+        .init(try #require(Checkout.python), ["-c", script] + arguments)
     }
 
     @Test(arguments: Security.allCases)
     func pythonCallsUs(security: Security) async throws {
-        let directory = FileManager.default.temporaryDirectory
-            .appendingPathComponent("casecluster-\(UUID().uuidString)")
-        try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
-        defer {
-            do {
-                try FileManager.default.removeItem(at: directory)
-            } catch {
-                Issue.record(error)
-            }
-        }
+        let directory = try TemporaryDirectory()
         let certificates = try Certificates()
-        let files = ["ca.pem", "key.pem", "certificate.pem"].map {
-            directory.appendingPathComponent($0).path
-        }
+        let files = ["ca.pem", "key.pem", "certificate.pem"].map { "\(directory.path)/\($0)" }
         try PEMFiles.write(certificate: certificates.authority.certificatePEM, to: files[0])
         try PEMFiles.write(key: certificates.client.keyPEM, to: files[1])
         try PEMFiles.write(certificate: certificates.client.certificatePEM, to: files[2])
@@ -73,35 +35,29 @@ struct PythonTests {
                 case .tls: [files[0]]
                 case .mutualTLS: files
                 }
-            let outcome = try await run(
+            let script = try python(
                 PythonScripts.client,
                 ["localhost:\(harness.server.port)"] + arguments
             )
-            #expect(outcome.status == 0, "\(outcome.text)")
-            #expect(outcome.text.contains("all well"))
+            let outcome = try await ChildProcess.outcome(script)
+            #expect(outcome.status == 0, "\(outcome)")
+            #expect(outcome.output.contains("all well"))
         }
     }
 
     @Test func weCallPython() async throws {
-        let process = try makeProcess(PythonScripts.server, [])
+        var script = try python(PythonScripts.server)
         let input = Pipe()
-        let output = Pipe()
-        process.standardInput = input
-        process.standardOutput = output
-        try process.run()
-        let line = String(decoding: output.fileHandleForReading.availableData, as: UTF8.self)
-        let port = try #require(Int(line.trimmingCharacters(in: .whitespacesAndNewlines)))
+        script.input = input.fileHandleForReading.fileDescriptor
+        let (process, output) = try ChildProcess.piped(script)
+        let port = try #require(Int(await output.nextLine()))
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
-        let client = RPCClient(
-            RPCClient.Configuration(targets: [RPCTarget(host: "127.0.0.1", port: port)]),
-            group: group
-        )
+        let client = RPCClient(.loopback(port), group: group)
         try await callAll(client)
         await client.shutdown()
         try await group.shutdownGracefully()
         try input.fileHandleForWriting.close()
-        process.waitUntilExit()
-        #expect(process.terminationStatus == 0)
+        #expect(await process.end() == 0)
     }
 
     private func callAll(_ client: RPCClient) async throws {
@@ -124,9 +80,9 @@ struct PythonTests {
             }
             try await tasks.waitForAll()
         }
-        let failed = await status { () throws(RPCStatus) in try await client.unary(Echo.fail, []) }
+        let failed = await status { try await client.unary(Echo.fail, []) }
         #expect(failed == RPCStatus(.aborted, "väry %bad\n", metadata: ["retry": "no"]))
-        let missing = await status { () throws(RPCStatus) in try await client.unary("/no/one", []) }
+        let missing = await status { try await client.unary("/no/one", []) }
         #expect(missing?.code == .unimplemented)
         var counted: [UInt8] = []
         for try await message in client.serverStream(Echo.count, [200]).messages {

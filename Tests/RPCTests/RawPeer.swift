@@ -1,7 +1,7 @@
 import CNghttp2
 import NIOCore
 import NIOPosix
-import Synchronization
+import TestSupport
 import Testing
 
 /// A received HTTP/2 frame.
@@ -38,42 +38,34 @@ final class RawPeer: @unchecked Sendable {
         var prefaceBytesLeft: Int
         var frames: [RawFrame] = []
         var isClosed = false
-        var waiter: CheckedContinuation<Void, Never>?
     }
 
     static let preface = Array("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".utf8)
 
     let channel: any Channel
-    private let state: Mutex<State>
+    private let state: Locked<State>
     private var inflater: OpaquePointer?
 
-    fileprivate init(channel: any Channel, isServer: Bool) {
+    fileprivate init(channel: any Channel, isServer: Bool) throws {
         self.channel = channel
-        state = Mutex(State(prefaceBytesLeft: isServer ? Self.preface.count : 0))
+        state = Locked(State(prefaceBytesLeft: isServer ? Self.preface.count : 0))
         nghttp2_hd_inflate_new(&inflater)
+        try channel.pipeline.syncOperations.addHandler(RawCollector(peer: self))
     }
 
     deinit { nghttp2_hd_inflate_del(inflater) }
 
     /// Connects as a client without sending anything.
-    static func connect(port: Int, group: any EventLoopGroup) async throws -> RawPeer {
-        let made = Mutex<RawPeer?>(nil)
-        let channel = try await ClientBootstrap(group: group)
-            .channelInitializer { channel in
-                channel.eventLoop.makeCompletedFuture {
-                    let peer = RawPeer(channel: channel, isServer: false)
-                    made.withLock { $0 = peer }
-                    try channel.pipeline.syncOperations.addHandler(RawCollector(peer: peer))
-                }
-            }
-            .connect(host: "127.0.0.1", port: port)
-            .get()
-        _ = channel
-        return try #require(made.withLock { $0 })
+    static func connect(to harness: Harness) async throws -> RawPeer {
+        let bootstrap = ClientBootstrap(group: harness.group)
+        return try await bootstrap.connect(host: "127.0.0.1", port: harness.server.port) {
+            channel in
+            channel.eventLoop.makeCompletedFuture { try RawPeer(channel: channel, isServer: false) }
+        }
     }
 
     fileprivate func received(_ bytes: [UInt8]) {
-        let waiter = state.withLock { state in
+        state.withLock { state in
             state.bytes += bytes
             let skipped = min(state.prefaceBytesLeft, state.bytes.count)
             state.bytes.removeFirst(skipped)
@@ -91,20 +83,10 @@ final class RawPeer: @unchecked Sendable {
                 state.bytes.removeFirst(9 + length)
                 state.frames.append(frame)
             }
-            defer { state.waiter = nil }
-            return state.waiter
         }
-        waiter?.resume()
     }
 
-    fileprivate func ended() {
-        let waiter = state.withLock { state in
-            state.isClosed = true
-            defer { state.waiter = nil }
-            return state.waiter
-        }
-        waiter?.resume()
-    }
+    fileprivate func ended() { state.withLock { $0.isClosed = true } }
 
     private func inflate(_ block: [UInt8]) -> [String: String] {
         var fields: [String: String] = [:]
@@ -141,25 +123,9 @@ final class RawPeer: @unchecked Sendable {
 
     /// Waits for the first matching frame and removes it. Returns nil if the connection closes
     /// first.
-    func next(where fits: @Sendable (RawFrame) -> Bool) async -> RawFrame? {
-        while true {
-            let (frame, isClosed) = state.withLock { state -> (RawFrame?, Bool) in
-                guard let index = state.frames.firstIndex(where: fits) else {
-                    return (nil, state.isClosed)
-                }
-                return (state.frames.remove(at: index), false)
-            }
-            if let frame { return frame }
-            if isClosed { return nil }
-            await withCheckedContinuation { continuation in
-                let runsNow = state.withLock { state in
-                    if state.isClosed || state.frames.contains(where: fits) { return true }
-                    state.waiter = continuation
-                    return false
-                }
-                if runsNow { continuation.resume() }
-            }
-        }
+    func next(where fits: @escaping @Sendable (RawFrame) -> Bool) async -> RawFrame? {
+        await state.wait { $0.isClosed || $0.frames.contains(where: fits) }
+        return take(where: fits)
     }
 
     /// Removes and returns the first matching frame already received, without waiting.
@@ -188,18 +154,12 @@ final class RawPeer: @unchecked Sendable {
         stream: UInt32 = 0,
         _ payload: [UInt8] = []
     ) -> [UInt8] {
-        let length = payload.count
-        return [
-            UInt8(truncatingIfNeeded: length >> 16), UInt8(truncatingIfNeeded: length >> 8),
-            UInt8(truncatingIfNeeded: length), kind, flags,
-        ] + Self.bytes(stream) + payload
+        Array(bytes(UInt32(payload.count)).dropFirst()) + [kind, flags] + Self.bytes(stream)
+            + payload
     }
 
     static func bytes(_ number: UInt32) -> [UInt8] {
-        [
-            UInt8(truncatingIfNeeded: number >> 24), UInt8(truncatingIfNeeded: number >> 16),
-            UInt8(truncatingIfNeeded: number >> 8), UInt8(truncatingIfNeeded: number),
-        ]
+        withUnsafeBytes(of: number.bigEndian) { Array($0) }
     }
 
     /// A client's preface and SETTINGS.
@@ -241,26 +201,30 @@ final class RawPeer: @unchecked Sendable {
         _ stream: UInt32,
         _ path: String,
         replacing: [String: String?] = [:],
-        adding: [(String, String)] = [],
-        endStream: Bool = false
+        adding: [(String, String)] = []
     ) -> [UInt8] {
         var fields: [(String, String)] = []
         for (name, value) in [
             (":method", "POST"), (":scheme", "http"), (":path", path), (":authority", "test"),
             ("content-type", "application/grpc"), ("te", "trailers"),
         ] {
-            if let replacement = replacing[name] {
-                if let replacement { fields.append((name, replacement)) }
-            } else {
-                fields.append((name, value))
-            }
+            if let value = replacing[name, default: value] { fields.append((name, value)) }
         }
-        return frame(
-            RawFrame.headers,
-            flags: endStream ? 5 : 4,
-            stream: stream,
-            block(fields + adding)
-        )
+        return headers(stream, fields + adding)
+    }
+
+    /// One HEADERS frame with a complete block.
+    static func headers(
+        _ stream: UInt32,
+        _ fields: [(String, String)],
+        endStream: Bool = false
+    ) -> [UInt8] {
+        frame(RawFrame.headers, flags: endStream ? 5 : 4, stream: stream, block(fields))
+    }
+
+    /// A complete unary request with the message `[1]`.
+    static func call(_ stream: UInt32, _ path: String) -> [UInt8] {
+        request(stream, path) + message(stream, [1])
     }
 
     /// Builds a DATA frame with one gRPC message.
@@ -304,96 +268,34 @@ private final class RawCollector: ChannelInboundHandler {
 }
 
 /// A server that exposes each accepted connection as a `RawPeer`.
-final class RawServer: Sendable {
-    private struct State {
-        var peers: [RawPeer] = []
-        var waiter: CheckedContinuation<Void, Never>?
-        var accepted = 0
-    }
-
-    private let state: Mutex<State>
+struct RawServer: Sendable {
     let channel: any Channel
+    private let peers: Locked<[RawPeer]>
+    private let taken = Locked(0)
 
     var port: Int { channel.localAddress?.port ?? 0 }
     /// The number of connections accepted so far.
-    var accepted: Int { state.withLock { $0.accepted } }
-
-    private init(channel: any Channel, peers: PeerBox) {
-        self.channel = channel
-        state = Mutex(State())
-        peers.forward { [weak self] peer in self?.add(peer) }
-    }
+    var accepted: Int { peers.value.count }
 
     static func listen(group: any EventLoopGroup) async throws -> RawServer {
-        let box = PeerBox()
+        let peers = Locked<[RawPeer]>([])
         let channel = try await ServerBootstrap(group: group)
             .childChannelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture {
-                    let peer = RawPeer(channel: channel, isServer: true)
-                    try channel.pipeline.syncOperations.addHandler(RawCollector(peer: peer))
-                    box.add(peer)
+                    let peer = try RawPeer(channel: channel, isServer: true)
+                    peers.withLock { $0.append(peer) }
                 }
             }
             .bind(host: "127.0.0.1", port: 0)
             .get()
-        return RawServer(channel: channel, peers: box)
-    }
-
-    private func add(_ peer: RawPeer) {
-        let waiter = state.withLock { state in
-            state.peers.append(peer)
-            state.accepted += 1
-            defer { state.waiter = nil }
-            return state.waiter
-        }
-        waiter?.resume()
+        return RawServer(channel: channel, peers: peers)
     }
 
     /// Waits for the next connection and sends the server's SETTINGS on it.
     func accept() async -> RawPeer {
-        while true {
-            let peer = state.withLock { $0.peers.isEmpty ? nil : $0.peers.removeFirst() }
-            if let peer {
-                peer.send(
-                    RawPeer.frame(RawFrame.settings) + RawPeer.frame(RawFrame.settings, flags: 1)
-                )
-                return peer
-            }
-            await withCheckedContinuation { continuation in
-                let runsNow = state.withLock { state in
-                    if !state.peers.isEmpty { return true }
-                    state.waiter = continuation
-                    return false
-                }
-                if runsNow { continuation.resume() }
-            }
-        }
-    }
-}
-
-/// Buffers connections that arrive before the `RawServer` is initialized.
-private final class PeerBox: Sendable {
-    private struct State {
-        var early: [RawPeer] = []
-        var forward: (@Sendable (RawPeer) -> Void)?
-    }
-
-    private let state = Mutex(State())
-
-    func add(_ peer: RawPeer) {
-        let forward = state.withLock { state in
-            if state.forward == nil { state.early.append(peer) }
-            return state.forward
-        }
-        forward?(peer)
-    }
-
-    func forward(_ action: @escaping @Sendable (RawPeer) -> Void) {
-        let early = state.withLock { state in
-            state.forward = action
-            defer { state.early = [] }
-            return state.early
-        }
-        for peer in early { action(peer) }
+        let place = taken.withLock { exchange(&$0, with: $0 + 1) }
+        let peer = await peers.first { $0.dropFirst(place).first }
+        peer.send(RawPeer.frame(RawFrame.settings) + RawPeer.frame(RawFrame.settings, flags: 1))
+        return peer
     }
 }

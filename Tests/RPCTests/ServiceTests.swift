@@ -19,20 +19,7 @@ struct ServiceTests {
     ) async throws {
         var router = RPCRouter()
         try fill(&router)
-        let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
-        let server = try await RPCServer.start(
-            .init(host: "127.0.0.1", port: 0),
-            router: router,
-            group: group
-        )
-        let client = RPCClient(
-            .init(targets: [RPCTarget(host: "127.0.0.1", port: server.port)]),
-            group: group
-        )
-        try await body(client, server)
-        await client.shutdown(within: .milliseconds(100))
-        await server.drain(within: .seconds(1))
-        try await group.shutdownGracefully()
+        try await Harness.run(router: router) { try await body($0.client, $0.server) }
     }
 
     private func request(_ service: String) throws -> [UInt8] {
@@ -54,13 +41,11 @@ struct ServiceTests {
             #expect(stopped.status == .notServing)
             request.service = "nobody"
             let unknown = request
-            let missing = await status { () throws(RPCStatus) in
+            let missing = await status {
                 try await client.unary(check, unknown, HealthResponse.self)
             }
             #expect(missing?.code == .notFound)
-            let nonsense = await status { () throws(RPCStatus) in
-                try await client.unary(check, [0xff, 0xff])
-            }
+            let nonsense = await status { try await client.unary(check, [0xff, 0xff]) }
             #expect(nonsense?.code == .invalidArgument)
         }
     }
@@ -85,42 +70,24 @@ struct ServiceTests {
             #expect(try await next() == .notServing)
             health.shutDown()
             #expect(try await next() == .notServing)
-            let ended = await status { () throws(RPCStatus) in
-                var messages = watch.messages.makeAsyncIterator()
-                return try await messages.next()
-            }
+            let ended = await status { try await watch.messages.first { _ in true } }
             #expect(ended?.code == .unavailable)
         }
     }
 
     private func descriptors() throws -> [UInt8] {
-        var base = Google_Protobuf_FileDescriptorProto()
-        base.name = "base.proto"
-        base.package = "base"
-        var message = Google_Protobuf_DescriptorProto()
-        message.name = "Outer"
-        var nested = Google_Protobuf_DescriptorProto()
-        nested.name = "Inner"
-        message.nestedType = [nested]
-        base.messageType = [message]
-        var extending = Google_Protobuf_FieldDescriptorProto()
-        extending.name = "extra"
-        extending.extendee = ".base.Outer"
-        extending.number = 100
-        base.extension = [extending]
-        var file = Google_Protobuf_FileDescriptorProto()
-        file.name = "service.proto"
-        file.package = "one.two"
-        file.dependency = ["base.proto"]
-        var service = Google_Protobuf_ServiceDescriptorProto()
-        service.name = "Three"
-        var method = Google_Protobuf_MethodDescriptorProto()
-        method.name = "Do"
-        service.method = [method]
-        file.service = [service]
-        var set = Google_Protobuf_FileDescriptorSet()
-        set.file = [base, file]
-        return try set.serializedBytes()
+        let text = """
+            file {
+              name: "base.proto" package: "base"
+              message_type { name: "Outer" nested_type { name: "Inner" } }
+              extension { name: "extra" extendee: ".base.Outer" number: 100 }
+            }
+            file {
+              name: "service.proto" package: "one.two" dependency: "base.proto"
+              service { name: "Three" method { name: "Do" } }
+            }
+            """
+        return try Google_Protobuf_FileDescriptorSet(textFormatString: text).serializedBytes()
     }
 
     @Test(arguments: ["v1", "v1alpha"])
@@ -192,7 +159,7 @@ struct ServiceTests {
             ] {
                 request.service = service
                 let failing = request
-                let failed = await status { () throws(RPCStatus) in
+                let failed = await status {
                     try await client.unary("/t/Task", failing, HealthResponse.self)
                 }
                 #expect(failed == expected)

@@ -5,9 +5,7 @@ import Testing
 
 @Suite struct DriverTests {
     @Test func answersOnceAndOnlyWhenPersistedAndApplied() throws {
-        var replica = try DrivenDriver()
-        replica.driver.campaign()
-        replica.settle()
+        var replica = try DrivenDriver.leadingAlone()
         replica.propose(7)
         replica.driver.flush()
         #expect(replica.ports.deliveries.isEmpty, "nothing is applied before it is durable")
@@ -52,9 +50,7 @@ import Testing
     }
 
     @Test func aReadWaitsForWhatWasCommittedBeforeIt() throws {
-        var replica = try DrivenDriver()
-        replica.driver.campaign()
-        replica.settle()
+        var replica = try DrivenDriver.leadingAlone()
         replica.propose(1)
         replica.driver.flush()
         replica.persist()
@@ -77,9 +73,7 @@ import Testing
     }
 
     @Test func proposalsOverTheLimitAreRefusedAndCounted() throws {
-        var replica = try DrivenDriver { $0.proposalsMax = 2 }
-        replica.driver.campaign()
-        replica.settle()
+        var replica = try DrivenDriver.leadingAlone { $0.proposalsMax = 2 }
         for ticket in 1...3 { replica.propose(ticket) }
         #expect(replica.outcome(3) == [.failed(.overloaded(inFlight: 2, limit: 2))])
         replica.driver.flush()
@@ -98,9 +92,7 @@ import Testing
     }
 
     @Test func readsOverTheLimitAreRefused() throws {
-        var replica = try DrivenDriver { $0.readsMax = 1 }
-        replica.driver.campaign()
-        replica.settle()
+        var replica = try DrivenDriver.leadingAlone { $0.readsMax = 1 }
         replica.driver.read(ticket: 1)
         replica.driver.read(ticket: 2)
         #expect(replica.outcome(2) == [.failed(.overloaded(inFlight: 1, limit: 1))])
@@ -109,9 +101,7 @@ import Testing
     }
 
     @Test func bytesGatheredAreBoundedButOneAlwaysFits() throws {
-        var replica = try DrivenDriver { $0.proposalBytesMax = 100 }
-        replica.driver.campaign()
-        replica.settle()
+        var replica = try DrivenDriver.leadingAlone { $0.proposalBytesMax = 100 }
         replica.propose(1, bytes: 150)
         replica.propose(2, bytes: 1)
         #expect(replica.outcome(2) == [.failed(.overloaded(inFlight: 1, limit: 4_096))])
@@ -124,9 +114,7 @@ import Testing
     }
 
     @Test func whatTheLogCouldNotTakeIsNeverProposed() throws {
-        var replica = try DrivenDriver { $0.payloadBytesMax = 10 }
-        replica.driver.campaign()
-        replica.settle()
+        var replica = try DrivenDriver.leadingAlone { $0.payloadBytesMax = 10 }
         let last = replica.driver.status.lastIndex
         replica.propose(1, bytes: 11)
         replica.propose(2, bytes: 10)
@@ -136,9 +124,7 @@ import Testing
     }
 
     @Test func stopEndsEverythingOnce() throws {
-        var replica = try DrivenDriver()
-        replica.driver.campaign()
-        replica.settle()
+        var replica = try DrivenDriver.leadingAlone()
         replica.propose(1)
         replica.driver.flush()
         replica.persist()  // Proposal 1 is passed to the store.
@@ -202,9 +188,7 @@ import Testing
     }
 
     @Test func compactionStopsAtWhatIsApplied() throws {
-        var replica = try DrivenDriver()
-        replica.driver.campaign()
-        replica.settle()
+        var replica = try DrivenDriver.leadingAlone()
         for ticket in 1...5 { replica.propose(ticket) }
         replica.settle()
         #expect(replica.driver.compact(through: LogIndex(4)) == LogIndex(4))

@@ -17,9 +17,7 @@ import Testing
     }
 
     @Test func aChangeGoesToTheStoreWithTheConfigurationItLeadsTo() throws {
-        var replica = try DrivenDriver()
-        replica.driver.campaign()
-        replica.settle()
+        var replica = try DrivenDriver.leadingAlone()
         replica.driver.propose(addLearner(2), ticket: 1)
         replica.settle()
         #expect(replica.outcome(1) == [.applied(LogIndex(2))])
@@ -50,25 +48,14 @@ import Testing
     }
 
     @Test func aNewcomerIsNotBroughtUpFromTheFirstEntry() throws {
-        var replica = try DrivenDriver()
-        replica.driver.campaign()
-        replica.settle()
+        var replica = try DrivenDriver.leadingAlone()
         for ticket in 1...4 { replica.propose(ticket) }
         replica.settle()
         replica.driver.propose(addLearner(2), ticket: 5)
         replica.settle()
         // The new learner has an empty log, so it rejects the first append and needs a snapshot.
-        replica.driver.receive(
-            Message(
-                .appendResponse,
-                from: NodeID(2),
-                to: NodeID(1),
-                term: Term(1),
-                index: replica.driver.status.progress[1].progress.next.previous,
-                reject: true
-            )
-        )
-        replica.driver.flush()
+        let probed = replica.driver.status.progress[1].progress.next.previous
+        replica.receive(.appendResponse, from: 2, term: 1, index: probed.rawValue, reject: true)
         #expect(replica.ports.copiesWanted == 1)
         #expect(replica.ports.sent.allSatisfy { $0.kind != .append || $0.index > .zero })
 
@@ -266,9 +253,7 @@ import Testing
     }
 
     @Test func aReadIndexNeedsNoStoreAndAStoreNoRound() throws {
-        var replica = try DrivenDriver()
-        replica.driver.campaign()
-        replica.settle()
+        var replica = try DrivenDriver.leadingAlone()
         replica.propose(1)
         replica.driver.flush()
         replica.persist()  // Committed, not applied.
@@ -319,16 +304,7 @@ extension DrivenDriver {
     /// Makes a follower with an empty log reject the last append sent to it.
     mutating func reject(from node: UInt64, term: UInt64) {
         let last = ports.sent.last { $0.to == NodeID(node) && $0.kind == .append }
-        driver.receive(
-            Message(
-                .appendResponse,
-                from: NodeID(node),
-                to: NodeID(1),
-                term: Term(term),
-                index: last?.index ?? .zero,
-                reject: true
-            )
-        )
-        driver.flush()
+        let index = last?.index.rawValue ?? 0
+        receive(.appendResponse, from: node, term: term, index: index, reject: true)
     }
 }

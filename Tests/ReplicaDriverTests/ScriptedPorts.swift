@@ -119,6 +119,14 @@ struct DrivenDriver {
         )
     }
 
+    /// The only voter of a group, elected and ready.
+    static func leadingAlone(_ change: (inout DriverLimits) -> Void = { _ in }) throws -> Self {
+        var replica = try DrivenDriver(voters: [1], change)
+        replica.driver.campaign()
+        replica.settle()
+        return replica
+    }
+
     mutating func propose(_ ticket: Int, bytes: Int = 4) {
         driver.propose(
             Array(repeating: UInt8(truncatingIfNeeded: ticket), count: bytes),
@@ -150,16 +158,17 @@ struct DrivenDriver {
         while persist() || apply() {}
     }
 
-    mutating func receive(_ kind: Message.Kind, from: UInt64, term: UInt64, index: UInt64 = 0) {
-        driver.receive(
-            Message(
-                kind,
-                from: NodeID(from),
-                to: NodeID(1),
-                term: Term(term),
-                index: LogIndex(index)
-            )
-        )
+    mutating func receive(
+        _ kind: Message.Kind,
+        from: UInt64,
+        term: UInt64,
+        index: UInt64 = 0,
+        reject: Bool = false
+    ) {
+        var message = Message(kind, from: NodeID(from), to: NodeID(1), term: Term(term))
+        message.index = LogIndex(index)
+        message.reject = reject
+        driver.receive(message)
         driver.flush()
     }
 

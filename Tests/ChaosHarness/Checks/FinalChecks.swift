@@ -25,7 +25,7 @@ struct FinalChecks: Sendable {
             for slot in stage.cluster.slots {
                 let admin = try stage.client("admin", first: slot.index, alone: true)
                 let rows = try await stage.insist("checksums of node \(slot.nodeID)") {
-                    () async throws(CaseClientError) in try await admin.checksums()
+                    try await admin.checksums()
                 }
                 for row in rows { found[row.shard, default: [:]][slot.nodeID] = row }
             }
@@ -63,30 +63,20 @@ struct FinalChecks: Sendable {
     /// Checks that every case's audit chain is intact.
     private func chains() async throws -> [Violation] {
         let client = try stage.client(People.supervisor)
-        var query = CaseFilter()
-        query.statuses = CaseState.allCases.filter { $0 != .unspecified }
-        query.pageSize = 500
         var violations: [Violation] = []
-        repeat {
-            let page = try await stage.insist("a list") {
-                [query] () async throws(CaseClientError) in
-                try await client.list(query)
+        for found in try await stage.allCases() {
+            let answer = try await stage.insist("the chain of \(found.id)") {
+                try await client.verify(found.id)
             }
-            for found in page.cases {
-                let answer = try await stage.insist("the chain of \(found.id)") {
-                    () async throws(CaseClientError) in try await client.verify(found.id)
-                }
-                guard !answer.valid else { continue }
-                violations.append(
-                    Violation(
-                        check: "audit chain",
-                        subject: "case \(found.id)",
-                        message: "broken at version \(answer.brokenVersion)"
-                    )
+            guard !answer.valid else { continue }
+            violations.append(
+                Violation(
+                    check: "audit chain",
+                    subject: "case \(found.id)",
+                    message: "broken at version \(answer.brokenVersion)"
                 )
-            }
-            query.pageToken = page.nextPageToken
-        } while !query.pageToken.isEmpty
+            )
+        }
         return violations
     }
 }

@@ -35,7 +35,7 @@ struct Certificates: Sendable {
     }
 
     private static func casectl(_ arguments: [String]) throws {
-        let program = NodeProcess.programs.appending(path: "casectl").path(percentEncoded: false)
+        let program = NodeProcess.programs + "/casectl"
         var options = ChildProcess.Options(program, arguments)
         options.output = ChildProcess.nowhere
         guard try ChildProcess.run(options) == 0 else { throw Failure(arguments: arguments) }

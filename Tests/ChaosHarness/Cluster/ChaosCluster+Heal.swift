@@ -37,13 +37,7 @@ extension ChaosCluster {
             return state.hadDiskFault
         }
         guard status != 0, !hadDiskFault else { return }
-        journal.violated(
-            Violation(
-                check: "nodes run",
-                subject: "node \(slot.nodeID)",
-                message: "a clean stop ended with \(status)"
-            )
-        )
+        blame(slot, "a clean stop ended with \(status)")
     }
 
     /// Stops all nodes gracefully.

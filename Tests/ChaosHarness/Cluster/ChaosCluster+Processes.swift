@@ -13,17 +13,16 @@ extension ChaosCluster {
         try FileManager.default.createDirectory(atPath: data, withIntermediateDirectories: true)
         let client = site.clientAddress(slot: slot.index)
         let joining = slot.state.withLock { $0.joining }
-        var start = NodeProcess.Options(
-            dataDirectory: data,
-            port: SitePorts.clients,
-            arguments: [
-                "--listen-host", site.host(id), "--peer-listen-host", site.host(id),
-                "--peer-listen-port", "\(SitePorts.peers)", "--node-id", "\(id)",
-                "--advertise", "\(client.host):\(client.port)", "--shards", "\(options.shards)",
-            ] + (joining.isEmpty ? ["--initial-members", members] : joining)
-                + Self.nodeArguments,
-            environment: try environment(slot, data, forgets: forgets)
-        )
+        var start = try NodeProcess.Options(in: directory, name: "node-\(id)")
+        start.port = SitePorts.clients
+        start.arguments = [
+            "--listen-host", site.host(id), "--peer-listen-host", site.host(id),
+            "--peer-listen-port", "\(SitePorts.peers)", "--node-id", "\(id)",
+            "--advertise", "\(client.host):\(client.port)", "--shards", "\(options.shards)",
+        ]
+        start.arguments += joining.isEmpty ? ["--initial-members", members] : joining
+        start.arguments += Self.nodeArguments
+        start.environment = try environment(slot, data, forgets: forgets)
         if let certificates {
             start.arguments += try certificates.arguments(node: id, hosts: [client.host])
             start.hasTLS = true
@@ -79,13 +78,7 @@ extension ChaosCluster {
             return
         }
         let said = (try? process.complaint) ?? "nothing that could be read"
-        journal.violated(
-            Violation(
-                check: "nodes run",
-                subject: "node \(slot.nodeID)",
-                message: "ended by itself with \(status): \(said)"
-            )
-        )
+        blame(slot, "ended by itself with \(status): \(said)")
         // Restart the node, so that the run continues with all nodes and can find further
         // violations.
         let restarts = slot.state.withLock { state in
@@ -103,26 +96,14 @@ extension ChaosCluster {
     func judgeFailedSync(_ slot: Slot, _ process: NodeProcess) async {
         let watch = Task {
             do { try await Task.sleep(for: Self.failedSyncLimit) } catch { return }
-            journal.violated(
-                Violation(
-                    check: "nodes run",
-                    subject: "node \(slot.nodeID)",
-                    message: "goes on after a sync that failed"
-                )
-            )
+            blame(slot, "goes on after a sync that failed")
             process.signal(SIGKILL)
         }
         let status = await process.exit()
         watch.cancel()
         // Death by a signal is allowed, because another fault may have killed the node first.
         guard status != Self.diskFailedExit, status > 0 else { return }
-        journal.violated(
-            Violation(
-                check: "nodes run",
-                subject: "node \(slot.nodeID)",
-                message: "ended with \(status), not \(Self.diskFailedExit), when a sync failed"
-            )
-        )
+        blame(slot, "ended with \(status), not \(Self.diskFailedExit), when a sync failed")
     }
 
     /// Kills a node with SIGKILL and marks its exit as intended.
@@ -151,12 +132,6 @@ extension ChaosCluster {
                 await pause(Self.pollInterval * 3)
             }
         }
-        journal.violated(
-            Violation(
-                check: "nodes run",
-                subject: "node \(slot.nodeID)",
-                message: "did not come back"
-            )
-        )
+        blame(slot, "did not come back")
     }
 }

@@ -109,12 +109,14 @@ final class ChaosCluster: Sendable {
             }
             try await group.waitForAll()
         }
-        let paths = slots.map { dataDirectory($0.nodeID) + "/admin.token" }
-        guard let path = paths.first(where: { FileManager.default.fileExists(atPath: $0) }) else {
-            throw ChaosError.noToken
-        }
-        let text = try String(contentsOfFile: path, encoding: .utf8)
-        token.withLock { $0 = text.trimmingCharacters(in: .whitespacesAndNewlines) }
+        let found = try NodeProcess.adminToken(in: slots.map { dataDirectory($0.nodeID) })
+        token.withLock { $0 = found }
+    }
+
+    /// Records that a node did not run or end as it must.
+    func blame(_ slot: Slot, _ message: String) {
+        let subject = "node \(slot.nodeID)"
+        journal.violated(Violation(check: "nodes run", subject: subject, message: message))
     }
 
     /// Sets up the proxy for a node. Peers reach the node at an address tied to its ID, and clients

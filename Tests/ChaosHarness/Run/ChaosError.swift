@@ -1,8 +1,7 @@
 /// An error that prevents a run from completing.
 enum ChaosError: Error, CustomStringConvertible {
     /// No node has the first admin's token.
-    case noToken
-    /// Network namespaces were requested, but this process is not allowed to create them.
+    /// Namespaces were asked for, and this process may not make any.
     case noNamespaces
     /// The cluster does not serve requests although no fault is active.
     case noService(String)
@@ -10,7 +9,6 @@ enum ChaosError: Error, CustomStringConvertible {
     var description: String {
         switch self {
         case .noNamespaces: "network namespaces need root and iproute2"
-        case .noToken: "no node wrote the first admin's token"
         case .noService(let what): "the healed cluster does not serve: \(what)"
         }
     }

@@ -65,7 +65,15 @@ package struct ChaosRun: Sendable {
         let workloads = options.workloads.map { $0.make() }
         for workload in workloads { try await workload.prepare(stage) }
         await withTaskGroup(of: Void.self) { group in
-            for workload in workloads { group.addTask { await workload.run(stage) } }
+            for workload in workloads {
+                group.addTask {
+                    do {
+                        try await workload.run(stage)
+                    } catch {
+                        journal.violated(.harness("\(type(of: workload))", error))
+                    }
+                }
+            }
             let reporting = Task { await report(journal, progress) }
             await cluster.pause(.milliseconds(Self.quietMilliseconds))
             journal.faultsBegin()

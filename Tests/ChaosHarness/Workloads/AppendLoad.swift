@@ -26,15 +26,7 @@ final class AppendLoad: Workload {
         try await changing.alone {
             guard book.withLock({ $0.current }) == old else { return }
             let client = try stage.client("sven")
-            let outcome = await stage.write { () async throws(CaseClientError) in
-                try await client.create(
-                    .with {
-                        $0.title = "a list"
-                        $0.message = "a list"
-                        $0.requester.name = "nobody"
-                    }
-                )
-            }
+            let outcome = await stage.write { try await client.create(.entered("a list")) }
             guard case .done(let receipt) = outcome else { return }
             book.withLock { book in
                 (book.current, book.count) = (receipt.caseID, 0)
@@ -43,30 +35,26 @@ final class AppendLoad: Workload {
         }
     }
 
-    func run(_ stage: Stage) async {
-        await withTaskGroup(of: Void.self) { group in
-            for number in 0..<Self.writers { group.addTask { await self.write(stage, number) } }
-            group.addTask { await self.look(stage) }
+    func run(_ stage: Stage) async throws {
+        try await withThrowingDiscardingTaskGroup { group in
+            for number in 0..<Self.writers { group.addTask { try await self.write(stage, number) } }
+            group.addTask { try await self.look(stage) }
         }
     }
 
-    private func write(_ stage: Stage, _ worker: Int) async {
-        do {
-            let client = try stage.client("sven", first: worker)
-            var number = 0
-            while !stage.isOver {
-                let (id, count) = book.withLock { ($0.current, $0.count) }
-                guard !id.isEmpty, count < Self.appendsPerCase else {
-                    try await renew(stage, from: id)
-                    await stage.rest()
-                    continue
-                }
-                number += 1
-                await append(stage, client, id, "a\(worker)-\(number)")
+    private func write(_ stage: Stage, _ worker: Int) async throws {
+        let client = try stage.client("sven", first: worker)
+        var number = 0
+        while !stage.isOver {
+            let (id, count) = book.withLock { ($0.current, $0.count) }
+            guard !id.isEmpty, count < Self.appendsPerCase else {
+                try await renew(stage, from: id)
                 await stage.rest()
+                continue
             }
-        } catch {
-            stage.journal.violated(.harness("append", error))
+            number += 1
+            await append(stage, client, id, "a\(worker)-\(number)")
+            await stage.rest()
         }
     }
 
@@ -80,7 +68,7 @@ final class AppendLoad: Workload {
         var append = AppendHistory.Append(text: text, from: from)
         var mayStand = false
         loop: while true {
-            let outcome = await stage.write { () async throws(CaseClientError) in
+            let outcome = await stage.write {
                 try await client.execute(
                     .comment(text),
                     on: id,
@@ -114,29 +102,23 @@ final class AppendLoad: Workload {
         }
     }
 
-    private func look(_ stage: Stage) async {
-        do {
-            var turn = 0
-            while !stage.isOver {
-                let client = try stage.client("sven", first: turn, alone: true)
-                turn += 1
-                let id = book.withLock { $0.current }
-                let from = stage.journal.now
-                let page = await stage.read { () async throws(CaseClientError) in
-                    try await client.history(id, pageSize: Self.pageSize)
-                }
-                if let page {
-                    let read = AppendHistory.Read(
-                        texts: Self.comments(page.entries).map(\.text),
-                        from: from,
-                        to: stage.journal.now
-                    )
-                    book.withLock { $0.histories[id, default: AppendHistory()].reads.append(read) }
-                }
-                await stage.rest()
+    private func look(_ stage: Stage) async throws {
+        var turn = 0
+        while !stage.isOver {
+            let client = try stage.client("sven", first: turn, alone: true)
+            turn += 1
+            let id = book.withLock { $0.current }
+            let from = stage.journal.now
+            let page = await stage.read { try await client.history(id, pageSize: Self.pageSize) }
+            if let page {
+                let read = AppendHistory.Read(
+                    texts: Self.comments(page.entries).map(\.text),
+                    from: from,
+                    to: stage.journal.now
+                )
+                book.withLock { $0.histories[id, default: AppendHistory()].reads.append(read) }
             }
-        } catch {
-            stage.journal.violated(.harness("append", error))
+            await stage.rest()
         }
     }
 
@@ -149,7 +131,7 @@ final class AppendLoad: Workload {
         let book = book.withLock { $0 }
         var violations: [Violation] = []
         for id in book.order {
-            let page = try await stage.insist("case \(id)") { () async throws(CaseClientError) in
+            let page = try await stage.insist("case \(id)") {
                 try await client.history(id, pageSize: Self.pageSize)
             }
             violations += (book.histories[id] ?? AppendHistory())

@@ -19,41 +19,37 @@ final class CreateLoad: Workload {
 
     func prepare(_ stage: Stage) async throws {}
 
-    func run(_ stage: Stage) async {
-        await withTaskGroup(of: Void.self) { group in
-            for number in 0..<Self.workers { group.addTask { await self.work(stage, number) } }
+    func run(_ stage: Stage) async throws {
+        try await withThrowingDiscardingTaskGroup { group in
+            for number in 0..<Self.workers { group.addTask { try await self.work(stage, number) } }
         }
     }
 
-    private func work(_ stage: Stage, _ worker: Int) async {
+    private func work(_ stage: Stage, _ worker: Int) async throws {
         var random = stage.random("creator \(worker)")
         var own: [SetHistory.Creation] = []
-        do {
-            let client = try stage.client(People.supervisor, first: worker)
-            while !stage.isOver {
-                if !own.isEmpty, Int.random(in: 0..<Self.againEvery, using: &random) == 0 {
-                    let place = Int.random(in: own.indices, using: &random)
-                    if !own[place].answers.isEmpty {
-                        let before = own[place].answers.count
-                        await tell(stage, client, &own[place])
-                        if own[place].answers.count > before { stage.journal.count(.toldAgain) }
-                    }
-                } else {
-                    var creation = SetHistory.Creation(
-                        name: "c\(worker)-\(own.count)",
-                        from: stage.journal.now
-                    )
-                    var isLeft = await tell(stage, client, &creation)
-                    while creation.answers.isEmpty, !isLeft, !stage.isOver {
-                        isLeft = Int.random(in: 0..<100, using: &random) < Self.leftPercent
-                        if !isLeft { isLeft = await tell(stage, client, &creation) }
-                    }
-                    own.append(creation)
+        let client = try stage.client(People.supervisor, first: worker)
+        while !stage.isOver {
+            if !own.isEmpty, Int.random(in: 0..<Self.againEvery, using: &random) == 0 {
+                let place = Int.random(in: own.indices, using: &random)
+                if !own[place].answers.isEmpty {
+                    let before = own[place].answers.count
+                    await tell(stage, client, &own[place])
+                    if own[place].answers.count > before { stage.journal.count(.toldAgain) }
                 }
-                await stage.rest()
+            } else {
+                var creation = SetHistory.Creation(
+                    name: "c\(worker)-\(own.count)",
+                    from: stage.journal.now
+                )
+                var isLeft = await tell(stage, client, &creation)
+                while creation.answers.isEmpty, !isLeft, !stage.isOver {
+                    isLeft = Int.random(in: 0..<100, using: &random) < Self.leftPercent
+                    if !isLeft { isLeft = await tell(stage, client, &creation) }
+                }
+                own.append(creation)
             }
-        } catch {
-            stage.journal.violated(.harness("create", error))
+            await stage.rest()
         }
         book.withLock { [own] in $0.creations += own }
     }
@@ -66,17 +62,10 @@ final class CreateLoad: Workload {
         _ creation: inout SetHistory.Creation
     ) async -> Bool {
         let name = creation.name
-        let outcome = await stage.write { () async throws(CaseClientError) in
-            try await client.create(
-                .with {
-                    $0.title = name
-                    $0.message = "one of a set"
-                    $0.requester.name = "nobody"
-                    $0.tags = [Self.tag]
-                },
-                options: CaseCallOptions(idempotencyKey: name)
-            )
-        }
+        var draft = CaseDraft.entered(name)
+        draft.tags = [Self.tag]
+        let key = CaseCallOptions(idempotencyKey: name)
+        let outcome = await stage.write { try await client.create(draft, options: key) }
         switch outcome {
         case .done(let receipt):
             creation.answers.append(receipt.caseID)
@@ -103,20 +92,10 @@ final class CreateLoad: Workload {
     }
 
     func check(_ stage: Stage) async throws -> [Violation] {
-        let client = try stage.client(People.supervisor)
-        var query = CaseFilter()
-        query.statuses = CaseState.allCases.filter { $0 != .unspecified }
-        query.tag = Self.tag
-        query.pageSize = 500
         var final: [String: [String]] = [:]
-        repeat {
-            let page = try await stage.insist("a list") {
-                [query] () async throws(CaseClientError) in
-                try await client.list(query)
-            }
-            for found in page.cases { final[found.title, default: []].append(found.id) }
-            query.pageToken = page.nextPageToken
-        } while !query.pageToken.isEmpty
+        for found in try await stage.allCases(tag: Self.tag) {
+            final[found.title, default: []].append(found.id)
+        }
         return book.withLock { $0 }.violations(final: final)
     }
 

@@ -34,7 +34,7 @@ final class FeedLoad: Workload {
         }
     }
 
-    func run(_ stage: Stage) async {
+    func run(_ stage: Stage) async throws {
         while !stage.isOver { await stage.cluster.pause(ChaosCluster.pollInterval) }
     }
 
@@ -115,19 +115,8 @@ final class FeedLoad: Workload {
     }
 
     private func versions(_ stage: Stage) async throws -> [String: UInt64] {
-        let client = try stage.client(People.supervisor)
-        var query = CaseFilter()
-        query.statuses = CaseState.allCases.filter { $0 != .unspecified }
-        query.pageSize = 500
         var versions: [String: UInt64] = [:]
-        repeat {
-            let page = try await stage.insist("a list") {
-                [query] () async throws(CaseClientError) in
-                try await client.list(query)
-            }
-            for found in page.cases { versions[found.id] = found.version }
-            query.pageToken = page.nextPageToken
-        } while !query.pageToken.isEmpty
+        for found in try await stage.allCases() { versions[found.id] = found.version }
         return versions
     }
 

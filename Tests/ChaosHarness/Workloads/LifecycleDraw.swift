@@ -3,11 +3,7 @@ import CaseModel
 import ClusterPrimitives
 
 /// A user's action on a case, in both the client's and the model's representation.
-struct Deed: Sendable {
-    let who: String
-    let asClient: ClientAction
-    let asModel: CaseAction
-}
+typealias Deed = (who: String, asClient: ClientAction, asModel: CaseAction)
 
 /// Generates random actions for all roles, including actions that the user is not permitted to
 /// perform.
@@ -46,82 +42,48 @@ enum LifecycleDraw {
         let requester = People.requesters[0]
         let mark = Stage.staffMark
         let secret = "\(mark) \(words)"
-        switch Int.random(in: 0..<100, using: &random) {
+        return switch Int.random(in: 0..<100, using: &random) {
         case 0..<12:
-            return Deed(who: requester, asClient: .comment(words), asModel: comment(words))
-        case 12..<22: return Deed(who: staff, asClient: .comment(words), asModel: comment(words))
-        case 22..<30: return Deed(who: staff, asClient: .note(secret), asModel: .note(secret))
+            (requester, .comment(words), comment(words))
+        case 12..<22: (staff, .comment(words), comment(words))
+        case 22..<30: (staff, .note(secret), .note(secret))
         case 30..<31:
-            return Deed(who: People.robot, asClient: .note(secret), asModel: .note(secret))
+            (People.robot, .note(secret), .note(secret))
         case 31..<33:
-            return Deed(who: People.robot, asClient: .draft(secret), asModel: .draft(secret))
-        case 33..<43: return Deed(who: agent, asClient: .assignToMe, asModel: .assignToMe)
+            (People.robot, .draft(secret), .draft(secret))
+        case 33..<43: (agent, .assignToMe, .assignToMe)
         case 43..<48:
-            return Deed(
-                who: boss,
-                asClient: .assign(to: other, reason: mark),
-                asModel: .assign(self.agent(other), reason: mark)
-            )
-        case 48..<54: return Deed(who: agent, asClient: .accept, asModel: .accept)
+            (boss, .assign(to: other, reason: mark), .assign(self.agent(other), reason: mark))
+        case 48..<54: (agent, .accept, .accept)
         case 54..<57:
-            return Deed(
-                who: agent,
-                asClient: .decline(reason: mark),
-                asModel: .decline(reason: mark)
-            )
+            (agent, .decline(reason: mark), .decline(reason: mark))
         case 57..<61:
-            return Deed(
-                who: staff,
-                asClient: .escalate(to: .supervisor, reason: mark, summary: ""),
-                asModel: .escalate(reason: mark, target: .supervisor, summary: "")
+            (
+                staff, .escalate(to: .supervisor, reason: mark, summary: ""),
+                .escalate(reason: mark, target: .supervisor, summary: "")
             )
         case 61..<65:
-            return Deed(
-                who: boss,
-                asClient: .reassign(to: other, reason: mark),
-                asModel: .reassign(self.agent(other), reason: mark)
-            )
+            (boss, .reassign(to: other, reason: mark), .reassign(self.agent(other), reason: mark))
         case 65..<69:
-            return Deed(
-                who: staff,
-                asClient: .park(reason: mark),
-                asModel: .park(reason: mark, until: nil)
-            )
+            (staff, .park(reason: mark), .park(reason: mark, until: nil))
         case 69..<73:
-            return Deed(
-                who: agent,
-                asClient: .requestInfo(words),
-                asModel: .requestInfo(question: words)
-            )
-        case 73..<77: return Deed(who: staff, asClient: .resume, asModel: .resume)
+            (agent, .requestInfo(words), .requestInfo(question: words))
+        case 73..<77: (staff, .resume, .resume)
         case 77..<86:
-            return Deed(
-                who: staff,
-                asClient: .proposeSolution(note: mark, message: words),
-                asModel: .proposeSolution(note: mark, message: words)
+            (
+                staff, .proposeSolution(note: mark, message: words),
+                .proposeSolution(note: mark, message: words)
             )
         case 86..<90:
-            return Deed(
-                who: requester,
-                asClient: .rejectSolution(reason: words),
-                asModel: .rejectSolution(reason: words)
-            )
+            (requester, .rejectSolution(reason: words), .rejectSolution(reason: words))
         case 90..<93:
-            return Deed(
-                who: staff,
-                asClient: .reopen(reason: mark),
-                asModel: .reopen(reason: mark)
-            )
+            (staff, .reopen(reason: mark), .reopen(reason: mark))
         case 93..<96:
             // A comment by a different requester must always be refused.
-            return Deed(
-                who: People.requesters[1],
-                asClient: .comment(words),
-                asModel: comment(words)
-            )
+            (People.requesters[1], .comment(words), comment(words))
         case 96..<98:
-            return Deed(who: staff, asClient: .close(notes: mark), asModel: .close(notes: mark))
-        default: return Deed(who: staff, asClient: .addTag("blue"), asModel: .addTag("blue"))
+            (staff, .close(notes: mark), .close(notes: mark))
+        default: (staff, .addTag("blue"), .addTag("blue"))
         }
     }
 

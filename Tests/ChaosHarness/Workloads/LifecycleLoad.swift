@@ -32,12 +32,9 @@ final class LifecycleLoad: Workload {
             let name = People.requesters[0]
             let client = try stage.client(name)
             let from = stage.journal.now
-            let outcome = await stage.write { () async throws(CaseClientError) in
+            let outcome = await stage.write {
                 try await client.create(
-                    .with {
-                        $0.title = "a life"
-                        $0.message = "it began"
-                    }
+                    .saying("it began", title: "a life")
                 )
             }
             guard case .done(let receipt) = outcome else { return }
@@ -94,36 +91,32 @@ final class LifecycleLoad: Workload {
         return status
     }
 
-    func run(_ stage: Stage) async {
-        await withTaskGroup(of: Void.self) { group in
-            for number in 0..<Self.workers { group.addTask { await self.work(stage, number) } }
-            group.addTask { await self.look(stage) }
-            group.addTask { await self.spy(stage) }
+    func run(_ stage: Stage) async throws {
+        try await withThrowingDiscardingTaskGroup { group in
+            for number in 0..<Self.workers { group.addTask { try await self.work(stage, number) } }
+            group.addTask { try await self.look(stage) }
+            group.addTask { try await self.spy(stage) }
         }
     }
 
-    private func work(_ stage: Stage, _ worker: Int) async {
+    private func work(_ stage: Stage, _ worker: Int) async throws {
         var random = stage.random("lifecycle \(worker)")
         var number = 0
-        do {
-            while !stage.isOver {
-                let (id, count) = book.withLock { book in
-                    (book.current, book.current.flatMap { book.histories[$0]?.count } ?? 0)
-                }
-                guard let id, count < Self.operationsPerCase else {
-                    try await renew(stage, from: id)
-                    await stage.rest()
-                    continue
-                }
-                number += 1
-                let deed = LifecycleDraw.deed(words: "l\(worker)-\(number)", &random)
-                let names = Int.random(in: 0..<100, using: &random) < Self.versionPercent
-                let version = names ? UInt64.random(in: 1...12, using: &random) : nil
-                try await act(stage, worker, deed, on: id, expecting: version)
-                await stage.rest()
+        while !stage.isOver {
+            let (id, count) = book.withLock { book in
+                (book.current, book.current.flatMap { book.histories[$0]?.count } ?? 0)
             }
-        } catch {
-            stage.journal.violated(.harness("lifecycle", error))
+            guard let id, count < Self.operationsPerCase else {
+                try await renew(stage, from: id)
+                await stage.rest()
+                continue
+            }
+            number += 1
+            let deed = LifecycleDraw.deed(words: "l\(worker)-\(number)", &random)
+            let names = Int.random(in: 0..<100, using: &random) < Self.versionPercent
+            let version = names ? UInt64.random(in: 1...12, using: &random) : nil
+            try await act(stage, worker, deed, on: id, expecting: version)
+            await stage.rest()
         }
     }
 
@@ -136,7 +129,7 @@ final class LifecycleLoad: Workload {
     ) async throws {
         let client = try stage.client(deed.who, first: worker)
         let from = stage.journal.now
-        let outcome = await stage.write { () async throws(CaseClientError) in
+        let outcome = await stage.write {
             try await client.execute(
                 deed.asClient,
                 on: id.description,
@@ -164,27 +157,21 @@ final class LifecycleLoad: Workload {
     }
 
     /// Reads the current case as a supervisor, through each node in turn.
-    private func look(_ stage: Stage) async {
+    private func look(_ stage: Stage) async throws {
         var turn = 0
-        do {
-            while !stage.isOver {
-                let client = try stage.client(People.supervisor, first: turn, alone: true)
-                turn += 1
-                if let id = book.withLock({ $0.current }) {
-                    let from = stage.journal.now
-                    let found = await stage.read { () async throws(CaseClientError) in
-                        try await client.get(id.description)
-                    }
-                    if let found {
-                        let view = try Self.view(found)
-                        let to = stage.journal.now
-                        note(id, LifecycleModel.Step(.read, .seen(view), from: from, to: to))
-                    }
+        while !stage.isOver {
+            let client = try stage.client(People.supervisor, first: turn, alone: true)
+            turn += 1
+            if let id = book.withLock({ $0.current }) {
+                let from = stage.journal.now
+                let found = await stage.read { try await client.get(id.description) }
+                if let found {
+                    let view = try Self.view(found)
+                    let to = stage.journal.now
+                    note(id, LifecycleModel.Step(.read, .seen(view), from: from, to: to))
                 }
-                await stage.rest()
             }
-        } catch {
-            stage.journal.violated(.harness("lifecycle", error))
+            await stage.rest()
         }
     }
 
@@ -201,27 +188,19 @@ final class LifecycleLoad: Workload {
     // MARK: The requester's view
 
     /// Reads the case and its history as the requester, and checks that no staff-only text leaks.
-    private func spy(_ stage: Stage) async {
+    private func spy(_ stage: Stage) async throws {
         var turn = 0
-        do {
-            while !stage.isOver {
-                let client = try stage.client(People.requesters[0], first: turn)
-                turn += 1
-                if let id = book.withLock({ $0.current })?.description {
-                    let found = await stage.read { () async throws(CaseClientError) in
-                        try await client.get(id)
-                    }
-                    let page = await stage.read { () async throws(CaseClientError) in
-                        try await client.history(id, pageSize: 500)
-                    }
-                    var texts = try (page?.entries ?? []).map { try $0.jsonString() }
-                    if let found { texts.append(try found.jsonString()) }
-                    judge(stage, id, texts)
-                }
-                await stage.rest()
+        while !stage.isOver {
+            let client = try stage.client(People.requesters[0], first: turn)
+            turn += 1
+            if let id = book.withLock({ $0.current })?.description {
+                let found = await stage.read { try await client.get(id) }
+                let page = await stage.read { try await client.history(id, pageSize: 500) }
+                var texts = try (page?.entries ?? []).map { try $0.jsonString() }
+                if let found { texts.append(try found.jsonString()) }
+                judge(stage, id, texts)
             }
-        } catch {
-            stage.journal.violated(.harness("lifecycle", error))
+            await stage.rest()
         }
     }
 
@@ -238,15 +217,11 @@ final class LifecycleLoad: Workload {
     // MARK: The end
 
     func check(_ stage: Stage) async throws -> [Violation] {
-        let client = try stage.client(People.supervisor)
         let book = book.withLock { $0 }
         var violations: [Violation] = []
         for id in book.order {
             var history = book.histories[id] ?? []
-            let entries = try await stage.insist("case \(id)") {
-                () async throws(CaseClientError) in
-                try await client.history(id.description, pageSize: 500).entries
-            }
+            let entries = try await stage.history(of: id.description)
             history += TimerSteps.steps(entries, from: history.first?.invokedAt ?? 0)
             if let violation = LifecycleModel.violation(of: id, history) {
                 violations.append(violation)

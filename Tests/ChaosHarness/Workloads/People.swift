@@ -1,4 +1,5 @@
 import CaseClient
+import ProcessSupport
 
 /// The users who take part in a run.
 enum People {
@@ -24,27 +25,13 @@ enum People {
         let admin = try cluster.client(token: cluster.adminToken, deadline: .seconds(20))
         var tokens = ["admin": cluster.adminToken]
         for person in all {
-            var principal = Principal()
-            principal.name = person.name
-            principal.role = person.role
-            switch person.role {
-            case .requester: principal.addresses = ["\(person.name)@example.com"]
-            case .aiAgent: principal.queues = [Stage.queue]
-            default: principal.teams = [Stage.team]
+            tokens[person.name] = try await admin.add(person.name, person.role) { principal in
+                if person.role == .agent { principal.maximum = 1_000 }
             }
-            if person.role == .agent { principal.maximum = 1_000 }
-            try await admin.put(principal)
-            tokens[person.name] = try await admin.issueToken(for: person.name).secret
         }
         // Require a skill that no agent has, so that cases are assigned only by the workloads,
         // never automatically.
-        try await admin.put(
-            QueueEntry.with {
-                $0.name = Stage.queue
-                $0.team = Stage.team
-                $0.skills = ["by-hand"]
-            }
-        )
+        try await admin.assignByHand()
         try await admin.setSetting(
             "reopen-window",
             to: "\(Timing.reopenWindowMilliseconds / 1_000)s"

@@ -13,9 +13,9 @@ final class RegisterLoad: Workload {
         for register in registers { try await register.renew(stage, from: "") }
     }
 
-    func run(_ stage: Stage) async {
-        await withTaskGroup(of: Void.self) { group in
-            for register in registers { group.addTask { await register.run(stage) } }
+    func run(_ stage: Stage) async throws {
+        try await withThrowingDiscardingTaskGroup { group in
+            for register in registers { group.addTask { try await register.run(stage) } }
         }
     }
 
@@ -77,15 +77,7 @@ private final class Register: Sendable {
             guard book.withLock({ $0.current }) == old else { return }
             let client = try stage.client("sven")
             let title = "register \(number).\(book.withLock { $0.order.count })"
-            let outcome = await stage.write { () async throws(CaseClientError) in
-                try await client.create(
-                    .with {
-                        $0.title = title
-                        $0.message = "a register"
-                        $0.requester.name = "nobody"
-                    }
-                )
-            }
+            let outcome = await stage.write { try await client.create(.entered(title)) }
             guard case .done(let receipt) = outcome else { return }
             // Check the old case now if it has no calls in flight, because no later call would
             // trigger the check.
@@ -101,11 +93,11 @@ private final class Register: Sendable {
         }
     }
 
-    func run(_ stage: Stage) async {
-        await withTaskGroup(of: Void.self) { group in
+    func run(_ stage: Stage) async throws {
+        try await withThrowingDiscardingTaskGroup { group in
             for slot in stage.cluster.slots.indices {
-                group.addTask { await self.write(stage, slot) }
-                group.addTask { await self.look(stage, slot) }
+                group.addTask { try await self.write(stage, slot) }
+                group.addTask { try await self.look(stage, slot) }
             }
         }
     }
@@ -113,37 +105,33 @@ private final class Register: Sendable {
     /// Runs a writer that is pinned to one node. Clients that follow the leader would all block
     /// while it is isolated. Only a client pinned to another node can write while the old leader
     /// still believes that it leads.
-    private func write(_ stage: Stage, _ slot: Int) async {
+    private func write(_ stage: Stage, _ slot: Int) async throws {
         var random = stage.random("register \(number) writer \(slot)")
         var (known, version, count) = ("", UInt64(1), 0)
-        do {
-            let clients = try Self.clients(stage, slot)
-            while !stage.isOver {
-                let client = clients[Int.random(in: clients.indices, using: &random)]
-                let (id, length) = book.withLock { book in
-                    (book.current, book.histories[book.current]?.count ?? 0)
-                }
-                guard !id.isEmpty, length < Self.operationsPerCase else {
-                    try await renew(stage, from: id)
-                    await stage.rest(Self.rests)
-                    continue
-                }
-                if id != known { (known, version) = (id, 1) }
-                let isGuess = Int.random(in: 0..<100, using: &random) < Self.guessPercent
-                let expected =
-                    isGuess ? UInt64.random(in: 1...max(1, version), using: &random) : version
-                count += 1
-                let value = "w\(slot)-\(count)"
-                let next = await set(stage, client, id, expected, value)
-                if let next {
-                    version = next
-                } else {
-                    version = await see(stage, client, id) ?? version
-                }
-                await stage.rest(Self.rests)
+        let clients = try Self.clients(stage, slot)
+        while !stage.isOver {
+            let client = clients[Int.random(in: clients.indices, using: &random)]
+            let (id, length) = book.withLock { book in
+                (book.current, book.histories[book.current]?.count ?? 0)
             }
-        } catch {
-            stage.journal.violated(.harness("register", error))
+            guard !id.isEmpty, length < Self.operationsPerCase else {
+                try await renew(stage, from: id)
+                await stage.rest(Self.rests)
+                continue
+            }
+            if id != known { (known, version) = (id, 1) }
+            let isGuess = Int.random(in: 0..<100, using: &random) < Self.guessPercent
+            let expected =
+                isGuess ? UInt64.random(in: 1...max(1, version), using: &random) : version
+            count += 1
+            let value = "w\(slot)-\(count)"
+            let next = await set(stage, client, id, expected, value)
+            if let next {
+                version = next
+            } else {
+                version = await see(stage, client, id) ?? version
+            }
+            await stage.rest(Self.rests)
         }
     }
 
@@ -160,7 +148,7 @@ private final class Register: Sendable {
         defer { end(stage, id) }
         let from = stage.journal.now
         let update = CaseUpdate.with { $0.title = value }
-        let outcome = await stage.write { () async throws(CaseClientError) in
+        let outcome = await stage.write {
             try await client.execute(.update(update), on: id, expecting: expected)
         }
         let input = RegisterModel.Input.write(expected: expected, value: value)
@@ -188,9 +176,7 @@ private final class Register: Sendable {
         begin(id)
         defer { end(stage, id) }
         let from = stage.journal.now
-        let outcome = await stage.ask { () async throws(CaseClientError) in
-            try await client.get(id)
-        }
+        let outcome = await stage.ask { try await client.get(id) }
         let to = stage.journal.now
         switch outcome {
         case .done(let found):
@@ -209,18 +195,14 @@ private final class Register: Sendable {
 
     /// Runs a reader that is pinned to one node, even if that node is isolated or paused. A paused
     /// node therefore has a read waiting when it resumes.
-    private func look(_ stage: Stage, _ slot: Int) async {
+    private func look(_ stage: Stage, _ slot: Int) async throws {
         var random = stage.random("register \(number) reader \(slot)")
-        do {
-            let clients = try Self.clients(stage, slot)
-            while !stage.isOver {
-                let client = clients[Int.random(in: clients.indices, using: &random)]
-                let id = book.withLock { $0.current }
-                if !id.isEmpty { _ = await see(stage, client, id) }
-                await stage.rest(Self.rests)
-            }
-        } catch {
-            stage.journal.violated(.harness("register", error))
+        let clients = try Self.clients(stage, slot)
+        while !stage.isOver {
+            let client = clients[Int.random(in: clients.indices, using: &random)]
+            let id = book.withLock { $0.current }
+            if !id.isEmpty { _ = await see(stage, client, id) }
+            await stage.rest(Self.rests)
         }
     }
 
@@ -268,9 +250,7 @@ private final class Register: Sendable {
         var violations: [Violation] = []
         for id in book.order where !book.broken.contains(id) {
             let from = stage.journal.now
-            let found = try await stage.insist("case \(id)") { () async throws(CaseClientError) in
-                try await client.get(id)
-            }
+            let found = try await stage.insist("case \(id)") { try await client.get(id) }
             var history = book.histories[id] ?? []
             let seen = RegisterModel.Output.seen(version: found.version, value: found.title)
             history.append(RegisterModel.Step(.read, seen, from: from, to: stage.journal.now))

@@ -82,60 +82,74 @@ final class Stage: Sendable {
     }
 
     /// Performs a write and records it in the journal.
-    func write<Value: Sendable>(
-        _ call: () async throws(CaseClientError) -> Value
+    func write<Value: Sendable>(_ call: () async throws -> Value) async -> Outcome<Value> {
+        await sample(isWrite: true, call)
+    }
+
+    /// Makes a call of a client, and records its latency and its ending.
+    private func sample<Value: Sendable>(
+        isWrite: Bool,
+        _ call: () async throws -> Value
     ) async -> Outcome<Value> {
         let from = journal.now
-        do throws(CaseClientError) {
+        do {
             let value = try await call()
-            journal.called(from: from, .done, isWrite: true)
+            journal.called(from: from, .done, isWrite: isWrite)
             return .done(value)
-        } catch {
+        } catch let error as CaseClientError {
             if error.refused {
-                journal.called(from: from, .refused, isWrite: true)
+                journal.called(from: from, .refused, isWrite: isWrite)
                 return .refused(error)
             }
             // A call that was cancelled in flight also has an unknown outcome.
-            let isUnknown = error.outcomeUnknown || error.code == .cancelled
-            journal.called(from: from, isUnknown ? .unknown : .failed, isWrite: true)
+            let isUnknown = isWrite && (error.outcomeUnknown || error.code == .cancelled)
+            journal.called(from: from, isUnknown ? .unknown : .failed, isWrite: isWrite)
             return isUnknown ? .unknown : .failed(error)
+        } catch {
+            journal.violated(.harness("a call", error))
+            return .unknown
         }
     }
 
     /// Performs a read. Returns nil if it fails or is refused.
-    func read<Value: Sendable>(
-        _ call: () async throws(CaseClientError) -> Value
-    ) async -> Value? {
+    func read<Value: Sendable>(_ call: () async throws -> Value) async -> Value? {
         if case .done(let value) = await ask(call) { value } else { nil }
     }
 
     /// Performs a read and returns the full outcome, for callers that need the error.
-    func ask<Value: Sendable>(
-        _ call: () async throws(CaseClientError) -> Value
-    ) async -> Outcome<Value> {
-        let from = journal.now
-        do throws(CaseClientError) {
-            let value = try await call()
-            journal.called(from: from, .done, isWrite: false)
-            return .done(value)
-        } catch {
-            journal.called(from: from, error.refused ? .refused : .failed, isWrite: false)
-            return error.refused ? .refused(error) : .failed(error)
-        }
+    func ask<Value: Sendable>(_ call: () async throws -> Value) async -> Outcome<Value> {
+        await sample(isWrite: false, call)
     }
 
     /// Performs a read with retries on the healed cluster, where every read must eventually
     /// succeed.
     func insist<Value: Sendable>(
         _ what: String,
-        _ call: () async throws(CaseClientError) -> Value
+        _ call: () async throws -> Value
     ) async throws -> Value {
-        var last: CaseClientError?
+        var last: (any Error)?
         for _ in 0..<Self.insistencesMax {
-            do throws(CaseClientError) { return try await call() } catch { last = error }
+            do { return try await call() } catch { last = error }
             await cluster.pause(ChaosCluster.pollInterval)
         }
         throw ChaosError.noService("\(what): \(last.map { "\($0)" } ?? "")")
+    }
+
+    /// Lists the cases of every status in the healed cluster.
+    func allCases(tag: String = "") async throws -> [CaseDetails] {
+        let client = try client(People.supervisor)
+        var query = CaseFilter.everything
+        query.tag = tag
+        return try await insist("a list") {
+            try await client.cases(query).reduce(into: []) { $0.append($1) }
+        }
+    }
+
+    /// Reads a case's entries in the healed cluster.
+    func history(of id: String) async throws -> [CaseEntry] {
+        let client = try client(People.supervisor)
+        return try await insist("case \(id)") { try await client.history(id, pageSize: 500) }
+            .entries
     }
 
     /// The maximum number of attempts in `insist`. Each may last until its deadline, and a node
@@ -148,7 +162,7 @@ protocol Workload: Sendable {
     /// Sets up the workload before fault injection begins.
     func prepare(_ stage: Stage) async throws
     /// Generates load until `stage.isOver` is true.
-    func run(_ stage: Stage) async
+    func run(_ stage: Stage) async throws
     /// Queries the healed cluster and compares the results with the recorded history.
     func check(_ stage: Stage) async throws -> [Violation]
     /// A summary of the workload's activity, for the report.

@@ -18,25 +18,21 @@ final class TimerLoad: Workload {
 
     func prepare(_ stage: Stage) async throws {}
 
-    func run(_ stage: Stage) async {
-        await withTaskGroup(of: Void.self) { group in
-            for number in 0..<Self.workers { group.addTask { await self.work(stage, number) } }
-            group.addTask { await self.look(stage) }
+    func run(_ stage: Stage) async throws {
+        try await withThrowingDiscardingTaskGroup { group in
+            for number in 0..<Self.workers { group.addTask { try await self.work(stage, number) } }
+            group.addTask { try await self.look(stage) }
         }
     }
 
-    private func work(_ stage: Stage, _ worker: Int) async {
+    private func work(_ stage: Stage, _ worker: Int) async throws {
         var random = stage.random("timers \(worker)")
-        do {
-            let requester = try stage.client(People.requesters[worker % 2], first: worker)
-            let agent = try stage.client(People.agents[worker % 2], first: worker)
-            while !stage.isOver {
-                let isRejected = Bool.random(using: &random)
-                await one(stage, requester, agent, isRejected: isRejected)
-                await stage.cluster.pause(Self.pace)
-            }
-        } catch {
-            stage.journal.violated(.harness("timers", error))
+        let requester = try stage.client(People.requesters[worker % 2], first: worker)
+        let agent = try stage.client(People.agents[worker % 2], first: worker)
+        while !stage.isOver {
+            let isRejected = Bool.random(using: &random)
+            await one(stage, requester, agent, isRejected: isRejected)
+            await stage.cluster.pause(Self.pace)
         }
     }
 
@@ -47,20 +43,15 @@ final class TimerLoad: Workload {
         _ agent: CaseClient,
         isRejected: Bool
     ) async {
-        let made = await stage.write { () async throws(CaseClientError) in
+        let made = await stage.write {
             try await requester.create(
-                .with {
-                    $0.title = "for the timer"
-                    $0.message = "it hangs"
-                }
+                .saying("it hangs", title: "for the timer")
             )
         }
         guard case .done(let receipt) = made else { return }
         let id = receipt.caseID
         func act(_ client: CaseClient, _ action: CaseOperation) async -> CommandReceipt? {
-            let outcome = await stage.write { () async throws(CaseClientError) in
-                try await client.execute(action, on: id)
-            }
+            let outcome = await stage.write { try await client.execute(action, on: id) }
             if case .done(let receipt) = outcome { return receipt } else { return nil }
         }
         let solution = CaseOperation.proposeSolution(note: Stage.staffMark, message: "restarted it")
@@ -83,41 +74,32 @@ final class TimerLoad: Workload {
 
     /// Polls resolved cases and records, by the harness's own clock, when each is first seen
     /// closed.
-    private func look(_ stage: Stage) async {
-        do {
-            let client = try stage.client(People.supervisor)
-            while !stage.isOver {
-                let newest = cases.withLock { cases in
-                    cases.filter { $0.value.seenClosed == nil }
-                        .max { $0.value.resolveBegan < $1.value.resolveBegan }?.key
-                }
-                if let id = newest {
-                    let found = await stage.read { () async throws(CaseClientError) in
-                        try await client.get(id)
-                    }
-                    if let found, found.status == .closed || found.status == .archived {
-                        let now = stage.journal.now
-                        cases.withLock { $0[id]?.seenClosed = now }
-                    }
-                }
-                await stage.cluster.pause(Self.lookInterval)
+    private func look(_ stage: Stage) async throws {
+        let client = try stage.client(People.supervisor)
+        while !stage.isOver {
+            let newest = cases.withLock { cases in
+                cases.filter { $0.value.seenClosed == nil }
+                    .max { $0.value.resolveBegan < $1.value.resolveBegan }?.key
             }
-        } catch {
-            stage.journal.violated(.harness("timers", error))
+            if let id = newest {
+                let found = await stage.read { try await client.get(id) }
+                if let found, found.status == .closed || found.status == .archived {
+                    let now = stage.journal.now
+                    cases.withLock { $0[id]?.seenClosed = now }
+                }
+            }
+            await stage.cluster.pause(Self.lookInterval)
         }
     }
 
     func check(_ stage: Stage) async throws -> [Violation] {
-        let client = try stage.client(People.supervisor)
         let clock = ContinuousClock()
         let end = clock.now + Self.finishLimit
         var violations: [Violation] = []
         for (id, history) in cases.withLock({ $0 }).sorted(by: { $0.key < $1.key }) {
             var entries: [CaseEntry] = []
             repeat {
-                entries = try await stage.insist("case \(id)") { () async throws(CaseClientError) in
-                    try await client.history(id, pageSize: 500).entries
-                }
+                entries = try await stage.history(of: id)
                 if entries.contains(where: { $0.action == "archive" }) { break }
                 await stage.cluster.pause(ChaosCluster.pollInterval)
             } while clock.now < end

@@ -108,7 +108,7 @@ def work(channel):
     seen = []
     for event in events:
         if event.case_id == receipt.case_id:
-            seen.append([event.action, event.version])
+            seen.append([event.action, str(event.version)])
         if len(seen) == 2:
             break
     feed.cancel()

@@ -2,7 +2,7 @@ import Glibc
 
 /// C library functions that Swift does not import: GNU extensions and variadic functions. They are
 /// looked up with `dlsym`, using the signatures from the manual pages.
-enum GNUExtension {
+package enum GNUExtension {
     /// Calls `posix_spawn_file_actions_addclosefrom_np` to close the child's descriptors from
     /// `first` upward.
     static func closeFrom(
@@ -32,7 +32,7 @@ enum GNUExtension {
 
     /// Creates a named semaphore with `sem_open`.
     /// - Returns: the error number, or nil on success.
-    static func makeSemaphore(_ name: String, value: CUnsignedInt) -> CInt? {
+    package static func makeSemaphore(_ name: String, value: CUnsignedInt) -> CInt? {
         typealias Call =
             @convention(c) (UnsafePointer<CChar>, CInt, mode_t, CUnsignedInt) ->
             UnsafeMutablePointer<sem_t>?

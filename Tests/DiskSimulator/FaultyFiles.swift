@@ -3,80 +3,87 @@ import ReplicationLog
 import Synchronization
 
 /// The faults that a test injects into the log's files.
-final class FileFaults: Sendable {
-    struct State {
-        /// Whether the disk is full, so that creating a file fails.
-        var isFull = false
-        /// Whether the next sync fails with an unrecoverable error.
-        var failsSync = false
+package final class FileFaults: Sendable {
+    package struct State {
+        /// No room for another file.
+        package var isFull = false
+        /// The next sync fails for good.
+        package var failsSync = false
         /// If set, syncs block until the stall ends.
-        var stall: StalledSyncs?
+        package var stall: StalledSyncs?
+        /// Syncs report success and do nothing.
+        package var skipsSyncs = false
         var syncs = 0
     }
 
     private let state = Mutex(State())
 
-    var syncs: Int { state.withLock { $0.syncs } }
+    package init() {}
 
-    func set(_ change: (inout State) -> Void) { state.withLock { change(&$0) } }
+    package var syncs: Int { state.withLock { $0.syncs } }
+
+    package func set(_ change: (inout State) -> Void) { state.withLock { change(&$0) } }
 
     fileprivate func requireRoom(_ path: String) throws(LogError) {
         if state.withLock({ $0.isFull }) { throw .diskFull(file: path) }
     }
 
-    fileprivate func sync(_ path: String) throws(LogError) {
-        let (fails, stall) = state.withLock { state in
+    fileprivate func sync(_ file: any LogFile, _ path: String) throws(LogError) {
+        let now = state.withLock { state in
             state.syncs += 1
-            return (state.failsSync, state.stall)
+            return state
         }
-        stall?.wait()
-        if fails { throw .io(.synchronize, errno: 5, file: path) }
+        now.stall?.wait()
+        if now.failsSync { throw .io(.synchronize, errno: 5, file: path) }
+        if !now.skipsSyncs { try file.synchronize() }
     }
 }
 
 /// Simulates a stalled disk by blocking syncs until `end` is called.
-final class StalledSyncs: Sendable {
+package final class StalledSyncs: Sendable {
     private let isOver = DispatchSemaphore(value: 0)
+
+    package init() {}
 
     func wait() {
         isOver.wait()
         isOver.signal()
     }
 
-    func end() { isOver.signal() }
+    package func end() { isOver.signal() }
 }
 
-/// Wraps the real file system and injects faults.
-struct FaultyFileSystem: LogFileSystem {
+/// Real files with faults.
+package struct FaultyFileSystem: LogFileSystem {
     let faults: FileFaults
     private let base = POSIXFileSystem()
 
-    init(_ faults: FileFaults) { self.faults = faults }
+    package init(_ faults: FileFaults) { self.faults = faults }
 
-    func makeDirectory(_ path: String) throws(LogError) { try base.makeDirectory(path) }
+    package func makeDirectory(_ path: String) throws(LogError) { try base.makeDirectory(path) }
 
-    func list(_ directory: String) throws(LogError) -> [String] { try base.list(directory) }
+    package func list(_ directory: String) throws(LogError) -> [String] { try base.list(directory) }
 
-    func create(_ path: String) throws(LogError) -> any LogFile {
+    package func create(_ path: String) throws(LogError) -> any LogFile {
         try faults.requireRoom(path)
         return FaultyFile(try base.create(path), faults, path)
     }
 
-    func open(_ path: String) throws(LogError) -> any LogFile {
+    package func open(_ path: String) throws(LogError) -> any LogFile {
         FaultyFile(try base.open(path), faults, path)
     }
 
-    func remove(_ path: String) throws(LogError) { try base.remove(path) }
+    package func remove(_ path: String) throws(LogError) { try base.remove(path) }
 
-    func rename(_ path: String, to newPath: String) throws(LogError) {
+    package func rename(_ path: String, to newPath: String) throws(LogError) {
         try base.rename(path, to: newPath)
     }
 
-    func synchronizeDirectory(_ path: String) throws(LogError) {
+    package func synchronizeDirectory(_ path: String) throws(LogError) {
         try base.synchronizeDirectory(path)
     }
 
-    func lock(_ path: String) throws(LogError) -> any LogFile { try base.lock(path) }
+    package func lock(_ path: String) throws(LogError) -> any LogFile { try base.lock(path) }
 }
 
 private final class FaultyFile: LogFile {
@@ -103,10 +110,7 @@ private final class FaultyFile: LogFile {
         try base.write(bytes, at: offset)
     }
 
-    func synchronize() throws(LogError) {
-        try faults.sync(path)
-        try base.synchronize()
-    }
+    func synchronize() throws(LogError) { try faults.sync(base, path) }
 
     func preallocate(bytes: UInt64) throws(LogError) {
         try faults.requireRoom(path)

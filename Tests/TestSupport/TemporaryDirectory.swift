@@ -2,13 +2,22 @@ import Foundation
 
 /// A unique temporary directory that is deleted when this object is released.
 package final class TemporaryDirectory: Sendable {
+    /// Where it is.
     package let path: String
 
+    /// Makes it.
     package init() throws {
         let url = FileManager.default.temporaryDirectory
             .appending(path: "casecluster-\(UUID().uuidString.prefix(13))")
         try FileManager.default.createDirectory(at: url, withIntermediateDirectories: true)
         path = url.path(percentEncoded: false)
+    }
+
+    /// Writes a file and returns its path.
+    @discardableResult
+    package func write(_ text: String, to name: String) throws -> String {
+        try Data(text.utf8).write(to: URL(filePath: "\(path)/\(name)"))
+        return "\(path)/\(name)"
     }
 
     /// Returns the arguments that let loopback nodes authenticate each other without TLS, using a

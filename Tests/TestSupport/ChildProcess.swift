@@ -1,6 +1,5 @@
 import Foundation
 import Glibc
-import Synchronization
 
 /// A child process started with `posix_spawn`.
 ///
@@ -8,6 +7,7 @@ import Synchronization
 /// the end of a `/proc/self/fd` entry, which crashes a harness that starts hundreds of nodes. It
 /// also detects exit through a socket that concurrently started children inherit.
 package final class ChildProcess: Sendable {
+    /// What is to be started.
     package struct Options: Sendable {
         /// A path, or a program name to look up in `PATH`.
         package var program: String
@@ -33,7 +33,7 @@ package final class ChildProcess: Sendable {
         }
     }
 
-    /// The operating system failed to start the program.
+    /// The system would not start it.
     package struct NotStarted: Error, CustomStringConvertible {
         let program: String
         let code: Int32
@@ -42,15 +42,10 @@ package final class ChildProcess: Sendable {
         }
     }
 
-    private struct State: ~Copyable {
-        /// The exit code, or the negated signal number.
-        var status: Int32?
-        var waiters: [CheckedContinuation<Int32, Never>] = []
-    }
-
     /// The process ID. It cannot be reused until the child's exit has been recorded.
     package let pid: pid_t
-    private let state = Mutex(State())
+    /// The exit code, or the negated signal number.
+    private let status = Locked<Int32?>(nil)
     private let ended = DispatchGroup()
 
     /// A descriptor that discards output.
@@ -111,7 +106,7 @@ package final class ChildProcess: Sendable {
         return child
     }
 
-    /// Blocks until the child exits. Runs on a dedicated thread.
+    /// On a thread of its own.
     private func awaitEnd() {
         var information = siginfo_t()
         // Wait without reaping, so that the PID cannot be reused while `signal` may still send to
@@ -119,45 +114,32 @@ package final class ChildProcess: Sendable {
         while waitid(P_PID, id_t(pid), &information, WEXITED | WNOWAIT) != 0 {
             precondition(errno == EINTR, "nobody else waits for this child")
         }
-        let waiters = state.withLock { state in
+        status.withLock { status in
             var word: Int32 = 0
             while waitpid(pid, &word, 0) < 0 {
                 precondition(errno == EINTR, "nobody else waits for this child")
             }
-            state.status = word & 0x7F == 0 ? word >> 8 & 0xFF : -(word & 0x7F)
-            defer { state.waiters = [] }
-            return state.waiters
+            status = word & 0x7F == 0 ? word >> 8 & 0xFF : -(word & 0x7F)
         }
-        let status = state.withLock { $0.status ?? 0 }
         ended.leave()
-        for waiter in waiters { waiter.resume(returning: status) }
     }
 
     /// True until the child's exit has been recorded.
-    package var isRunning: Bool { state.withLock { $0.status == nil } }
+    package var isRunning: Bool { status.value == nil }
 
     /// Sends a signal, unless the child has exited.
     package func signal(_ number: Int32) {
-        state.withLock { if $0.status == nil { Glibc.kill(pid, number) } }
+        status.withLock { if $0 == nil { Glibc.kill(pid, number) } }
     }
 
-    /// Waits for the child to exit. Returns the exit code, or the negated signal number.
-    package func end() async -> Int32 {
-        await withCheckedContinuation { continuation in
-            let status: Int32? = state.withLock { state in
-                if let status = state.status { return status }
-                state.waiters.append(continuation)
-                return nil
-            }
-            if let status { continuation.resume(returning: status) }
-        }
-    }
+    /// Waits for the node to exit. Returns the exit code, or the negated signal number.
+    package func end() async -> Int32 { await status.first { $0 } }
 
     /// Runs a program and blocks the calling thread until it exits.
     /// - Returns: the exit code, or the negated signal number.
     package static func run(_ options: Options) throws -> Int32 {
         let child = try start(options)
         child.ended.wait()
-        return child.state.withLock { $0.status ?? 0 }
+        return child.status.value ?? 0
     }
 }

@@ -1,0 +1,59 @@
+import CaseClient
+
+extension CaseClient {
+    /// Adds a principal and returns its token. Staff join the default team, AI agents the default queue.
+    package func add(
+        _ name: String,
+        _ role: PrincipalRole,
+        _ adjust: (inout Principal) -> Void = { _ in }
+    ) async throws -> String {
+        var principal = Principal()
+        principal.name = name
+        principal.role = role
+        switch role {
+        case .requester: principal.addresses = ["\(name)@example.com"]
+        case .aiAgent: principal.queues = ["default"]
+        case .agent, .supervisor, .reviewer: principal.teams = ["default"]
+        default: break
+        }
+        adjust(&principal)
+        try await put(principal)
+        return try await issueToken(for: name).secret
+    }
+
+    /// Stops automatic offers in the default queue.
+    package func assignByHand() async throws {
+        var queue = QueueEntry()
+        queue.name = "default"
+        queue.team = "default"
+        // Require a skill that no agent has, so that no case is offered automatically.
+        queue.skills = ["by-hand"]
+        try await put(queue)
+    }
+}
+
+extension CaseDraft {
+    /// Returns a draft with the fields that an authenticated requester must provide.
+    package static func saying(_ message: String, title: String = "a case") -> CaseDraft {
+        .with {
+            $0.title = title
+            $0.message = message
+        }
+    }
+
+    /// A case that staff enter for a customer.
+    package static func entered(_ message: String, asOwner: Bool = false) -> CaseDraft {
+        var draft = saying(message, title: message)
+        draft.requester.name = "Anna"
+        draft.asOwner = asOwner
+        return draft
+    }
+}
+
+extension CaseFilter {
+    /// Cases of every status, in the largest pages.
+    package static let everything = CaseFilter.with {
+        $0.statuses = CaseState.allCases.filter { $0 != .unspecified }
+        $0.pageSize = 500
+    }
+}

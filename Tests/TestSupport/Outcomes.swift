@@ -1,0 +1,25 @@
+/// The error of a call, or nil if it succeeds. Any other type of error is a bug in the test.
+package func thrown<Failure: Error, Value>(
+    _ type: Failure.Type,
+    by call: () async throws -> Value
+) async -> Failure? {
+    do {
+        _ = try await call()
+        return nil
+    } catch {
+        precondition(error is Failure, "\(error) is no \(type)")
+        return error as? Failure
+    }
+}
+
+/// Waits for the value that `start` passes to its callback, exactly once.
+package func awaitCallback<Value: Sendable>(
+    _ start: (@escaping @Sendable (Value) -> Void) -> Void
+) async -> Value {
+    await withCheckedContinuation { continuation in start { continuation.resume(returning: $0) } }
+}
+
+/// Polls a condition for which there is no event. The suite's time limit ends the wait.
+package func eventually(_ holds: () async throws -> Bool) async throws {
+    while try await !holds() { try await Task.sleep(for: .milliseconds(50)) }
+}
