@@ -90,9 +90,6 @@ public enum CaseClientSecurity: Sendable {
     /// (PEM files, both or neither) are used if the server requests a client certificate.
     case tls(roots: String, certificate: String? = nil, key: String? = nil)
 
-    var isPlaintext: Bool {
-        if case .tls = self { false } else { true }
-    }
 }
 
 /// A node's address.

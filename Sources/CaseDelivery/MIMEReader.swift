@@ -23,12 +23,11 @@ enum MIMEReader {
         let isMultipart = headers.keyword("content-type")?.hasPrefix("multipart/") ?? false
         let isMessage = headers.keyword("content-type")?.hasPrefix("message/") ?? false
         let boundary = isMultipart ? Boundary.inForce(headers, body) : nil
-        let repaired = boundary.map { PartFields.repaired(in: body, boundary: $0)[...] } ?? body
+        var repaired = boundary.map { PartFields.repaired(in: body, boundary: $0)[...] } ?? body
         guard !isMultipart && !isMessage || StructureGuard.isAffordable(repaired) else {
             return MIMEStructure(root: .leaf(.plain(Array(body))), isOpaque: true)
         }
         var entity: [UInt8] = []
-        entity.reserveCapacity(body.count + 1_024)
         if let boundary, boundary != Boundary.declared(headers) {
             // Replace the declared boundary with the actual one. If several are declared, only the
             // first is used.
@@ -45,8 +44,16 @@ enum MIMEReader {
         append("content-disposition", of: headers, to: &entity) { _ in true }
         append("content-id", of: headers, to: &entity) { _ in true }
         entity.append(UInt8(ascii: "\n"))
-        entity.append(contentsOf: repaired)
-        return parse(entity, charset: charset)
+        initialize
+        let array = g_byte_array_sized_new(UInt32(entity.count + repaired.count))
+        for part in [entity[...], repaired] {
+            _ = part.withUnsafeBufferPointer {
+                g_byte_array_append(array, $0.baseAddress, UInt32($0.count))
+            }
+        }
+        // Free this copy of the mail before the parts are decoded.
+        repaired = []
+        return parse(g_mime_stream_mem_new_with_byte_array(array), charset: charset)
             ?? MIMEStructure(root: .leaf(.plain(Array(body))), isOpaque: true)
     }
 
@@ -62,15 +69,10 @@ enum MIMEReader {
         entity.append(UInt8(ascii: "\n"))
     }
 
-    private static func parse(_ entity: [UInt8], charset: String?) -> MIMEStructure? {
-        initialize
-        // The stream copies the bytes.
-        let stream = entity.withUnsafeBytes { buffer in
-            g_mime_stream_mem_new_with_buffer(
-                buffer.baseAddress?.assumingMemoryBound(to: CChar.self),
-                buffer.count
-            )
-        }
+    private static func parse(
+        _ stream: UnsafeMutablePointer<GMimeStream>?,
+        charset: String?
+    ) -> MIMEStructure? {
         guard let stream else { return nil }
         defer { cgmime_unref(stream) }
         guard let parser = g_mime_parser_new_with_stream(stream) else { return nil }
@@ -86,6 +88,9 @@ enum MIMEReader {
 /// Converts GMime's tree to Swift values, within the limits on depth and part count. The caller
 /// must keep the tree's root alive during the walk.
 private struct MIMEWalk {
+    /// Bytes of a part that show whether it has the encoding that it claims.
+    private static let headBytes = 4_096
+
     private let charset: String?
     private var partCount = 0
     private(set) var omittedParts = 0
@@ -208,12 +213,14 @@ private struct MIMEWalk {
         let encoding = g_mime_data_wrapper_get_encoding(wrapper)
         if encoding == GMIME_CONTENT_ENCODING_BASE64 || encoding == GMIME_CONTENT_ENCODING_UUENCODE
         {
-            let written = collect { sink in
-                let stream = g_mime_data_wrapper_get_stream(wrapper)
-                _ = g_mime_stream_reset(stream)
-                return Int(g_mime_stream_write_to_stream(stream, sink))
+            let stream = g_mime_data_wrapper_get_stream(wrapper)
+            var head = [UInt8](repeating: 0, count: Self.headBytes)
+            _ = g_mime_stream_reset(stream)
+            let count = g_mime_stream_read(stream, &head, Self.headBytes)
+            _ = g_mime_stream_reset(stream)
+            guard Self.isEncoded(Array(head.prefix(max(0, count))), encoding) else {
+                return collect { Int(g_mime_stream_write_to_stream(stream, $0)) }
             }
-            guard Self.isEncoded(written, encoding) else { return written }
         }
         return collect { g_mime_data_wrapper_write_to_stream(wrapper, $0) }
     }

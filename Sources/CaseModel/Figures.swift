@@ -205,7 +205,7 @@ extension CaseStep {
             count(before?.owner) { $0.reopened += 1 }
         }
         // An automatic or AI reply neither meets nor misses a service level.
-        let isAnswer = actor.role.isPerson && events.contains(where: \.isPublic)
+        let isAnswer = actor.role.isPerson && events.contains(where: \.isPublicText)
         for (goal, isKept) in [(ServiceGoal.answer, isAnswer), (.solution, isSolution)] {
             // A missed deadline was already counted when the case was marked late.
             guard let clock = before?.clock(goal), clock.stage != .late else { continue }
@@ -241,9 +241,7 @@ extension CaseStep {
 }
 
 extension CaseEvent {
-    fileprivate var isPublic: Bool {
-        if case .commentAdded(_, byThirdParty: false) = self { true } else { false }
-    }
+
 }
 
 extension CaseRecord {

@@ -1,6 +1,7 @@
 import CaseModel
 import ClusterPrimitives
 import GRDB
+import GRDBSQLite
 import RaftCore
 import Synchronization
 
@@ -133,6 +134,7 @@ package final class ShardStore: Sendable {
             if writer.before == nil {
                 writer.before = open.memory
                 open.memory.hasErased = false
+                open.memory.hasFiles = false
             }
             return try open.apply(batch)
         }
@@ -160,6 +162,12 @@ package final class ShardStore: Sendable {
             try file.rewrite(bytesMax: StoreLimits.rewriteBytesMax)
         }
         published.withLock { $0 = memory.state }
+        // The writer never reads those pages again, and they would fill every shard's cache.
+        if memory.hasFiles {
+            try file.onWriter { db throws(StoreError) in
+                _ = sqlite3_db_release_memory(db.sqliteConnection)
+            }
+        }
         if memory.hasErased { file.wantsEmptyLog.withLock { $0 = true } }
         return memory.hasErased
     }

@@ -47,6 +47,8 @@ final class ShardWriter {
         var tallies: [TallyKey: Int64] = [:]
         /// True if this transaction erased a case or removed customer names from the feed.
         var hasErased = false
+        /// This transaction wrote a file or a large mail.
+        var hasFiles = false
     }
 
     let shard: ShardID
@@ -143,6 +145,7 @@ final class ShardWriter {
         var result = AppliedResult(index: entry.index, outcome: .noOperation, changes: [])
         guard entry.command != nil else { return result }
         let stamped = try decode(entry)
+        if entry.payload.count > CaseLimits.textBytesMax { memory.hasFiles = true }
         memory.state.shardTime = max(memory.state.shardTime, stamped.at)
         try expireKeys()
         if let version = stamped.command.clusterVersion { try raise(to: version) }

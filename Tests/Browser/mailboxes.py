@@ -207,6 +207,29 @@ def hostile_html():
     assert set(used) <= {*allowed, None}, set(used)
     assert "/trap" not in Provider.requests
     print("100 hostile mails: nothing ran, nothing was loaded")
+    sam.context.close()
+
+
+def few_calls(case):
+    eva = screen(node.link("eva"))
+    eva.page.goto(f"{node.address}/desk/mine/{case}")
+    eva.page.locator("summary[title=Solve]").click()
+    eva.page.locator("#do-propose-solution [name=message]").fill("It is dry.")
+    # Without mail, no delivery changes the case a second time.
+    for address in ("help@example.com", "plain@example.com"):
+        node.ctl("mailbox", "remove", address)
+
+    def calls(action):
+        """Nothing announces the last call, so this waits for a quiet second."""
+        def is_quiet():
+            count = node.calls()
+            return eva.page.wait_for_timeout(1_000) or node.calls() == count and count
+        before = wait("quiet", is_quiet)
+        action()
+        return wait("quiet", is_quiet) - before
+    page, solve = calls(lambda: eva.page.request.get(eva.page.url)), calls(eva.page.locator("#do-propose-solution .primary").click)
+    print(f"calls: {page} for a page, {solve} for Solve")
+    assert page <= 3 and solve <= 6
 
 
 parser = argparse.ArgumentParser(usage=__doc__)
@@ -225,4 +248,5 @@ with MailSystem() as post, sync_playwright() as playwright:
     for context in browser.contexts:
         context.close()
     hostile_html()
+    few_calls(case)
     assert not Screen.faults, Screen.faults

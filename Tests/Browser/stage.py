@@ -5,6 +5,7 @@ import os
 import pathlib
 import socket
 import subprocess
+import urllib.request
 
 from playwright.sync_api import expect
 
@@ -19,6 +20,7 @@ class Node:
         self.work = work
         self.port = free_port()
         self.console = free_port()
+        self.operations = free_port()
         self.address = f"http://127.0.0.1:{self.console}"
         self.start()
         self.token = (work / "data/admin.token").read_text().strip()
@@ -27,7 +29,7 @@ class Node:
         self.process = subprocess.Popen(
             [
                 programs / "casenode", "--data-directory", self.work / "data", "--plaintext",
-                "--listen-port", str(self.port), "--operations-listen-port", "off",
+                "--listen-port", str(self.port), "--operations-listen-port", str(self.operations),
                 "--console-listen-port", str(self.console), "--log-level", "error",
             ],
             stdout=subprocess.PIPE, text=True,
@@ -50,6 +52,11 @@ class Node:
         done = subprocess.run(command, env=environment, input=given, capture_output=True, text=True, check=False)
         assert done.returncode == 0, f"{words}: {done.stderr}"
         return [json.loads(line) for line in done.stdout.splitlines()]
+
+    def calls(self):
+        """The number of clients' calls that have ended, without streams."""
+        lines = urllib.request.urlopen(f"http://127.0.0.1:{self.operations}/metrics").read().decode().splitlines()
+        return sum(int(line.split()[-1]) for line in lines if line.startswith("casecluster_calls_total{") and "Watch" not in line)
 
     def link(self, name):
         secret = self.ctl("token", "issue", name, "--once")[0]["secret"]

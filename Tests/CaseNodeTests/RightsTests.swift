@@ -1,5 +1,6 @@
 import CaseProtocol
 import Foundation
+import RPC
 import SwiftProtobuf
 import TestSupport
 import Testing
@@ -48,6 +49,36 @@ import Testing
             }
             #expect(records == (isStaff ? 1 : 0))
         }
+        try await node.stop()
+    }
+
+    @Test func anUploadServesOnlyItsOwnerAndTheDeskOnlyStaff() async throws {
+        let node = try await RunningNode.start { $0.shardCount = 1 }
+        let (rolf, eve) = try await (node.add("rolf", .requester), node.add("eve", .requester))
+        let file = try await node.call(CasesMethods.upload, token: rolf) {
+            ($0.createKey, $0.fileName, $0.content) = ("k", "a.txt", Data([1]))
+        }.token
+        let stolen = await refusal {
+            try await node.create("mine", token: eve) { $0.files = [file] }
+        }
+        #expect(stolen?.detail.field == "files")
+        let id = try await node.create("hello", token: rolf, key: "k") { $0.files = [file] }.caseID
+        for (token, code) in [(rolf, nil), (eve, RPCStatusCode.notFound)] {
+            let read = await refusal {
+                try await node.call(CasesMethods.getFile, token: token) {
+                    ($0.caseID, $0.number) = (id, 1)
+                }
+            }
+            #expect(read?.code == code)
+        }
+        #expect(
+            await refusal { try await node.call(CasesMethods.desk, token: rolf) }?.code
+                == .permissionDenied
+        )
+        #expect(
+            await refusal { try await node.call(MailboxesMethods.list, token: rolf) }?.code
+                == .permissionDenied
+        )
         try await node.stop()
     }
 

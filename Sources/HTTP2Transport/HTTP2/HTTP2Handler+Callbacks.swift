@@ -135,12 +135,7 @@ extension HTTP2Handler {
             handler.streamClosed(streamID, code: HTTP2ErrorCode(rawValue: code))
             return 0
         }
-        nghttp2_session_callbacks_set_error_callback2(callbacks) { _, _, text, bytes, user in
-            guard let handler = HTTP2Handler.from(user), let text else { return 0 }
-            let raw = UnsafeRawBufferPointer(start: text, count: bytes)
-            handler.noteLibraryError(String(decoding: raw, as: UTF8.self))
-            return 0
-        }
+
     }
 
     static var failureCode: Int32 { NGHTTP2_ERR_CALLBACK_FAILURE.rawValue }
@@ -243,10 +238,6 @@ extension HTTP2Handler {
         // other streams.
         if let session { nghttp2_session_consume_connection(session, bytes.count) }
         delegate.received(bytes, on: stream)
-    }
-
-    private func noteLibraryError(_ text: String) {
-        lastLibraryError = text
     }
 
     // MARK: - Sent

@@ -75,8 +75,6 @@ package final class HTTP2Handler: ChannelInboundHandler {
     /// True while the connection is unauthenticated. Such connections may use only half of the
     /// shared memory budget.
     package var isStranger = false
-    /// nghttp2's last error message, which describes a protocol violation.
-    var lastLibraryError: String?
 
     private var context: ChannelHandlerContext?
     private var peer: PeerIdentity?

@@ -12,6 +12,13 @@ package struct LogRetention: Sendable {
     /// A group starts a checkpoint after applying this many payload bytes, which bounds its
     /// in-memory log. An entry count alone would not, because one entry can hold megabytes.
     static let checkpointBytes = 32 << 20
+
+    /// Whether a group's entries since its last checkpoint call for the next one. They stay in memory until then. Small entries
+    /// rewrite the same pages, so waiting saves work; files and raw mails don't, and get a checkpoint every 2 MiB.
+    static func needsCheckpoint(entries: Int, bytes: Int) -> Bool {
+        bytes >= checkpointBytes || bytes >= max(2 << 20, entries * (16 << 10))
+    }
+
     /// The log is sized for this many groups that each have `checkpointBytes` awaiting a
     /// checkpoint. Load is usually spread over more groups, each with less data.
     static let groupsBehindMax = 8

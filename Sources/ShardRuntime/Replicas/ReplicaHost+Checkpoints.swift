@@ -9,7 +9,10 @@ extension ReplicaHost {
     func startCheckpointIfDue(_ state: inout LoopState) {
         let isDue =
             state.sinceCheckpoint >= checkpointEntries
-            || state.bytesSinceCheckpoint >= LogRetention.checkpointBytes
+            || LogRetention.needsCheckpoint(
+                entries: Int(state.sinceCheckpoint),
+                bytes: state.bytesSinceCheckpoint
+            )
             || state.sinceCheckpoint > 0 && state.ticksSinceCheckpoint >= checkpointTicks
         guard isDue, !state.checkpointRuns, !state.isStopped else { return }
         state.checkpointRuns = true
