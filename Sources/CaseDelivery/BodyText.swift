@@ -16,6 +16,7 @@ struct BodyText {
     private(set) var files: [SHA256Digest: [UInt8]] = [:]
     /// Positions in `attachments`, by Content-ID.
     private var pictures: [String: Int] = [:]
+    private var hasSeveralTexts = false
     private var pages: [(source: String, text: String)] = []
 
     init(_ root: MIMENode) {
@@ -25,7 +26,9 @@ struct BodyText {
 
     /// The cleaned HTML body, with everything behind `newText` folded. Nil unless it can replace the text without hiding any of it.
     func html(newText: String) -> String? {
-        guard pages.count == 1, Wording(text).isContained(in: Wording(pages[0].text)) else {
+        guard pages.count == 1, !hasSeveralTexts,
+            Wording(text).isContained(in: Wording(pages[0].text))
+        else {
             return nil
         }
         let isWhole = newText.utf8.count >= text.utf8.count
@@ -58,6 +61,7 @@ struct BodyText {
                 return firstAndFiles(children)
             default:
                 let texts = children.map { body(of: $0) }
+                if texts.count(where: { !TextHygiene.isBlank($0) }) > 1 { hasSeveralTexts = true }
                 return texts.filter { !TextHygiene.isBlank($0) }.joined(separator: "\n\n")
             }
         }
@@ -128,7 +132,9 @@ struct BodyText {
         guard attachments.count < IntakeLimits.attachmentsMax else { return }
         let digest = SHA256Digest(hashing: leaf.content)
         files[digest] = leaf.content
-        if let id = leaf.contentID { pictures[id] = attachments.count }
+        if let id = leaf.contentID, pictures.count < IntakeLimits.inlinePicturesMax {
+            pictures[id] = attachments.count
+        }
         attachments.append(
             MailAttachment(
                 fileName: fileName(of: leaf),

@@ -314,6 +314,10 @@ struct HTMLText {
     }
 
     private mutating func emitRaw(_ text: String) {
+        if cleaner != nil {
+            for byte in text.utf8 { emit(byte) }
+            return
+        }
         flush()
         output.append(contentsOf: text.utf8)
     }

@@ -83,8 +83,10 @@ package final class IMAPConnection: @unchecked Sendable {
     }
 
     /// A message, without marking it as read; nil if it is gone. One that is too large is cut one byte above the limit.
-    package func fetch(_ uid: UInt32) throws -> [UInt8]? {
-        try run("UID FETCH \(uid) (BODY.PEEK[]<0.\(IntakeLimits.mailBytesMax + 1)>)").literal
+    package func fetch(_ uid: UInt32, bytesMax: Int = IntakeLimits.mailBytesMax) throws -> [UInt8]?
+    {
+        let (lines, literal) = try run("UID FETCH \(uid) (BODY.PEEK[]<0.\(bytesMax + 1)>)")
+        return literal ?? (lines.contains { $0.contains("<0> \"\"") } ? [] : nil)
     }
 
     /// Moves messages. Never sends a plain EXPUNGE, which would also destroy mail that a person marked as deleted.

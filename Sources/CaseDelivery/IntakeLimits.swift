@@ -40,6 +40,8 @@ package enum IntakeLimits {
     /// The maximum number of HTML bytes to read across all parts of a mail. It is large because
     /// some senders embed images.
     static let markupBytesMax = 8 * 1_024 * 1_024
+    /// Pictures that an HTML body shows inline. Showing each one costs a node a parse of the mail.
+    static let inlinePicturesMax = 20
     /// The maximum number of HTML tags to read per mail. Long newsletters have about 10,000.
     static let tagsMax = 200_000
     /// The maximum size of a title, in UTF-8 bytes.

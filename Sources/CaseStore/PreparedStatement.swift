@@ -116,6 +116,9 @@ struct PreparedStatement {
         if hasRow { reset() }
     }
 
+    /// Frees the bound values. A cached statement would keep its copy of a large one until its next use.
+    func clear() { sqlite3_clear_bindings(handle) }
+
     /// Resets the statement for reuse. The result code is ignored, because `step` has already
     /// thrown any error.
     func reset() { sqlite3_reset(handle) }

@@ -135,8 +135,8 @@ def large_mail(eva, answer):
     arrived = time.monotonic()
     shown(eva, ".files li:has-text('roof.png') img")
     print(f"a picture of {len(large) / 1e6:.0f} MB is on the screen after {time.monotonic() - arrived:.1f} s")
-    eva.page.locator(".quoted summary").click()
-    eva.see("We come soon", ".quoted")
+    eva.page.locator(".quoted summary").last.click()
+    eva.see("We come soon", ".quoted[open]")
     attach(eva, "#composer", "back.png", large)
     eva.press("Send")
     assert files(post.take("ann")) == {"back.png": large}

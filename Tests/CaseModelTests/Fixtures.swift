@@ -169,7 +169,7 @@ enum Fixture {
         case .helped: return .helped
         case .takeBack: return .takeBack
         case .markSender: return .markSender(Sender(address: "ben@example.net", kind: .participant))
-        case .forward: return .forward(to: "lab@example.net", text: "Can you look?", entry: 1)
+        case .forward: return .forward(to: "lab@example.net", text: "Can you look?", entry: 0)
         case .split: return .split(entry: 2, defaultQueue: queue)
         case .review: return .review(Review(mark: 4, remarks: "Kind."))
         case .followQueue: return .followQueue(billing)

@@ -113,6 +113,28 @@ private struct Life {
             return (.delivered(Fixture.report(entry: record.entryCount)), .system, now)
         }
         if record.needsHelpSince != nil { return (.helped, .supervisor, now) }
+        if record.status == .assigned,
+            let owner = Fixture.Who.allCases.first(where: { $0.actor.id == record.owner })
+        {
+            return (record.version % 2 == 0 ? .accept : .decline(reason: "Busy."), owner, now)
+        }
+        if record.status == .new, record.version % 3 == 0 {
+            return record.priority == .urgent
+                ? (.callForHelp(.urgent), .system, now)
+                : (.update(FieldUpdate(priority: .urgent)), .supervisor, now)
+        }
+        if record.answeredSolution != nil { return (.thanks, .supervisor, now) }
+        if record.status == .resolved {
+            let replies: [CaseAction] = [
+                .withdraw, .acceptSolution(words: "Fine."), .comment(CaseMessage(text: "Thanks!")),
+            ]
+            if let reply = replies.dropFirst(Int(record.version % 5)).first {
+                return (reply, .requester, now)
+            }
+        }
+        if record.status == .open, record.version % 2 == 0 {
+            return (Fixture.action(.proposeSolution, by: .supervisor), .supervisor, now)
+        }
         return record.isUnread ? (.markRead, .supervisor, now) : nil
     }
 

@@ -111,7 +111,7 @@ import Testing
     /// A membership change is applied immediately, because the replica can't campaign until then.
     @Test func aChangeOfMembershipWaitsForNothing() {
         var change = entries(1...1)[0]
-        change.configuration = Configuration(voters: [NodeID(1)])
+        change.entry.configuration = Configuration(voters: [NodeID(1)]).encodedBytes
         var queue = ApplyQueue<Int>(isPatient: true)
         queue.add([change] + entries(2...3))
         let isSent = queue.mustSchedule()

@@ -68,7 +68,7 @@ private final class EchoMachine: StateMachine {
                 throw StoreError.busy
             case .broken: throw StoreError.corrupt(detail: "as told")
             }
-            return try entries.map(\.entry).map { entry in
+            return try entries.map { entry in
                 precondition(entry.index == state.reached.index.next, "entries leave a gap")
                 state.reached = SnapshotID(index: entry.index, term: entry.term)
                 guard !entry.payload.isEmpty else { return nil }

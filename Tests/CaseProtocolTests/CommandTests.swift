@@ -106,7 +106,7 @@ import Testing
             ("escalate {}", "escalate.reason"),
             ("escalate { reason: 'r' }", "escalate.target"),
             ("park {}", "park.reason"),
-            ("park { until: -1 }", "park.until"),
+            ("park { reason: 'r' until: -1 }", "park.until"),
             ("request_info {}", "request_info.text"),
             ("wait_for_external {}", "wait_for_external.party"),
             ("wait_for_external { party: 'p' }", "wait_for_external.reason"),

@@ -46,6 +46,7 @@ import Testing
     @Test func aFileLastsUntilItsLastCaseIsErased() throws {
         let cases = try ["a", "b"].map { try #require(try create(key: $0)) }
         try night(1)
+        try upload()
         for id in cases {
             #expect(try isStored())
             try fixture.succeed(People.boss, .erase(reason: "asked for"), on: id)

@@ -28,14 +28,13 @@ import Testing
     }
 
     @Test func closingWaitsForTheMailboxesAndOtherTimersDoNot() throws {
-        let fixture = try ShardFixture()
-        let solved = try resolve(fixture)
+        let solved = try resolve()
         let parked = try fixture.succeed(People.anna, newCase(asOwner: true)).id
         try fixture.succeed(People.anna, .park(reason: "r", until: noon + .days(8)), on: parked)
         fixture.log.now = noon + .days(9)
         try fixture.apply(.sweepBeforeMail(epoch: firstEpoch, asOf: fixture.log.now, limit: 1))
         #expect(try [solved, parked].map { try fixture.record($0).status } == [.resolved, .open])
-        _ = try sweep(fixture, asOf: fixture.log.now)
+        _ = try sweep(asOf: fixture.log.now)
         #expect(try fixture.record(solved).status == .closed)
     }
 

@@ -1,5 +1,4 @@
 // Files and formatting: choosing, pasting and dropping; the viewer beside the conversation; folded quotations.
-import { composer } from "./drafts.js";
 import { opened, say } from "./regions.js";
 
 const filesMax = 20, bytesMax = 25 << 20;
@@ -8,11 +7,14 @@ const make = (tag, properties) => Object.assign(document.createElement(tag), pro
 // Chosen files by case, so that they outlive a form that the server replaces. They are uploaded with their text.
 const chosen = new Map();
 
-// "Solve" takes over the files of a reply, as it does the text, but never those of a note.
+// "Solve" takes over the files of a reply, as it does the text, but never those of a note or a forward.
 export function filesOf(form) {
   if (!form?.querySelector(".attach")) return [];
-  const isApart = form !== composer() && composer()?.elements.kind.value === "note";
-  const name = `${opened(document).case} ${isApart}`;
+  return listOf(form.elements.kind?.value ?? (form.elements.to ? "forward" : "reply"));
+}
+
+function listOf(kind) {
+  const name = `${opened(document).case} ${kind}`;
   if (!chosen.has(name)) chosen.set(name, []);
   return chosen.get(name);
 }
@@ -33,7 +35,7 @@ export function drop(files, gone) {
 }
 
 function add(event, added = []) {
-  const place = event.target.closest("form")?.querySelector(".attach") ?? document.querySelector(".composer .attach, .sheet .attach");
+  const place = (event.target.closest("form") ?? document.querySelector(".composer, .sheet"))?.querySelector(".attach");
   if (!place || !added.length) return;
   event.preventDefault();
   const files = filesOf(place.closest("form")), all = [...files, ...added];
@@ -43,12 +45,16 @@ function add(event, added = []) {
 }
 
 addEventListener("change", event => {
+  const { name, value } = event.target;
+  // Files follow their text when it changes between reply and note.
+  if (name === "kind") listOf(value).push(...listOf(value === "note" ? "reply" : "note").splice(0));
   if (!event.target.files) return showFiles();
   add(event, event.target.files);
   event.target.value = "";
 });
 // Office programs put a picture of the copied text on the clipboard too.
 addEventListener("paste", event => event.clipboardData.getData("text") || add(event, event.clipboardData.files));
+addEventListener("reset", ({ target }) => drop(filesOf(target), filesOf(target)));
 addEventListener("dragover", event => event.dataTransfer.types.includes("Files") && event.preventDefault());
 addEventListener("drop", event => add(event, event.dataTransfer.files));
 // Drafts keep texts, not files.
@@ -67,10 +73,11 @@ addEventListener("click", event => {
   if (!link || event.ctrlKey || event.metaKey) return;
   event.preventDefault();
   document.querySelector("#viewer")?.remove();
-  const viewer = make("div", { id: "viewer" }), title = link.textContent;
+  const viewer = make("div", { id: "viewer", popover: "manual" }), title = link.textContent;
   const close = make("button", { textContent: `${title} ×`, onclick: () => viewer.remove() });
   viewer.append(close, make(link.querySelector("img") ? "img" : "iframe", { src: link.href, title }));
   document.querySelector("main").append(viewer);
+  viewer.showPopover();
   close.focus();
 });
 

@@ -36,11 +36,14 @@ function showNews() {
 }
 
 function showCase(row) {
-  const opened = document.querySelector("#moves")?.dataset ?? {};
-  const isGone = !row.firstElementChild, isNewer = Number(row.dataset.version) > Number(opened.version);
-  // The response to a form that is being sent brings the case anyway, and this event is repeated after it.
-  const isSending = document.querySelector("[data-under-way]");
-  if (row.id === `case-${opened.case}` && (isGone || isNewer) && !isSending) refresh(isGone ? "page" : "case");
+  const check = () => {
+    const opened = document.querySelector("#moves")?.dataset ?? {};
+    const isGone = !row.firstElementChild, isNewer = Number(row.dataset.version) > Number(opened.version);
+    if (row.id === `case-${opened.case}` && (isGone || isNewer)) refresh(isGone ? "page" : "case");
+  };
+  // The response to a form brings the new version of the case, which usually makes a refresh needless.
+  if (document.querySelector("[data-under-way]")) setTimeout(check, 2000);
+  else check();
   if (document.querySelector("#board")) refresh();
   takeRow(row);
 }

@@ -53,8 +53,7 @@ function put(page) {
 // Formats times and restores drafts in a newly loaded page or region.
 export function arrive(root) {
   writeTimes(document);
-  restore(root);
-  showFiles();
+  restore(root).then(showFiles);
 }
 
 // Returns the event's target link if it leads to a case in this list.

@@ -147,11 +147,11 @@ struct CasePane {
             <header>\(reply)<label class="kind"><input type="radio" name="kind" value="note" id="as-note"\(isNote ? " checked" as HTML : .nothing)>
             \(phrases.note) <kbd>N</kbd></label>
             <span class="to cut as-note">\(phrases.noteMark)</span>\(replies)</header>\(mayReply ? suggestion : .nothing)
-            <textarea name="text" aria-label="\(phrases.message)" required>\(text)</textarea>\(MessageBody.filePicker(phrases, formats: true))\(mayReply ? recipients.html(id: #" id="people""#) : .nothing)
+            <textarea name="text" aria-label="\(phrases.message)" required>\(text)</textarea>\(mayReply ? recipients.html(id: #" id="people""#) : .nothing)
             <footer><small id="draft" hidden>\(phrases.draftKept)</small><span class="row" id="ways">\(wait)\(leave)
             <button class="primary as-reply" title="Ctrl Enter">\(phrases.send)</button>
             <button class="primary as-note" formaction="/cases/\(record.id)/note" title="Ctrl Enter">\(phrases.keepNote)</button>
-            </span></footer></form>
+            </span></footer>\(MessageBody.filePicker(phrases, formats: true))</form>
             """
     }
 

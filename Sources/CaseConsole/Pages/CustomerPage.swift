@@ -66,8 +66,8 @@ struct CustomerDesk: Sendable {
         """
         <form class="composer ask-you" method="post" action="/my">\(Frame.hidden("key", client.makeKey()))
         <h2>\(phrases.newCase)</h2><label>\(phrases.subject)<input name="title" required></label>
-        <label>\(phrases.matter)<textarea name="text" required></textarea></label>\(MessageBody.filePicker(phrases, takesPhotos: true))
-        <footer><button class="primary">\(phrases.send)</button></footer></form>
+        <label>\(phrases.matter)<textarea name="text" required></textarea></label>
+        <footer><button class="primary">\(phrases.send)</button></footer>\(MessageBody.filePicker(phrases, takesPhotos: true))</form>
         """
     }
 
@@ -158,7 +158,7 @@ struct CustomerDesk: Sendable {
         }
         let field: HTML = """
             <textarea name="text" aria-label="\(phrases.writeAnswer)" placeholder="\(phrases.writeAnswer)"
-            required></textarea>\(MessageBody.filePicker(phrases, takesPhotos: true))<footer><button class="primary">\(phrases.send)</button></footer>
+            required></textarea><footer><button class="primary">\(phrases.send)</button></footer>\(MessageBody.filePicker(phrases, takesPhotos: true))
             """
         var parts: [HTML] = []
         if record.actions.contains("accept-solution") {

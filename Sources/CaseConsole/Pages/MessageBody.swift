@@ -21,13 +21,20 @@ struct MessageBody {
                 entry.html.contains("<img data-src=")
                 ? #"<small><a class="link" href="\#(path)/pictures" data-beside>\#(phrases("Load pictures from the internet (the sender may notice)", "Hämta bilder från internet (avsändaren kan märka det)"))</a></small>"#
                 : .nothing
-            return #"<section class="text rich">\#(formatted())</section>\#(remote)\#(files)"#
+            // AI agents and forwards use the plain text, which a sender can make differ.
+            let plain = entry.hasRaw_p ? fold(phrases("As plain text", "Som ren text")) : .nothing
+            return
+                #"<section class="text rich">\#(formatted())</section>\#(plain)\#(remote)\#(files)"#
         }
-        let fold = entry.interaction.filter { $0.name == "folded" }.map {
-            #"<details class="quoted" id="quote-\#(entry.number)" data-source="\#(path)/text"><summary>\#($0.value) \#(phrases.folded)</summary><p></p></details>"#
-                as HTML
+        let quotation = entry.interaction.filter { $0.name == "folded" }.map {
+            fold("\($0.value) \(phrases.folded)")
         }
-        return #"<p class="text">\#(entry.text)</p>\#(fold)\#(files)"#
+        return #"<p class="text">\#(entry.text)</p>\#(quotation)\#(files)"#
+    }
+
+    /// A fold that loads the mail's whole plain text when it is opened.
+    private func fold(_ title: String) -> HTML {
+        #"<details class="quoted" id="text-\#(entry.number)" data-source="\#(path)/text"><summary>\#(title)</summary><p></p></details>"#
     }
 
     /// The node cleaned this markup, and escaped each `<` of the mail's own text: only its tags can match.

@@ -105,7 +105,7 @@ struct MoveForms {
             <details class="move" name="move"\(isRefused ? " open" : "" as HTML)><summary \(hint)>\(label)</summary>
             <form method="post" action="\(target)" id="do-\(move.action)" data-live>\(frame)
             \(move.fields.map { field($0, of: move, isRefused ? fault?.form : nil) })
-            <button class="primary">\(title)</button></form></details>
+            <button class="primary">\(title)</button>\(move.fields.contains(.message) || move.fields.contains(.text) ? MessageBody.filePicker(phrases) : .nothing)</form></details>
             """
     }
 
@@ -138,7 +138,7 @@ struct MoveForms {
             )
             let text = area(phrases.message, isRequired: !record.messageIsOptional)
             return record.noWay
-                ? .nothing : "\(text)\(people.html(id: .nothing))\(MessageBody.filePicker(phrases))"
+                ? .nothing : "\(text)\(people.html(id: .nothing))"
         case .note:
             let isOnly = record.noWay || !move.fields.contains(.message)
             return area(phrases.solutionNote, isRequired: isOnly)

@@ -58,10 +58,10 @@ struct NewCasePage: Sendable {
                 \(field("phone", phrases.phone, "tel"))\(field("address", phrases.address, "email"))
                 <label>\(phrases.queue)<select name="queue">\(options)</select></label>
                 <label>\(phrases.subject)<input name="title" value="\(form["title"])" required></label>
-                <label>\(phrases.matter)<textarea name="text" required>\(form["text"])</textarea></label>\(MessageBody.filePicker(phrases))
+                <label>\(phrases.matter)<textarea name="text" required>\(form["text"])</textarea></label>
                 <footer><small id="draft" hidden>\(phrases.draftKept)</small><button type="reset" class="bare">\(phrases.clear)</button>
                 <a class="button" href="/desk/mine">\(phrases.cancel)</a>
-                <button class="primary">\(phrases.newCase)</button></footer></form></main>
+                <button class="primary">\(phrases.newCase)</button></footer>\(MessageBody.filePicker(phrases))</form></main>
                 """
             )
         )

@@ -117,6 +117,7 @@ struct IntakeService: Sendable {
             throw WireError(ReplicaFailure.overloaded(inFlight: waiting, limit: waiting))
         }
         defer { gate.leave(Self.largeOnes) }
+        releaseFreeMemory()
         return try await parseOnThread(Array(given), as: way)
     }
 

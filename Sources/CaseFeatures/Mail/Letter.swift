@@ -50,6 +50,7 @@ extension Letter {
         if let forwarded {
             // The third party joins no thread of the customer's.
             composed.recipient.name = ""
+            composed.thread = composed.messageID
             composed.subject = "Fwd: \(record.title) [Case \(record.id)]"
             composed.references = []
             for line in forwarded.text.split(separator: "\n", omittingEmptySubsequences: false)

@@ -224,7 +224,8 @@ final class MailSender: ShardListener, MailCarrier {
                     ? SentMail.returnAddress(address, messageID: mail.messageID) : address
                 return relay.send(
                     mail.bytes,
-                    from: letter.isAnswer ? comesBackTo : "",
+                    // A signed-in user may not send without a return address.
+                    from: letter.isAnswer ? comesBackTo : mailbox == nil ? "" : address,
                     orFrom: address,
                     to: letter.recipient,
                     domain: address.split(separator: "@").last.map(String.init) ?? ""
@@ -247,8 +248,13 @@ final class MailSender: ShardListener, MailCarrier {
             meters.mailsPostponed.add()
             log.notice("the mail relay takes no mail just now: it is tried again")
             // One mailbox that fails must not hold up the mail of the others.
-            if mailbox != nil {
-                return (.postponed(reason, pause: Self.pause(after: attempt)), false)
+            if let mailbox {
+                accounts.forget(mailbox.address)
+                if state.mailboxes.count > 1 || !state.settings.mailRelay.isEmpty {
+                    return (
+                        .postponed(reason, pause: .seconds(min(8 << min(attempt, 7), 600))), false
+                    )
+                }
             }
             return Self.closed(reason)
         }

@@ -19,6 +19,8 @@ final class MailboxReaders: Sendable {
     private static let checkInterval = Duration.milliseconds(500)
     /// Mails that one command moves.
     private static let batchMax = 25
+    /// A mail whose fetch has broken the connection this often is tried after all others, so that it blocks none.
+    private static let breaksMax = 2
     /// How long closings wait for a new coordinator to read each mailbox.
     private static let firstReadTimeMax = Duration.seconds(600)
     /// A mail this much older than the mailbox's connection gets no acknowledgement: people may have answered it long ago.
@@ -31,11 +33,21 @@ final class MailboxReaders: Sendable {
         var epoch: (term: Term, since: ContinuousClock.Instant, read: Set<String>)?
     }
 
+    /// Mails of one inbox that cause trouble, by UID.
+    private struct Leftovers {
+        /// The connection broke while these were fetched, and how often.
+        var breaks: [UInt32: Int] = [:]
+        /// These were taken on this connection, but the server refused to move them to their folder.
+        var unmoved: [UInt32: String] = [:]
+    }
+
     private let accounts: MailAccounts
     private let intake: IntakeService
     private let meters: NodeMeters
     private let log: SparseLog
     private let state = Mutex(State())
+    /// Lets one large mail into memory at a time, however many mailboxes there are.
+    private let largeMails = KeyedLock()
     private var context: ServiceContext { accounts.context }
 
     init(accounts: MailAccounts, intake: IntakeService, meters: NodeMeters, log: SparseLog) {
@@ -94,6 +106,7 @@ final class MailboxReaders: Sendable {
 
     private func keepReading(_ address: String) async {
         var failures = 0
+        var leftovers = Leftovers()
         while let mailbox = assigned(address), await pause(min(Self.interval, .seconds(failures))) {
             do {
                 let account = try await accounts.account(of: mailbox)
@@ -103,8 +116,12 @@ final class MailboxReaders: Sendable {
                             ?? true
                     }
                 }
+                leftovers.unmoved = [:]
                 while true {
-                    await report(try await readInbox(of: mailbox, connection), of: address)
+                    await report(
+                        try await readInbox(of: mailbox, connection, &leftovers),
+                        of: address
+                    )
                     failures = 0
                     state.withLock { _ = $0.epoch?.read.insert(address) }
                     try await blocking { try connection.waitForMail(Self.interval) }
@@ -139,27 +156,59 @@ final class MailboxReaders: Sendable {
     }
 
     /// Takes the inbox's mails in order, so that a reply finds its case. Returns why some had to stay; empty if none did.
-    private func readInbox(of mailbox: Mailbox, _ connection: IMAPConnection) async throws -> String
-    {
-        let uids = try await blocking { try connection.search() }
+    private func readInbox(
+        of mailbox: Mailbox,
+        _ connection: IMAPConnection,
+        _ leftovers: inout Leftovers
+    ) async throws -> String {
+        let all = try await blocking { try connection.search() }
+        let suspects = all.filter { leftovers.breaks[$0, default: 0] >= Self.breaksMax }
+        let uids = all.filter { !suspects.contains($0) }
+        let batches = stride(from: 0, to: uids.count, by: Self.batchMax).map {
+            Array(uids[$0...].prefix(Self.batchMax))
+        }
         var problem = ""
-        for start in stride(from: 0, to: uids.count, by: Self.batchMax) {
-            var moves: [String: [UInt32]] = [:]
-            for uid in uids[start...].prefix(Self.batchMax) {
+        for batch in batches + suspects.shuffled().map({ [$0] }) {
+            for uid in batch where leftovers.unmoved[uid] == nil {
                 do {
-                    guard let mail = try await blocking({ try connection.fetch(uid) }) else {
-                        continue
-                    }
-                    moves[try await take(mail, from: mailbox), default: []].append(uid)
+                    leftovers.unmoved[uid] = try await take(uid, from: mailbox, connection)
+                    leftovers.breaks[uid] = nil
                 } catch let refusal as IMAPConnection.Refusal {
                     problem = "message \(uid) can't be fetched: \(refusal)"
+                } catch let error as MailServerError {
+                    leftovers.breaks[uid, default: 0] += 1
+                    throw error
                 }
             }
-            for (folder, uids) in moves {
-                try await blocking { try connection.move(uids, to: folder) }
+            for folder in [Self.casesFolder, Self.refusedFolder] {
+                let taken = batch.filter { leftovers.unmoved[$0] == folder }
+                do {
+                    try await blocking { try connection.move(taken, to: folder) }
+                    for uid in taken { leftovers.unmoved[uid] = nil }
+                } catch let refusal as IMAPConnection.Refusal {
+                    problem = "mail is read, but can't be moved to \(folder): \(refusal)"
+                    // The folder may have been deleted.
+                    try await blocking { try connection.create(folder) }
+                }
             }
         }
         return problem
+    }
+
+    /// Fetches and takes one mail, and returns its folder; nil if the mail is gone.
+    private func take(
+        _ uid: UInt32,
+        from mailbox: Mailbox,
+        _ connection: IMAPConnection
+    ) async throws -> String? {
+        let smallMax = CaseLimits.rawBytesMax
+        guard let head = try await blocking({ try connection.fetch(uid, bytesMax: smallMax) })
+        else { return nil }
+        guard head.count > smallMax else { return try await take(head, from: mailbox) }
+        await largeMails.enter("")
+        defer { largeMails.leave("") }
+        guard let mail = try await blocking({ try connection.fetch(uid) }) else { return nil }
+        return try await take(mail, from: mailbox)
     }
 
     /// Returns the mail's folder. Throws if the cluster can't take it now; then it stays in the inbox.

@@ -105,7 +105,8 @@ final class TestMails: Sendable {
         mail.replyTo = replyTo
         let relay = MailRelay(url: mailbox.smtp, account: try await accounts.account(of: mailbox))
         return try await blocking { [mail] in
-            relay.send(mail.bytes, from: address, to: recipient, domain: domain)
+            // Answers will use a tagged return address too, which some servers receive but refuse to send from.
+            relay.send(mail.bytes, from: recipient, to: recipient, domain: domain)
         }
     }
 

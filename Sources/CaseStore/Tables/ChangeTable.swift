@@ -53,6 +53,7 @@ struct ChangeTable {
             insertRaw.bind(2, raw.digest.bytes)
             insertRaw.bind(3, raw.bytes)
             try insertRaw.run()
+            insertRaw.clear()
         }
     }
 

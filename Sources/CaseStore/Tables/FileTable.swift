@@ -42,7 +42,13 @@ struct FileTable {
     }
 
     /// Removes a case's files, except those that another case uses.
-    func erase(_ id: CaseID) throws(StoreError) { try release("case_id = ?1") { $0.bind(1, id) } }
+    func erase(_ id: CaseID) throws(StoreError) {
+        // A retried upload leaves a row behind, which would keep the file for a day.
+        try release("case_id = 0 AND file IN (SELECT file FROM file_uses WHERE case_id = ?1)") {
+            $0.bind(1, id)
+        }
+        try release("case_id = ?1") { $0.bind(1, id) }
+    }
 
     /// Removes at most `limit` uploads that no command attached in time.
     func expire(at time: Timestamp, limit: Int64) throws(StoreError) {
@@ -72,6 +78,7 @@ struct FileTable {
         _ bind: (PreparedStatement) -> Void
     ) throws(StoreError) {
         let statement = try PreparedStatement(db, sql)
+        defer { statement.clear() }
         statement.bind(1, file.bytes)
         bind(statement)
         try statement.run()

@@ -13,10 +13,10 @@ package struct LogRetention: Sendable {
     /// in-memory log. An entry count alone would not, because one entry can hold megabytes.
     static let checkpointBytes = 32 << 20
 
-    /// Whether a group's entries since its last checkpoint call for the next one. They stay in memory until then. Small entries
-    /// rewrite the same pages, so waiting saves work; files and raw mails don't, and get a checkpoint every 2 MiB.
-    static func needsCheckpoint(entries: Int, bytes: Int) -> Bool {
-        bytes >= checkpointBytes || bytes >= max(2 << 20, entries * (16 << 10))
+    /// Whether the entries since a checkpoint are mostly files and raw mails. Entries stay in memory until the next checkpoint.
+    /// Waiting pays only for small ones, which rewrite the same pages, so files get a checkpoint every 2 MiB.
+    static func areFiles(entries: Int, bytes: Int) -> Bool {
+        bytes >= max(2 << 20, entries * (16 << 10))
     }
 
     /// The log is sized for this many groups that each have `checkpointBytes` awaiting a

@@ -7,12 +7,13 @@ import Synchronization
 /// Store checkpoints and the log compaction that follows them.
 extension ReplicaHost {
     func startCheckpointIfDue(_ state: inout LoopState) {
+        let hasFiles = LogRetention.areFiles(
+            entries: Int(state.sinceCheckpoint),
+            bytes: state.bytesSinceCheckpoint
+        )
         let isDue =
             state.sinceCheckpoint >= checkpointEntries
-            || LogRetention.needsCheckpoint(
-                entries: Int(state.sinceCheckpoint),
-                bytes: state.bytesSinceCheckpoint
-            )
+            || hasFiles || state.bytesSinceCheckpoint >= LogRetention.checkpointBytes
             || state.sinceCheckpoint > 0 && state.ticksSinceCheckpoint >= checkpointTicks
         guard isDue, !state.checkpointRuns, !state.isStopped else { return }
         state.checkpointRuns = true
@@ -25,6 +26,7 @@ extension ReplicaHost {
                 let outcome = try machine.checkpoint()
                 onCheckpoint?(.end)
                 submit(.checkpointed(outcome))
+                if hasFiles { releaseFreeMemory() }
             } catch StoreError.diskFull, StoreError.busy {
                 // No data is lost. Pages that were not copied stay in the store's WAL until a later
                 // checkpoint succeeds.
