@@ -89,8 +89,8 @@ let shellTargets: [Target] = [
         ]
     ),
     .target(name: "ReplicaDriver", dependencies: ["ClusterPrimitives", "RaftCore"]),
-    // Runs replicas on injected lanes and event loops. The server injects real threads; the
-    // simulator injects ones that run in simulated time.
+    // Runs replicas on injected serial queues (lanes) and event loops. The server backs them with
+    // real threads. The simulator runs them in simulated time.
     .target(
         name: "ShardRuntime",
         dependencies: [
@@ -358,8 +358,8 @@ let package = Package(
     swiftLanguageModes: [.v6]
 )
 
-// Deploy/check names test targets here. The package shrinks to them and their dependencies, which
-// is what makes a build after one changed line take seconds.
+// Deploy/check lists test targets in this variable. The package then contains only those targets
+// and their dependencies, so that an incremental build takes seconds.
 if let names = Context.environment["CASECLUSTER_TESTS"]?.split(separator: ",") {
     var needed = names.map(String.init)
     var kept: Set<String> = []

@@ -57,7 +57,7 @@ static inline GMimeObject *cgmime_text_part(const char *subtype, const char *tex
     return (GMimeObject *)part;
 }
 
-// A file as a part in base 64. It copies the bytes.
+// Creates a base64-encoded MIME part for a file. The bytes are copied.
 static inline GMimeObject *cgmime_file_part(const char *name, const char *type, const guint8 *bytes, size_t count) {
     GMimePart *part = g_mime_part_new();
     GMimeContentType *parsed = g_mime_content_type_parse(NULL, type);
@@ -73,7 +73,8 @@ static inline GMimeObject *cgmime_file_part(const char *name, const char *type, 
     return (GMimeObject *)part;
 }
 
-// Joins parts, and takes over the caller's references. A single part needs no container.
+// Combines MIME parts into a multipart, taking ownership of the caller's references. A single part is returned
+// unchanged.
 static inline GMimeObject *cgmime_join(const char *subtype, GMimeObject *const *parts, long count) {
     if (count == 1) return parts[0];
     GMimeMultipart *whole = g_mime_multipart_new_with_subtype(subtype);

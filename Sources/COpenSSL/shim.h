@@ -52,7 +52,8 @@ static inline int shim_names_count(const STACK_OF(GENERAL_NAME) *names) {
     return sk_GENERAL_NAME_num(names);
 }
 
-/// The kind (GEN_DNS, GEN_URI, GEN_IPADD) of one name, and its bytes; any other kind gives -1.
+/// Reads the subject alternative name at `index` into `bytes` and `length`. Returns its kind (GEN_DNS, GEN_URI or
+/// GEN_IPADD), or -1 for any other kind.
 static inline int shim_names_get(const STACK_OF(GENERAL_NAME) *names, int index,
                                  const unsigned char **bytes, int *length) {
     const GENERAL_NAME *name = sk_GENERAL_NAME_value(names, index);

@@ -51,8 +51,8 @@ extension CaseClient {
         }
     }
 
-    /// Performs a call with retries. Commands without a key use this directly, so that a failure
-    /// can report an unknown outcome.
+    /// Performs a call with retries. Commands without an idempotency key call this function
+    /// directly, so that their errors can report that the command may have taken effect.
     func call<In: Message, Out: Message>(
         _ method: ProtocolMethod<In, Out>,
         _ request: In,
@@ -77,8 +77,8 @@ extension CaseClient {
         trial.givesUp = configuration.unreachableDeadline.map { .now() + TimeAmount($0) }
         trial.isSlow = options.isSlow
         while true {
-            // Only a request about a single case has a leader to follow. If that leader is
-            // unreachable, other nodes forward the request.
+            // A request about a single case goes directly to the leader of the case's shard. If
+            // that leader is unreachable, the request goes to another node, which forwards it.
             let follows = shard != nil && !trial.hasLostLeader
             let sent = follows ? identity.following : metadata
             var node = shard.flatMap { follows ? nodes.leader(of: $0) : nil } ?? nodes.preferred()
@@ -178,8 +178,9 @@ struct Trial {
     let ends: NIODeadline
     /// The number of attempts started.
     var attempts = 0
-    /// True after a failed attempt. Later attempts go through other nodes, which learn of a new
-    /// leader sooner and may reach a leader that the client cannot.
+    /// True after a failed attempt. Later attempts are not sent directly to the leader, but
+    /// forwarded by another node. Nodes learn of a new leader sooner than the client, and may reach
+    /// a leader that the client cannot.
     var hasLostLeader = false
     var isSlow = false
     /// The deadline for connecting to any node. Nil once a connection has succeeded.
@@ -202,9 +203,9 @@ struct Trial {
         return TimeAmount(first * (1 << min(attempts - 1, Self.doublingsMax)))
     }
 
-    /// Records a failed attempt and determines whether its outcome is unknown. Without a response,
-    /// the outcome is unknown unless nothing was sent. If the server sent an error detail, that
-    /// detail decides.
+    /// Records a failed attempt and determines whether it may have taken effect. If the server sent
+    /// an error detail, that detail gives the answer. If no response arrived, any request that was
+    /// sent may have taken effect.
     mutating func note(
         _ failure: CaseClientError,
         isNeverSent: Bool = false
@@ -238,9 +239,11 @@ struct Trial {
         }
     }
 
-    /// Returns the call's final error. Its outcome is unknown if that of any attempt was, unless
-    /// the last attempt was refused. A refusal proves that no attempt succeeded, because the server
-    /// would have returned the result stored under the key.
+    /// Returns the call's final error. The outcome is reported as unknown if any attempt may have
+    /// taken effect.
+    ///
+    /// The exception is a refusal of the last attempt, which proves that no attempt succeeded.
+    /// After a success, the server would have returned the result stored under the idempotency key.
     func verdict(_ failure: CaseClientError) -> CaseClientError {
         var failure = failure
         failure.attempts = attempts

@@ -94,7 +94,7 @@ extension CaseClient {
         } while !query.pageToken.isEmpty
     }
 
-    /// Reads one case; linearizable.
+    /// Returns one case, using a linearizable read.
     public func get(
         _ caseID: String,
         options: CaseCallOptions = CaseCallOptions()

@@ -1,14 +1,16 @@
 import CaseProtocol
 
-/// The parts of a desk's page to read.
+/// Selects the data to read for one page of the desk (the agents' web UI).
 public typealias DeskQuery = PBDeskRequest
-/// Lists, counts, directory and opened case of a desk's page.
+/// The data for one page of the agents' web UI: case lists, counts, directory entries and the
+/// selected case.
 public typealias DeskContents = PBDeskResponse
 
 extension CaseClient {
-    /// Reads one page of a desk. For staff.
+    /// Reads the data for one page of the agents' web UI. For staff.
     ///
-    /// This is one call. Further calls complete the parts that exceed a message or a page of 500 items.
+    /// This usually takes one RPC. If a part exceeds the message size limit or 500 items, further
+    /// RPCs fetch the rest.
     public func desk(
         _ query: DeskQuery,
         options: CaseCallOptions = CaseCallOptions()

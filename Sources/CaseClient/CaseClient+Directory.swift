@@ -22,7 +22,8 @@ public enum DirectoryCondition: Sendable, Hashable {
 /// The directory of principals, teams, queues and tokens. Changes need an admin. Supervisors can
 /// list tokens, and all staff can list teams, queues and colleagues.
 extension CaseClient {
-    /// Adds or replaces a principal. Returns the directory's new version, as all changes here do.
+    /// Adds or replaces a principal. Like every method that changes the directory, it returns the
+    /// directory's new version.
     @discardableResult
     public func put(
         _ principal: Principal,
@@ -240,8 +241,8 @@ extension CaseClient {
         _ = try await command(DirectoryMethods.signOut, PBSignOutRequest(), options)
     }
 
-    /// Returns the directory's current version. Call this before reading entries that a conditional
-    /// change will be based on.
+    /// Returns the directory's current version. For a conditional change, get the version first and
+    /// read the entries afterwards.
     public func directoryVersion(
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> UInt64 {

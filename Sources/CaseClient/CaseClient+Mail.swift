@@ -11,12 +11,14 @@ public typealias MailProviderEntry = PBMailProvider
 public typealias TestMailProgress = PBTestMailboxResponse
 
 extension CaseClient {
-    /// Bytes of the files that one text can have: 25 MiB.
+    /// The maximum total size of the files attached to one message: 25 MiB.
     public static let fileBytesMax = CaseLimits.fileBytesMax
 
-    /// Stores a file, and returns its token for `CaseOperation.attaching` or `CaseDraft.files`. The token is valid for a day.
+    /// Uploads a file and returns a token, which is valid for a day. Pass the token to
+    /// `CaseOperation.attaching` or put it in `CaseDraft.files`.
     ///
-    /// For a new case, pass no `caseID`, and the idempotency key of the coming `create` in `options`.
+    /// If the case does not exist yet, omit `caseID`. Instead, set the idempotency key in `options`
+    /// to the key that you will use for `create`.
     public func upload(
         _ content: some Collection<UInt8>,
         named name: String,
@@ -30,7 +32,8 @@ extension CaseClient {
         return try await read(CasesMethods.upload, request, options.slow).token
     }
 
-    /// Reads a chunk of an entry's attachment; both count from 0. `more` says whether another chunk follows.
+    /// Reads one chunk of a file attached to a history entry. `index` and `chunk` start at 0. The
+    /// result's `more` is true if another chunk follows.
     public func file(
         _ caseID: String,
         entry: UInt64,
@@ -44,7 +47,7 @@ extension CaseClient {
         return try await read(CasesMethods.getFile, request, options)
     }
 
-    /// Lists mailboxes and OAuth providers. This call and the following ones are for admins.
+    /// Lists mailboxes and OAuth providers. Only admins may list or manage mailboxes.
     public func mailboxes(
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> (mailboxes: [MailboxEntry], providers: [MailProviderEntry]) {
@@ -65,7 +68,8 @@ extension CaseClient {
         )
     }
 
-    /// The address at which the admin signs in to the mailbox's provider, which then sends the browser to `redirect`.
+    /// Returns the URL of the OAuth provider's sign-in page. After the admin signs in there, the
+    /// provider sends the browser to `redirect`.
     public func authorizationURL(
         for mailbox: MailboxEntry,
         redirect: String,
@@ -78,7 +82,8 @@ extension CaseClient {
         ).authorizeURL
     }
 
-    /// Connects a mailbox with the two parameters that its provider added to the redirect.
+    /// Connects a mailbox after an OAuth sign-in. `code` and `state` are the parameters that the
+    /// provider added to the redirect URL.
     public func authorize(
         code: String,
         state: String,
@@ -91,7 +96,7 @@ extension CaseClient {
         )
     }
 
-    /// Stops reading a mailbox, and forgets its sign-in.
+    /// Stops reading a mailbox and deletes its stored credentials.
     public func removeMailbox(
         _ address: String,
         options: CaseCallOptions = CaseCallOptions()
@@ -112,7 +117,8 @@ extension CaseClient {
         )
     }
 
-    /// Sends a test mail that becomes a case of `replyTo`. Repeat the call with the same key until the result is `done`.
+    /// Sends a test mail, which creates a case with `replyTo` as the customer. To poll the
+    /// progress, repeat the call with the same key until the result is `done`.
     public func testMailbox(
         _ address: String,
         replyTo: String,
@@ -128,7 +134,7 @@ extension CaseClient {
 }
 
 extension PBTestStep {
-    /// The step in English and Swedish.
+    /// The display name of this test step, in English and Swedish.
     public var words: (english: String, swedish: String) {
         switch name {
         case "signed-in": ("Signed in to the mailbox", "Inloggad i brevlådan")

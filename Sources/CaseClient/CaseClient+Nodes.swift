@@ -23,8 +23,8 @@ extension CaseClient {
         request.nodeID = id
         request.peerAddress = peerAddress
         request.replaces = replacing
-        // The call is idempotent, so it needs no key. Unlike a read, it can have an unknown
-        // outcome.
+        // The call is idempotent, so it needs no idempotency key. It is still a write, so a failed
+        // call may have taken effect.
         return try await call(ClusterMethods.addNode, request, options).value
     }
 

@@ -143,10 +143,12 @@ public struct CaseCallOptions: Sendable, Hashable {
     /// Overrides the configuration's token, so that a program can act for many users over one
     /// connection.
     public var token: String?
-    /// The call takes long on a healthy node, so a retry after the attempt's deadline would only repeat its work.
+    /// True if the call is slow even on a healthy node. Timing out an attempt early and retrying
+    /// would only repeat the work.
     var isSlow = false
 
-    /// These options for such a call: one attempt may use the whole deadline, which defaults to a minute.
+    /// A copy of these options for a slow call. A single attempt may use the whole deadline, which
+    /// defaults to one minute.
     var slow: CaseCallOptions {
         var options = self
         (options.isSlow, options.deadline) = (true, deadline ?? .seconds(60))

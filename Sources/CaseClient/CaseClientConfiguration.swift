@@ -28,8 +28,9 @@ public struct CaseClientConfiguration: Sendable {
     /// The timeout of the first attempt, after which the client tries the next node. It doubles
     /// with each attempt.
     ///
-    /// Default: 1 s, so a stalled node delays a call little longer than the resulting election.
-    /// Slow commands still complete, because a retry with the same key returns the original result.
+    /// Default: 1 s, which is only slightly longer than the cluster needs to replace a stalled
+    /// leader. Slow commands still complete, because a retry with the same key returns the original
+    /// result.
     public var attemptDeadline: Duration
 
     /// How long a call keeps trying while no node accepts a connection. Default: nil, which waits

@@ -10,9 +10,9 @@ public typealias CaseDetails = PBCase
 public typealias CaseState = PBCaseStatus
 /// One item of a case's history.
 public typealias CaseEntry = PBEntry
-/// Why a case calls for help.
+/// The reason why supervisors are alerted to a case.
 public typealias CaseHelpReason = PBHelpReason
-/// A case's call for help.
+/// An alert to supervisors that a case needs their help.
 public typealias CaseHelpCall = PBHelpCall
 /// The last public message of a case.
 public typealias CaseLastMessage = PBLastMessage
@@ -42,7 +42,7 @@ public typealias CaseSurvey = PBSurvey
 public typealias CaseSenderKind = PBSenderKind
 /// The urgency of a case.
 public typealias CasePriority = PBPriority
-/// The channel through which a contact arrived.
+/// The channel, such as mail or chat, through which a customer contacted the help desk.
 public typealias CaseChannel = PBChannel
 /// A name and a value.
 public typealias CaseNamedValue = PBNamedValue
@@ -58,7 +58,7 @@ public typealias CaseFilter = PBListRequest
 public typealias CaseOrder = PBListOrder
 /// A page of cases.
 public typealias CaseListPage = PBListResponse
-/// How far a search got.
+/// The progress of a search through the stored cases.
 public typealias CaseListReach = PBListReach
 /// A page of a history.
 public typealias CaseHistoryPage = PBHistoryResponse
@@ -71,9 +71,9 @@ public typealias WatchEvent = PBWatchEvent
 /// A case's status and assignment before a change.
 public typealias WatchPlace = PBWatchPlace
 
-/// The result of submitting a contact.
+/// The result of submitting an incoming mail, chat or call.
 public typealias IntakeReceipt = PBSubmitResponse
-/// The outcome of submitting a contact, such as a new case or a comment.
+/// The effect of a submitted mail, chat or call, such as a new case or a comment.
 public typealias IntakeOutcome = PBSubmitOutcome
 
 /// A person or program that can perform actions.
@@ -82,7 +82,7 @@ public typealias Principal = PBPrincipal
 public typealias PrincipalPresence = PBPresence
 /// The role in which a principal acts.
 public typealias PrincipalRole = PBRole
-/// A text that staff send often.
+/// A canned reply: a saved text that staff send often.
 public typealias StandardReply = PBReply
 /// A team.
 public typealias TeamEntry = PBTeam
@@ -113,7 +113,7 @@ public typealias FigureDurations = PBDurations
 public typealias Board = PBBoardResponse
 /// An agent and their case load.
 public typealias BoardAgent = PBBoardAgent
-/// Waiting cases that the same group of agents can take.
+/// A group of waiting cases that can all be assigned to the same agents.
 public typealias BoardLine = PBBoardLine
 /// The reason why waiting cases cannot be assigned.
 public typealias BoardObstacle = PBObstacle
@@ -128,7 +128,7 @@ public typealias NodeLoad = PBLoadResponse
 public typealias GroupLoad = PBGroupLoad
 /// A cluster setting.
 public typealias ClusterSetting = PBSetting
-/// A nightly run.
+/// One run of the nightly job that archives closed cases.
 public typealias ClusterNight = PBNight
 /// A node.
 public typealias ClusterNode = PBNodeStatus
@@ -145,7 +145,7 @@ public typealias NodeGroupProgress = PBGroupProgress
 /// A node's role in a replication group.
 public typealias NodeReplicaRole = PBReplicaRole
 
-// The desk uses the following enums to provide a display text for every value.
+// The web UI uses the following enums to provide a display text for every value.
 
 /// The possible values of `CaseClientError.kind`.
 package typealias CaseErrorKind = ErrorKind

@@ -22,7 +22,8 @@ final class Nodes: Sendable {
     /// any cluster's size, and stops a faulty server from causing unlimited connections.
     static let hintedMax = 16
 
-    /// The maximum message size in bytes: the largest contact plus space for the other fields.
+    /// The maximum size of an RPC message, in bytes. It fits the largest incoming mail plus the
+    /// request's other fields.
     static let messageBytesMax = RawContact.bytesMax + 64 * 1_024
 
     private struct State {

@@ -1,7 +1,8 @@
 import CaseProtocol
 import Foundation
 
-/// An unparsed contact from a channel. The limit is 36 MiB for a mail and 1 MiB for a chat or call.
+/// An incoming mail, chat or call that has not been parsed yet. The limit is 36 MiB for a mail and
+/// 1 MiB for a chat or call.
 public enum RawContact: Sendable, Hashable {
     /// A message as RFC 5322 bytes.
     case mail([UInt8])

@@ -1,16 +1,17 @@
 import CaseClient
 
-/// Detects changes by other people that a user must see before their text is sent.
+/// Detects changes to a case that a user must see before their message is sent.
 ///
-/// A text is tied to the case version at which typing began. The user's own changes do not count,
-/// nor do customer messages that the user has seen on screen. A colleague's reply always counts,
+/// Only changes made after the user began typing count. The user's own changes are ignored, and so
+/// are customer messages that the user has seen on screen. A colleague's reply always counts,
 /// because two replies may contradict each other.
 struct CaseNews {
     /// The case version at which typing began.
     let begun: UInt64
     /// The latest version whose customer messages the user has seen on screen.
     let seen: UInt64
-    /// True if the action carries text. New messages do not block a plain button such as "Take".
+    /// True if the user typed text for this action. An action without text, such as "Take", runs
+    /// even if the case has new messages.
     let isWritten: Bool
     /// The principal who submitted the form.
     let writer: String
@@ -33,7 +34,8 @@ struct CaseNews {
             return isMove || isExchange || (isWritten && [.comment, .note].contains(entry.kind))
         case .requester:
             return entry.version > seen && (isMove || (isWritten && entry.kind == .comment))
-        // Mail from third parties counts. Automatic acknowledgements, which have no sender, do not.
+        // The user must see new mail from third parties first. Automatic acknowledgements have no
+        // sender and are ignored.
         case .intake:
             return entry.version > seen && isWritten && entry.kind == .comment
                 && !entry.from.isEmpty
@@ -50,9 +52,10 @@ extension Desk {
     /// Executes a form's action. Throws `stale-version` if the case has changes that the user must
     /// see first.
     ///
-    /// The cluster's version check also decides between two users who press "Send" at the same
-    /// time. A refusal is stored under its idempotency key, so each retry needs a new key. That key
-    /// is derived deterministically, so a form submitted twice takes effect once.
+    /// If two users press "Send" at the same time, the cluster's version check accepts only one of
+    /// them. The cluster stores a refusal under the request's idempotency key, so each retry needs
+    /// a new key. The new key is derived deterministically, so a form submitted twice still takes
+    /// effect once.
     func execute(
         _ action: CaseOperation,
         named name: String,

@@ -43,7 +43,8 @@ extension ConsoleRoutes {
         }
     }
 
-    /// The policy of content that customers made: it loads nothing, and only the desk may frame it.
+    /// The Content Security Policy for content from customers. Such content may not load other
+    /// resources, and only this site may embed it in a frame.
     private static let inert = "default-src 'none'; frame-ancestors 'self'"
 
     private static func plain(_ text: String) -> Response {
@@ -69,7 +70,8 @@ extension ConsoleRoutes {
         return MessageBody(phrases: session.phrases, caseID: id, entry: entry)
     }
 
-    /// Streams a file. Only pictures and PDFs, as their own bytes prove, are shown; everything else is a download.
+    /// Streams a file. The browser displays it only if its content shows that it is an image or a
+    /// PDF. Any other file is sent as a download.
     private func download(_ session: Session, _ path: Parameters) async throws -> Response {
         let (id, entry, index) = try (
             path.require("case"), path.require("entry", as: UInt64.self),
@@ -87,7 +89,8 @@ extension ConsoleRoutes {
                 .contentType: type.isEmpty ? "application/octet-stream" : type,
                 .contentDisposition:
                     "\(type.isEmpty ? "attachment" : "inline"); filename*=UTF-8''\(name)",
-                // Browsers' own viewers need inline styles, and refuse to run in a sandbox.
+                // Browsers' built-in image and PDF viewers need inline styles and do not work in a
+                // sandbox.
                 .contentSecurityPolicy: Self.inert
                     + (type.isEmpty ? "; sandbox allow-downloads" : "; style-src 'unsafe-inline'"),
             ],
@@ -141,7 +144,8 @@ extension ConsoleRoutes {
                     return html(try await page.html(form, test: test))
                 case "remove": try await client.removeMailbox(form["address"], options: options)
                 default:
-                    // The pages' policy lets no form be redirected to another site.
+                    // Redirect with a meta refresh, because the Content Security Policy forbids an
+                    // HTTP redirect from a form to another site.
                     if let next = try await page.connect(form) {
                         return html(
                             #"<!doctype html><meta http-equiv="refresh" content="0; url=\#(next)"><a href="\#(next)">\#(session.phrases.goOn)</a>"#
@@ -153,7 +157,8 @@ extension ConsoleRoutes {
         }
     }
 
-    /// Runs a step of the mailbox page, and shows its refusal on that page.
+    /// Runs `step`, an action on the mailbox page. If the action is refused, shows the error on
+    /// that page.
     private func mailboxes(
         _ session: Session,
         _ request: Request,
@@ -164,7 +169,8 @@ extension ConsoleRoutes {
         let desk =
             try await client.settings(options: options).first { $0.name == "desk-address" }?.value
             ?? ""
-        // The admin must return to the host that has their cookie. Providers accept only the address registered with them.
+        // Build the OAuth redirect URL. It must use the host for which the admin has a session
+        // cookie, and must match the URL registered with the provider.
         let base =
             desk.isEmpty
             ? "\(isSecure ? "https" : "http")://\(request.head.authority ?? host)" : desk

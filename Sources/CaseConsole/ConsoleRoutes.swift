@@ -237,8 +237,8 @@ struct ConsoleRoutes: Sendable {
         }
     }
 
-    /// Asks the cluster for the token's owner. From then on, the connection counts as a customer or
-    /// staff connection.
+    /// Asks the cluster which user the token belongs to, and marks the HTTP connection as a
+    /// customer or staff connection.
     private func identify(_ token: String) async throws -> Principal {
         try await HTTP1Connection.identify(as: { $0.role == .requester ? .customer : .staff }) {
             try await client.me(options: CaseCallOptions(token: token))

@@ -39,9 +39,9 @@ package final class ConsoleServer: Service {
         }
     }
 
-    /// The event loops for browser connections. They are separate from those for cluster calls, so
-    /// that a connection flood cannot delay the cluster's responses. They run until the process
-    /// exits, because connections outlive the listener.
+    /// The event loops for browser connections. Cluster calls use other loops, so that a flood of
+    /// connections cannot delay the cluster's responses. These loops run until the process exits,
+    /// because connections can outlive the listener.
     private static let browsers = MultiThreadedEventLoopGroup(numberOfThreads: System.coreCount)
 
     /// The desk's base URL, for example `http://127.0.0.1:7480`.

@@ -7,13 +7,13 @@ enum DeskView: Hashable, Sendable {
     case mine
     case waiting
     case solved
-    /// Solved and closed cases of any owner: a reviewer's list.
+    /// The solved and closed cases of all owners. Reviewers use this list.
     case allSolved
     /// Cases with a service-level deadline, earliest first.
     case due
     /// Cases whose customers may need no further help.
     case over
-    /// Cases that call for the signed-in supervisor's help.
+    /// Cases for which the signed-in supervisor has been alerted to help.
     case help
     /// Deleted cases that can still be restored. For supervisors.
     case bin
@@ -74,7 +74,7 @@ enum DeskView: Hashable, Sendable {
     enum Order: String, CaseIterable {
         /// The latest change first.
         case latest
-        /// The order in which a queue is served.
+        /// The order in which waiting cases are assigned to agents.
         case turn
         /// The earliest deadline first.
         case due
@@ -182,7 +182,7 @@ struct Desk: Sendable {
         var cases: [CaseDetails]
         /// The token of the list's next page. Empty on the last page.
         var nextPage: String
-        /// How far an unfinished search got.
+        /// The progress of a search that has not scanned all cases yet.
         var reach: CaseListReach?
         var opened: Opened?
 
@@ -219,7 +219,8 @@ struct Desk: Sendable {
         }
     }
 
-    /// Reads a page with one query. `place` is the list's page token; `onlyCase` leaves out the list and the counts.
+    /// Loads the data for a web page with one query. `place` is the page token of the case list.
+    /// `onlyCase` omits the list and the counts.
     func load(
         _ view: DeskView,
         _ caseID: String?,
@@ -232,7 +233,8 @@ struct Desk: Sendable {
             if !onlyCase {
                 ($0.lists, $0.counts) = (lists(of: view, from: place), counted.map(\.query))
             }
-            // In a large centre the people outweigh the rest of the page.
+            // Load the principals only when needed. In a large contact centre, that list is bigger
+            // than all other data on the page.
             $0.principals = caseID != nil || view.isColleagues || view == .over
             $0.caseID = caseID ?? ""
             $0.entries = whole ? Self.entriesMax : Self.entriesShown
@@ -242,7 +244,7 @@ struct Desk: Sendable {
         let list = page.lists.first ?? CaseListPage()
         var cases = page.lists.flatMap(\.cases)
         if view == .over, session.me.role == .agent {
-            // Colleagues end their own cases.
+            // Hide cases owned by human colleagues, because they resolve those cases themselves.
             let machines = page.principals.principals.filter { $0.role == .aiAgent }
             let owners = Set(machines.map(\.name) + ["", session.me.name])
             cases.removeAll { !owners.contains($0.owner) }
@@ -264,7 +266,8 @@ struct Desk: Sendable {
         )
     }
 
-    /// A view's list. "My cases" also shows ended cases with a customer's comment that the owner has not read.
+    /// Returns the filters that select a view's cases. "My cases" also includes ended cases that
+    /// have an unread customer comment.
     private func lists(of view: DeskView, from place: String) -> [CaseFilter] {
         let list = view.query.with {
             $0.pageSize = view.order == .stage ? Self.ownRows : Self.listRows

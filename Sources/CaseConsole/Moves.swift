@@ -64,7 +64,8 @@ struct FormValues: Sendable {
 }
 
 extension CaseOperation {
-    /// The action that a form asks for; nil for an unknown name. A form's fields are named like the action's, except those below.
+    /// Builds the action that a form requests, or returns nil if `name` is unknown. Form fields
+    /// have the same names as the action's fields, with the exceptions handled below.
     static func requested(_ name: String, by form: FormValues, now: Date) -> CaseOperation? {
         var form = form
         switch name {
@@ -81,7 +82,7 @@ extension CaseOperation {
         case "escalate":
             let team = form["target"]
             return .escalate(to: team.isEmpty ? .supervisor : .team(team), reason: form["reason"])
-        // Browsers do not send a box that is not ticked.
+        // Browsers omit unchecked checkboxes from a submitted form.
         case "request-info" where form["silence-solves"].isEmpty:
             form["keep_open"] = form["may-solve"]
         case "park":

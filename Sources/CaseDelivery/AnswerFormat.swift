@@ -1,8 +1,11 @@
-/// The formatting of staff's texts: `**bold**`, lists with `- ` or `1. `, `[words](https://…)` and bare links.
+/// Renders the markup that staff can use in replies: `**bold**`, lists with `- ` or `1. `,
+/// `[words](https://…)` and bare links.
 ///
-/// This is not Markdown: `#`, `_`, `>` and indentation occur in ordinary answers, and keep their meaning.
+/// This is not Markdown. `#`, `_`, `>` and indentation occur in ordinary replies, so they are not
+/// treated as markup.
 package enum AnswerFormat {
-    /// Longer lines stay plain, which bounds the search for closing marks.
+    /// Lines longer than this are not formatted. This limits the cost of searching for a closing
+    /// delimiter such as `**`.
     private static let lineBytesMax = 4_096
 
     /// The text as HTML; nil if it has no formatting.
@@ -44,7 +47,7 @@ package enum AnswerFormat {
         return html + escaped(line[plain...])
     }
 
-    /// The bold text or link at the start of `rest`, and where it ends.
+    /// Parses bold text or a link at the start of `rest`. Returns its HTML and its end index.
     private static func span(_ rest: ArraySlice<UInt8>) -> (String, end: Int)? {
         func link(
             _ words: ArraySlice<UInt8>,

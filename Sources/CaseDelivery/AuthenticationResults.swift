@@ -46,7 +46,7 @@ struct AuthenticationResults {
     private func proof(of domain: Substring) -> MailOrigin.Proof {
         func isAbout(_ result: Result, _ property: String) -> Bool {
             guard let value = result.properties[property] else { return false }
-            // `smtp.mailfrom` and `header.i` may be addresses.
+            // `smtp.mailfrom` and `header.i` may hold a full mail address, so extract the domain.
             let other = MailAddresses.domain(of: value)
             return MailAddresses.isWithin(domain, other) || MailAddresses.isWithin(other, domain)
         }

@@ -24,7 +24,8 @@ struct BodyText {
         if text.isEmpty { text = TextHygiene.multiline(namedText) }
     }
 
-    /// The cleaned HTML body, with everything behind `newText` folded. Nil unless it can replace the text without hiding any of it.
+    /// Returns the sanitized HTML body, with the quoted history after `newText` collapsed. Returns
+    /// nil if showing the HTML instead of the plain text would hide any content.
     func html(newText: String) -> String? {
         guard pages.count == 1, !hasSeveralTexts,
             Wording(text).isContained(in: Wording(pages[0].text))
@@ -80,9 +81,9 @@ struct BodyText {
         return body(of: inner.root)
     }
 
-    /// Chooses the text of a `multipart/alternative`: the plain text if it matches the HTML, the
-    /// HTML if the plain text is a stub, and both if they differ. A calendar invitation adds its
-    /// subject, time and location.
+    /// Chooses the text of a `multipart/alternative`. Uses the plain text if it matches the HTML,
+    /// and the HTML if the plain text is only a placeholder. Uses both if their content differs.
+    /// For a calendar invitation, adds the subject, time and location.
     private mutating func alternative(_ children: [MIMENode]) -> String {
         var plain = ""
         var page = ""
@@ -207,8 +208,8 @@ struct BodyText {
 /// The words and adjacent word pairs of a text. Used to check whether two texts have the same
 /// content, in any language.
 private struct Wording {
-    /// The maximum number of bytes to compare. The HTML version needs more bytes for the same
-    /// content.
+    /// The maximum number of bytes of each text to compare. The limit allows for a mail's HTML
+    /// version being longer than its plain text.
     private static let bytesMax = 64 * 1_024
 
     private let words: [String]
@@ -239,7 +240,8 @@ private struct Wording {
 
     private var pairs: [String] { zip(words, words.dropFirst()).map { "\($0) \($1)" } }
 
-    /// Whether the page has all words, except the marks that mail programs add to plain text for lists, pictures and links.
+    /// Whether `page` contains at least 95% of this text's words. Ignores the markers that mail
+    /// programs add to plain text for lists, images and links.
     func isContained(in page: Wording) -> Bool {
         let known = Set(page.words + ["image", "cid", "mailto", "png", "jpg"])
         return words.count { !known.contains($0) && UInt8($0) == nil } * 20 <= words.count
@@ -305,7 +307,8 @@ enum FileEnding {
 /// the same quote depth.
 enum FlowedText {
     static func joined(_ text: String, deletesSpace: Bool) -> String {
-        // Skip texts far above the size that is stored, because the cost per line is high.
+        // Return the text unchanged if it far exceeds the storage limit, because processing each
+        // line is expensive.
         guard text.utf8.count <= 4 * IntakeLimits.textBytesMax else { return text }
         var lines: [String] = []
         var openDepth: Int?
@@ -314,7 +317,7 @@ enum FlowedText {
             let line = raw.last == 13 ? raw.dropLast() : raw
             let depth = line.prefix { $0 == UInt8(ascii: ">") }.count
             var content = line.dropFirst(depth)
-            if content.first == 32 { content = content.dropFirst() }  // Space-stuffing.
+            if content.first == 32 { content = content.dropFirst() }  // Undo space-stuffing.
             let isSignature = content.elementsEqual("-- ".utf8)
             let flows = content.last == 32 && !isSignature
             var piece = String(decoding: content, as: UTF8.self)

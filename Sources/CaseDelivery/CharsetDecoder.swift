@@ -90,18 +90,20 @@ enum CharsetDecoder {
             || name.hasPrefix("ibm") || name.hasPrefix("ebcdic")
     }
 
-    /// Whether `charset` is a useful guess for unlabelled header text. It must be a strict superset
-    /// of ASCII.
+    /// Whether `charset` is a useful guess for header text that declares no charset. Only ISO 2022
+    /// and charsets that extend ASCII qualify.
     static func tellsOfOtherText(_ charset: String) -> Bool {
         let name = canonicalName(charset)
         return name.hasPrefix("iso-2022")
             || name != "us-ascii" && !isWide(name) && !isStateful(name)
     }
 
-    /// The number of valid multi-byte sequences needed to treat text as UTF-8 despite its label.
-    /// One is enough for a single-byte charset, where such a sequence is nonsense. Double-byte
-    /// charsets need more, because some short words are valid in both (one known word has two
-    /// sequences).
+    /// Returns how many valid UTF-8 multi-byte sequences prove that a text is UTF-8, although it is
+    /// labelled as charset `name`.
+    ///
+    /// For a single-byte charset, one is enough, because real text has no such sequences.
+    /// Double-byte charsets need more, because some of their short words are also valid UTF-8. One
+    /// known word forms two sequences.
     private static func sequencesThatProve(_ name: String) -> Int {
         let doubleByte = ["gb18030", "cp949", "cp932", "big5-hkscs", "euc-jp", "euc-tw"]
         return doubleByte.contains(name) ? 4 : 1

@@ -12,8 +12,9 @@ enum CharsetGuess {
         ("$@", "iso-2022-jp"), ("(J", "iso-2022-jp"), ("(I", "iso-2022-jp"),
     ].map { (sequence: $0.0, name: $0.1) }
 
-    /// Guesses the charset from letter frequencies, if whole words are non-ASCII. Western languages
-    /// have no such words. Returns nil for Western or very short text.
+    /// Guesses the charset from letter frequencies. This works only for text with entirely
+    /// non-ASCII words, such as Russian or Greek. Returns nil for Western languages and for very
+    /// short text.
     static func byLetters(_ bytes: [UInt8]) -> String? {
         let sample = bytes.prefix(bytesMax)
         var foreign = 0
@@ -36,10 +37,11 @@ enum CharsetGuess {
 
     /// The sample size, about one page of text.
     private static let bytesMax = 4_096
-    /// The minimum number of letters for a guess. Fewer could be a Western list such as ÅÄÖ.
+    /// The minimum number of non-ASCII letters for a guess. A shorter run, such as ÅÄÖ, can also
+    /// occur in Western text.
     private static let lettersMin = 6
-    /// The required share of frequent letters. In every language they make up more than half of a
-    /// text.
+    /// The minimum percentage of a text's letters that must be among a language's most frequent
+    /// letters. In real text, those letters make up more than half.
     private static let percentMin = 50
 
     /// The most frequent letters for each charset that mail programs have used without a label.

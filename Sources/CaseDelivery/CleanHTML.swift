@@ -1,12 +1,16 @@
-/// Writes a mail's HTML anew from an allow list, so that it can be embedded in a page.
+/// Sanitizes a mail's HTML by rebuilding it from an allow list, so that it can be embedded in a
+/// page.
 ///
-/// No tag or attribute of the input is copied, and all text is escaped. The output is nested as HTML's content model demands:
-/// a browser never closes an element by itself, so no end tag can close an element of the surrounding page. Styles are dropped,
-/// which also reveals hidden text.
+/// No tag or attribute of the input is copied, and all text is escaped. Styles are dropped, which
+/// also reveals hidden text.
+///
+/// The output follows HTML's nesting rules, so a browser never closes an element implicitly.
+/// Otherwise a leftover end tag could close an element of the surrounding page.
 final class CleanHTML {
-    /// Open elements; deeper ones are dropped, and their text is kept.
+    /// The maximum nesting depth. Deeper elements are dropped, but their text is kept.
     private static let depthMax = 60
-    /// Letters at the end of the new text by which the start of the quotation is found.
+    /// The number of letters from the end of the sender's new text to search for in the HTML. The
+    /// quoted history starts after the match.
     private static let tailLetters = 20
 
     /// The output tag for each allowed input tag. Paragraphs become `div`, which browsers never close implicitly.
@@ -24,20 +28,23 @@ final class CleanHTML {
     private var open: [(source: String, tag: String)] = []
     private var isFormatted = false
     private var letters: [UInt8] = []
-    /// The letters of the new text, until the quotation behind it is found.
+    /// The letters of the sender's new text. Set to nil once the start of the quoted history is
+    /// found.
     private var newLetters: [UInt8]?
     private var isFolded = false
 
-    /// `pictures` maps Content-IDs to attachments. Everything behind `newText` is folded; nil folds nothing.
+    /// `pictures` maps Content-IDs to attachment indexes. The content after `newText` is collapsed
+    /// as quoted history. If `newText` is nil, nothing is collapsed.
     init(pictures: [String: Int], newText: String?) {
         self.pictures = pictures
-        // The plain text spells out the targets of links.
+        // Ignore URLs, because the plain text shows link targets that are not visible in the HTML.
         newLetters = newText?.split(whereSeparator: \.isWhitespace).filter {
             !$0.contains("://") && !$0.contains("cid:")
         }.joined().utf8.filter(Self.isLetter)
     }
 
-    /// Nil where the plain text is better: the mail has no formatting, is too long, or its quotation was not found.
+    /// Returns the sanitized HTML, or nil if the plain text should be shown instead. That happens
+    /// if the mail has no formatting, is too long, or its quoted history was not found.
     func finish() -> String? {
         close(from: 0)
         if isFolded { write("</details>") }
@@ -84,7 +91,8 @@ final class CleanHTML {
         if let index = nearest({ $0.source == name }) { close(from: index) }
     }
 
-    /// The innermost open element of a kind. As in browsers, the search ends at a table.
+    /// Returns the index of the innermost open element that matches. As in browsers, the search
+    /// stops at the nearest enclosing table.
     private func nearest(_ matches: ((source: String, tag: String)) -> Bool) -> Int? {
         open.lastIndex { matches($0) || $0.tag == "table" }.flatMap { matches(open[$0]) ? $0 : nil }
     }
@@ -120,7 +128,7 @@ final class CleanHTML {
         (newLetters, isFolded) = (nil, true)
     }
 
-    /// An `img` without `src`: the page that shows it decides what is loaded.
+    /// Returns an `img` tag without `src`, so that the embedding page decides which images to load.
     private func picture(_ attribute: (String) -> String) -> String {
         let (source, description) = (attribute("src"), Self.escaped(attribute("alt")))
         let place: String
@@ -137,7 +145,8 @@ final class CleanHTML {
 
     private func write(_ markup: String) { output += markup.utf8 }
 
-    /// Bytes of the no-break space are no letters: plain text has a space in its place.
+    /// Whether the byte belongs to a letter or digit. The bytes of a no-break space (0xC2, 0xA0)
+    /// are excluded, because the mail's plain text has an ordinary space there.
     private static func isLetter(_ byte: UInt8) -> Bool {
         ASCII.isLetter(byte) || ASCII.isDigit(byte) || byte >= 0x80 && byte != 0xC2 && byte != 0xA0
     }
@@ -147,7 +156,8 @@ final class CleanHTML {
             && schemes.contains { ASCII.lowercased(text).utf8.starts(with: $0.utf8) }
     }
 
-    /// The attributes of a link; nil unless its scheme is harmless. The title shows where it really leads.
+    /// Returns the HTML attributes for a link, or nil if its URL scheme is not allowed. The `title`
+    /// attribute shows the real target to the reader.
     static func linkAttributes(_ target: String) -> String? {
         guard isURL(target, schemes: ["https://", "http://", "mailto:", "tel:"]) else { return nil }
         return

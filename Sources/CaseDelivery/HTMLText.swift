@@ -39,7 +39,7 @@ struct HTMLText {
 
     private let source: [UInt8]
     private var position = 0
-    /// If set, it gets the text and the tags, and `output` stays empty.
+    /// If set, the parser passes all text and tags to this sanitizer, and `output` stays empty.
     private var cleaner: CleanHTML?
     private var tagsLeft: Int
     private var output: [UInt8] = []
@@ -114,9 +114,9 @@ struct HTMLText {
     /// Returns the index of the `>` that closes the tag at `position`. A `>` inside properly closed
     /// quotes is ignored.
     ///
-    /// The total time for all tags is linear. Outside quotes, a scan stops at the next `<`. Only an
-    /// unclosed quote makes a scan reach the end, and only the last `"` and the last `'` can be
-    /// unclosed.
+    /// Scanning all tags takes linear time. A scan normally stops at the next `<`, and runs to the
+    /// end of the input only after an unclosed quote. Only the last `"` and the last `'` of the
+    /// input can be unclosed.
     private func endOfTag() -> Int? {
         var quote: UInt8?
         var firstBracket: Int?
@@ -268,7 +268,7 @@ struct HTMLText {
     private mutating func closeLink() {
         guard let (target, start) = link else { return }
         link = nil
-        // Skip the URL for a very long link text, which cannot be the URL itself.
+        // Do not append the URL if the link text is far longer than any allowed URL.
         guard output.count - start <= 2 * IntakeLimits.urlBytesMax else { return }
         let shown = TextHygiene.trimmed(String(decoding: output[start...], as: UTF8.self))
         let plain = target.hasPrefix("mailto:") ? String(target.dropFirst(7)) : target

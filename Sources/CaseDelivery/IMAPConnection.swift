@@ -1,12 +1,13 @@
 import CCurl
 import Foundation
 
-/// A signed-in connection to an IMAP server (RFC 9051). Every call blocks its thread.
+/// An authenticated connection to an IMAP server (RFC 9051). Every call blocks its thread.
 ///
-/// libcurl connects and signs in. The commands are sent by hand, since Debian's libcurl truncates the responses of its own FETCH.
-/// UIDs are used only on the connection that listed them, so they belong to one UIDVALIDITY.
+/// libcurl connects and signs in. This class sends the IMAP commands itself, because Debian's
+/// libcurl truncates FETCH responses. Message UIDs are used only on the connection that listed
+/// them, so they all share one UIDVALIDITY value.
 ///
-/// `@unchecked Sendable`: its one owner waits for each call before it makes the next.
+/// `@unchecked Sendable`: the connection has a single owner, which never makes concurrent calls.
 package final class IMAPConnection: @unchecked Sendable {
     /// The server answered NO or BAD; the connection is still usable.
     package struct Refusal: Error, CustomStringConvertible {
@@ -15,9 +16,11 @@ package final class IMAPConnection: @unchecked Sendable {
 
     /// How long the server may stay silent during a command.
     private static let timeout = Duration.seconds(60)
-    /// How long one response may take in all: the largest mail at 0.5 Mbit/s.
+    /// The timeout for a whole response. It is enough to download the largest allowed mail at 0.5
+    /// Mbit/s.
     private static let responseTimeMax = Duration.seconds(600)
-    /// Bytes of one response: the largest mail, or the UIDs of four million.
+    /// The maximum size of a response in bytes. It fits the largest allowed mail, or a list of four
+    /// million message UIDs.
     private static let responseBytesMax = IntakeLimits.mailBytesMax + (1 << 20)
     private static let readBytes = 64 << 10
     /// How often a waiting call checks for cancellation.
@@ -28,11 +31,11 @@ package final class IMAPConnection: @unchecked Sendable {
     private let isCancelled: @Sendable () -> Bool
     private var buffer: [UInt8] = []
     private var capabilities: [Substring] = []
-    /// The prefix of personal folders, as `INBOX.` on some servers.
+    /// The name prefix of the user's folders, such as `INBOX.` on some servers.
     private var namespace = ""
     private var tag = 0
     private var budget = (bytes: 0, deadline: ContinuousClock.now)
-    /// The server has announced mail since the last search.
+    /// True if the server has reported new mail since the last search.
     private var hasNewMail = false
 
     package init(
@@ -59,7 +62,7 @@ package final class IMAPConnection: @unchecked Sendable {
         curl_easy_cleanup(handle)
     }
 
-    /// Opens a folder; nil for the inbox.
+    /// Opens `folder`, or the inbox if `folder` is nil.
     package func select(_ folder: String? = nil) throws {
         try run("SELECT \(folder.map(path) ?? "INBOX")")
     }
@@ -73,7 +76,7 @@ package final class IMAPConnection: @unchecked Sendable {
         try run("SUBSCRIBE \(path(folder))")
     }
 
-    /// The UIDs of the open folder's messages that match, oldest first.
+    /// Searches the open folder and returns the UIDs of the matching messages, oldest first.
     package func search(_ criteria: String = "UNDELETED") throws -> [UInt32] {
         try run("NOOP")
         hasNewMail = false
@@ -82,7 +85,9 @@ package final class IMAPConnection: @unchecked Sendable {
         }.sorted()
     }
 
-    /// A message, without marking it as read; nil if it is gone. One that is too large is cut one byte above the limit.
+    /// Fetches a message without marking it as read. Returns nil if it no longer exists. An
+    /// oversized message is truncated to the size limit plus one byte, so that it is still
+    /// recognized as too large.
     package func fetch(_ uid: UInt32, bytesMax: Int = IntakeLimits.mailBytesMax) throws -> [UInt8]?
     {
         let (lines, literal) = try run("UID FETCH \(uid) (BODY.PEEK[]<0.\(bytesMax + 1)>)")
@@ -120,7 +125,7 @@ package final class IMAPConnection: @unchecked Sendable {
         return try response()
     }
 
-    /// Reads up to the command's status, or to a request to continue.
+    /// Reads the server's response, up to the command's status line or a continuation request.
     private func response() throws -> (lines: [String], literal: [UInt8]?) {
         budget = (Self.responseBytesMax, .now + Self.responseTimeMax)
         var (lines, literal): ([String], [UInt8]?) = ([], nil)
@@ -140,7 +145,8 @@ package final class IMAPConnection: @unchecked Sendable {
             else { continue }
             buffer.reserveCapacity(min(count, Self.responseBytesMax) + Self.readBytes)
             while buffer.count < count { try receiveMore() }
-            // The buffer becomes the literal, to spare a copy of the whole mail.
+            // Reuse the buffer as the IMAP literal (the message data), to avoid copying the whole
+            // mail.
             (literal, buffer) = (buffer, Array(buffer[count...]))
             literal?.removeSubrange(count...)
         }
@@ -190,7 +196,8 @@ package final class IMAPConnection: @unchecked Sendable {
         }
     }
 
-    /// Repeats a transfer whenever the socket is ready; false after `time`.
+    /// Calls `transfer` until it succeeds, and waits for the socket between attempts. Returns false
+    /// if `time` elapses first.
     private func retry(
         _ event: Int32,
         for time: Duration,

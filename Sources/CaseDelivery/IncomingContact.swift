@@ -28,7 +28,7 @@ package struct IncomingContact: Equatable, Sendable {
     /// `chat:` or `call:` and their ID. At most `IntakeLimits.keyBytesMax` bytes.
     package var externalKey: String
     /// The person who contacted the help desk. For mail from a web form, this is the person named
-    /// in the form, who gains no right to write on an existing case. See `origin`.
+    /// in the form. Being named there does not permit writing to an existing case. See `origin`.
     package var sender: ContactSender
     /// For mail only: the actual sender and how well they are authenticated.
     package var origin: MailOrigin?
@@ -70,9 +70,10 @@ package struct IncomingContact: Equatable, Sendable {
     package var rawByteCount: Int
     /// The digest of the raw input.
     package var rawDigest: SHA256Digest
-    /// A mail's cleaned HTML; empty if `text` says it all.
+    /// A mail's sanitized HTML body. Empty if the plain `text` is sufficient.
     package var html = ""
-    /// The bytes of attachments, by digest. After `parse(_:centre:keptBytesMax:)`, only those that the kept mail lacks.
+    /// The contents of the attachments, keyed by digest. `parse(_:centre:keptBytesMax:)` includes
+    /// only the attachments that it removed from the stored raw mail.
     package var files: [SHA256Digest: [UInt8]] = [:]
 
     /// The title without reply prefixes such as "Re:" and without our case ID tag.

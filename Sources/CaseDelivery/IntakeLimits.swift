@@ -3,7 +3,8 @@
 /// The limits on text, title, name, key and attachments equal those of a case, so an accepted
 /// contact always fits into a case.
 package enum IntakeLimits {
-    /// Bytes of a raw mail: 25 MiB of files take 34.3 MiB in base 64.
+    /// The maximum size of a raw mail in bytes. It allows 25 MiB of attachments, which take 34.3
+    /// MiB in base64.
     package static let mailBytesMax = 36 << 20
     /// The maximum size of a chat or call record. 2,000 ordinary messages need a tenth of this.
     package static let recordBytesMax = 1_024 * 1_024
@@ -55,18 +56,19 @@ package enum IntakeLimits {
     package static let referencesMax = 100
     /// The maximum number of recipients considered when choosing a queue.
     package static let recipientsMax = 100
-    /// Limits on how many address fields with the same name are read, and on the size of each (a
-    /// few hundred addresses). The MIME library rescans a malformed list for every comma in it.
+    /// The maximum number of address fields with the same name, and the maximum size of each (a few
+    /// hundred addresses). These limits bound the parsing time, because the MIME library rescans a
+    /// malformed list for every comma in it.
     static let addressFieldsMax = 4
     static let addressFieldBytesMax = 8 * 1_024
-    /// The maximum number of colons in an address field, since each can open a group. Further
-    /// colons are treated as white space.
+    /// The maximum number of colons in an address field, because each colon can start an address
+    /// group (`name: a, b;`). Further colons are treated as white space.
     static let addressColonsMax = 64
-    /// The maximum total size of the part headers that the MIME library parses. It uses a few
-    /// hundred bytes per parameter.
+    /// The maximum total size of the part headers that the MIME library parses. The library needs a
+    /// few hundred bytes of memory per header parameter.
     static let partFieldsBytesMax = 512 * 1_024
-    /// The maximum number of colons in a header of a part or attached mail. A body with more is not
-    /// parsed. Real address lists have only a few.
+    /// The maximum number of colons in one header of a MIME part or attached mail. If a header has
+    /// more, the mail's body is not parsed. Real address lists have only a few colons.
     static let partFieldColonsMax = 200
     /// The maximum number of attachments listed on a contact.
     package static let attachmentsMax = 256

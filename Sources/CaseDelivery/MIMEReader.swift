@@ -88,7 +88,8 @@ enum MIMEReader {
 /// Converts GMime's tree to Swift values, within the limits on depth and part count. The caller
 /// must keep the tree's root alive during the walk.
 private struct MIMEWalk {
-    /// Bytes of a part that show whether it has the encoding that it claims.
+    /// The number of leading bytes to inspect when checking that a part really uses its declared
+    /// encoding.
     private static let headBytes = 4_096
 
     private let charset: String?

@@ -1,7 +1,8 @@
 import CCurl
 import Foundation
 
-/// Why a mail server or an OAuth provider failed, in words for an admin. It never contains a secret.
+/// A failure of a mail server or an OAuth provider, described for an admin. The description never
+/// contains a secret.
 package struct MailServerError: Error, CustomStringConvertible {
     package let description: String
 
@@ -27,7 +28,8 @@ package struct MailServerError: Error, CustomStringConvertible {
     }
 }
 
-/// A sign-in at an IMAP or SMTP server. It is only sent over TLS, to a server with a trusted certificate.
+/// The credentials for an IMAP or SMTP server. They are sent only over TLS, to a server with a
+/// trusted certificate.
 package struct MailAccount: Sendable {
     let user: String
     /// A password, or an access token if the options ask for XOAUTH2 or OAUTHBEARER.
@@ -51,7 +53,8 @@ enum Curl {
     /// Runs once per process, before any connection.
     private static let initialize: Void = { _ = curl_global_init(Int(CURL_GLOBAL_SSL)) }()
 
-    /// A new handle, which the caller cleans up. `SSL_CERT_FILE` replaces the system's certificate bundle.
+    /// Creates a libcurl handle, which the caller must free. If `SSL_CERT_FILE` is set, that file
+    /// replaces the system's certificate bundle.
     static func handle(_ url: String, secondsMax: Int) -> UnsafeMutableRawPointer {
         initialize
         guard let handle = curl_easy_init() else { preconditionFailure("libcurl has no memory") }
@@ -67,14 +70,15 @@ enum Curl {
 /// The response of an OAuth 2 token endpoint (RFC 6749, 5).
 package struct OAuthTokens: Sendable {
     private static let bytesMax = 64 << 10
-    /// The lifetime that is assumed if the provider names none, and the longest that is believed.
+    /// The maximum lifetime of an access token, in seconds. It is also the default if the provider
+    /// specifies no lifetime.
     private static let secondsMax = 3_600
 
     package let access: String
     package let refresh: String?
     package let seconds: Int
 
-    /// Parameters in the encoding of a URL's query and of a form.
+    /// Percent-encodes the parameters for a URL query or a form body.
     package static func query(_ parameters: [String: String]) -> String {
         let plain = CharacterSet.alphanumerics.union(CharacterSet(charactersIn: "-._~"))
         return parameters.filter { !$0.value.isEmpty }.map {
@@ -82,7 +86,8 @@ package struct OAuthTokens: Sendable {
         }.sorted().joined(separator: "&")
     }
 
-    /// Posts a grant to the endpoint. Blocks its thread for up to 10 seconds.
+    /// Requests tokens by posting an OAuth grant to the token endpoint. Blocks the thread for up to
+    /// 10 seconds.
     package init(from url: String, _ parameters: [String: String]) throws {
         let handle = Curl.handle(url, secondsMax: MailRelay.connectSecondsMax)
         defer { curl_easy_cleanup(handle) }
@@ -104,7 +109,8 @@ package struct OAuthTokens: Sendable {
             throw MailServerError("\(url): the response is not JSON")
         }
         guard let access = fields["access_token"] as? String else {
-            // Only the code is shown: a description may repeat the token.
+            // Report only the error code, because the provider's error description may contain the
+            // token.
             switch fields["error"] as? String {
             case "invalid_grant":
                 throw MailServerError("the sign-in has expired or was revoked: sign in again")

@@ -17,8 +17,8 @@ enum MailAddresses {
         return scan(prepared) ?? parsed
     }
 
-    /// Restores an invalid address such as `ann@home@example.com`. The MIME library shortens it to
-    /// `ann@home`, which would send the reply to the wrong person.
+    /// Restores the full form of an invalid address such as `ann@home@example.com`. The MIME
+    /// library shortens it to `ann@home`, so a reply would go to the wrong person.
     private static func withSecondDomain(_ mailbox: Mailbox, in text: String) -> Mailbox {
         guard mailbox.address.contains("@"),
             let range = text.firstRange(of: mailbox.address + "@")
@@ -91,7 +91,8 @@ enum MailAddresses {
     }
 
     /// Makes `text` safe for the MIME library. Removes NUL bytes, which would end the C string.
-    /// Limits colons, because each can open a nested group and use a stack frame.
+    /// Limits the number of colons, because each can start a nested address group, and deep nesting
+    /// could overflow the stack.
     private static func withoutTraps(_ text: String) -> String {
         var colons = 0
         var bytes: [UInt8] = []

@@ -5,7 +5,8 @@ package struct MailCentre: Equatable, Sendable {
     let servers: Set<String>
     /// The help desk's domains. Their subdomains also match.
     let domains: Set<String>
-    /// The addresses of external web forms and groups that send mail on behalf of others.
+    /// The addresses of external web forms and mailing lists that send mail on behalf of other
+    /// people.
     let forms: Set<String>
 
     /// All values must be lowercase. They are empty if nothing is configured.

@@ -1,10 +1,10 @@
 /// Finds a mail's other recipients, who also receive the help desk's replies.
 enum MailCopies {
-    /// Returns the To and Cc addresses in order, except the sender, mailing lists, and the help
-    /// desk's forms and groups.
+    /// Returns the To and Cc addresses in order. Omits the sender, mailing lists, and the help
+    /// desk's own web form and group addresses.
     ///
-    /// A list would forward the reply to people who never asked for it. Lists are recognised by
-    /// their headers (RFC 2369, RFC 2919).
+    /// A mailing list would forward our reply to people who never asked for it. Lists are
+    /// recognised by their headers (RFC 2369, RFC 2919).
     static func addresses(
         in headers: HeaderBlock,
         sender: String,

@@ -1,25 +1,27 @@
 import ClusterPrimitives
 
-/// A file that goes with a message.
+/// A file attached to a message.
 package struct MailFile: Equatable, Sendable {
     package let name: String
     package let mediaType: String
     package let content: [UInt8]
 
-    /// The type comes from the first bytes, else from the name's extension. A path in the name is dropped.
+    /// Detects the media type from the first bytes of `content`, or else from the file extension.
+    /// Removes any directory path from `name`.
     package init(name: String, content: [UInt8]) {
         let last = name.split { $0 == "/" || $0 == "\\" }.last ?? ""
         self.name = TextHygiene.line(String(last), bytesMax: IntakeLimits.nameBytesMax)
         self.content = content
         let lowered = ASCII.lowercased(self.name)
-        // MIME forbids base 64 for `message/*`.
+        // Skip `.eml`: its type is `message/*`, which MIME does not allow to be base64-encoded.
         let named = FileEnding.byType.filter {
             lowered.hasSuffix(".\($0.value)") && $0.value != "eml"
         }
         mediaType = Self.viewableType(of: content) ?? named.keys.min() ?? "application/octet-stream"
     }
 
-    /// The type of a file that a browser may show, by its signature. SVG and HTML can run scripts, and are never among them.
+    /// Returns the media type if the file's first bytes show a format that is safe to display in a
+    /// browser. SVG and HTML are excluded because they can run scripts.
     package static func viewableType(of bytes: [UInt8]) -> String? {
         if bytes.starts(with: [0x89] + "PNG\r\n\u{1A}\n".utf8) { return "image/png" }
         if bytes.starts(with: [0xFF, 0xD8, 0xFF]) { return "image/jpeg" }

@@ -60,8 +60,8 @@ package enum MailParser {
         let reply = ReplyText.newPart(
             of: fullText,
             isReply: isReply,
-            // Treat form mail like a forward, because its list of fields looks like the quoted
-            // headers in a reply.
+            // Treat mail from a web form as forwarded mail, so that its text is kept whole.
+            // Otherwise the form's fields could be mistaken for quoted headers and removed.
             isForward: !isReply && from.isOnBehalf
                 || MailWords.isForwardSubject(title, text: fullText)
         )
@@ -104,8 +104,8 @@ package enum MailParser {
         return contact
     }
 
-    /// Parses one mail and shrinks it for storage. An oversized mail loses the contents of its
-    /// largest attachments, which the contact's details list as `left-out`.
+    /// Parses one mail and shrinks it for storage. If the mail is too large, the contents of its
+    /// largest attachments are dropped. The contact's `left-out` detail lists those attachments.
     ///
     /// - Parameters:
     ///   - bytes: see `parse(_:centre:)`.
@@ -148,8 +148,8 @@ package enum MailParser {
         return named.first(where: CharsetDecoder.tellsOfOtherText)
     }
 
-    /// Returns the recipients. Delivery headers come before To and Cc, because only they show Bcc
-    /// and forwarded addresses.
+    /// Returns the recipients. Headers such as Delivered-To are read first, because To and Cc do
+    /// not show Bcc recipients or forwarding targets.
     private static func recipients(in headers: HeaderBlock) -> [ContactAddress] {
         var seen: Set<String> = []
         var recipients: [ContactAddress] = []

@@ -21,9 +21,11 @@ package struct MailRelay: Sendable {
         case unavailable(String)
     }
 
-    /// The timeouts for sending one mail and, within that, for connecting. A relay that scans mail
-    /// may respond late, and a timeout then causes a duplicate. RFC 5321, 4.5.3.2.6, suggests ten
-    /// minutes, but a mail whose node crashes would then be delayed just as long.
+    /// The total timeout for sending one mail, and the timeout for connecting.
+    ///
+    /// A relay that scans mail may respond slowly, and timing out too early sends the mail twice.
+    /// RFC 5321, 4.5.3.2.6, suggests ten minutes. We wait less, because a mail is delayed by this
+    /// timeout if the sending node crashes.
     package static let secondsMax = 120
     static let connectSecondsMax = 10
     /// The maximum number of bytes kept from the relay's response.
@@ -182,7 +184,7 @@ private final class Exchange {
             String(decoding: line, as: UTF8.self),
             bytesMax: MailRelay.wordsBytesMax
         )
-        // Keep only the first error. The response to QUIT follows it.
+        // Keep only the first error, so that the later response to QUIT cannot overwrite it.
         if words.isEmpty, text.hasPrefix("4") || text.hasPrefix("5") { words = text }
     }
 }

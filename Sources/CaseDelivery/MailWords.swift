@@ -1,5 +1,5 @@
 /// The phrases that mail programs put around quoted and forwarded mail, collected from their real
-/// output. Lists have one language per line unless they are ordered otherwise.
+/// output. Most lists have one language per line.
 enum MailWords {
     /// The fields of a quoted header block.
     enum Field {
@@ -201,11 +201,12 @@ enum MailWords {
         return wrote.contains { text.contains($0) }
     }
 
-    /// Detects AOL's attribution, whose address has no angle brackets: `In a message dated 3/2/2026
-    /// 9:30:12 AM, anna@example.com writes:`.
+    /// Detects the line that AOL writes above a quote. Its address has no angle brackets: `In a
+    /// message dated 3/2/2026 9:30:12 AM, anna@example.com writes:`.
     static func isAOL(_ text: String) -> Bool { text.lowercased().contains("in a message dated ") }
 
-    /// Whether `line` starts like an attribution: with a number, or with "On" in a known language.
+    /// Whether `line` could start a quote introduction such as "On Monday, Anna wrote:". It must
+    /// begin with a number, or with "On" in a known language.
     static func opensAttribution(_ line: Substring) -> Bool {
         let word = TextHygiene.trimmed(line).prefix(8).prefix { $0 != " " }
         return word.first?.isNumber == true || openings.contains(word.lowercased())
@@ -265,8 +266,8 @@ enum MailWords {
 
     // MARK: Parts
 
-    /// Also accepts the full-width colon of Chinese and Japanese, and ignores trailing text
-    /// direction marks.
+    /// Whether `text` ends with a colon, including the full-width colon of Chinese and Japanese.
+    /// Ignores trailing text direction marks.
     static func endsWithColon(_ text: some StringProtocol) -> Bool {
         let end = text.unicodeScalars.last {
             !$0.properties.isWhitespace && $0.properties.generalCategory != .format

@@ -31,14 +31,15 @@ package struct OutgoingMail: Equatable, Sendable {
     package var messageID: String
     /// The IDs of earlier mails in the thread, oldest first. The last is also used for In-Reply-To.
     package var references: [String]
-    /// An ID that every mail of the thread lists first in References, or empty. It survives in
-    /// replies: relays may replace our Message-ID, but they leave References unchanged.
+    /// The thread's ID, or empty. Every mail of the thread lists it first in References. It lets us
+    /// match replies even if a relay replaces our Message-ID, because relays leave References
+    /// unchanged.
     package var thread: String
     /// The time at which the mail was written.
     package var date: Timestamp
     /// Marks the mail as machine-generated, so that autoresponders do not reply to it (RFC 3834).
     package var isAutomatic: Bool
-    /// The text as HTML, which is sent beside it; nil for none.
+    /// An optional HTML version, sent together with the plain text.
     package var html: String?
     package var files: [MailFile] = []
     /// The address for replies, if it is not the sender's.

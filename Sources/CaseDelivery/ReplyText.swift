@@ -107,7 +107,8 @@ enum ReplyText {
     }
 }
 
-/// Detects markers after which all text is history, even without quote marks.
+/// Detects the lines that start a quoted earlier mail. All text below such a line counts as quoted,
+/// even without `>` marks.
 enum History {
     static func begins(at index: Int, in lines: [Substring]) -> Bool {
         let line = TextHygiene.trimmed(lines[index])
@@ -116,8 +117,8 @@ enum History {
         guard isHeaderBlock(at: index, in: lines) || Attribution.begins(at: index, in: lines) else {
             return false
         }
-        // After an introduction such as "This is what the bank wrote:", the pasted mail is content,
-        // not history.
+        // Keep a mail that the sender pasted on purpose, after an introduction such as "This is
+        // what the bank wrote:".
         let lead = lines[..<index].last { !TextHygiene.isBlank($0) }
         return lead.map { MailWords.endsWithColon($0) && $0.split(separator: " ").count > 2 }
             != true
@@ -177,9 +178,9 @@ enum History {
 /// The line that mail programs write above a quote: `On Mon, 2 Apr 2012 at 18:26, Anna wrote:`,
 /// wrapped over up to `IntakeLimits.attributionLinesMax` lines.
 enum Attribution {
-    /// Returns the number of trailing lines that form an attribution. A quote is known to follow,
-    /// so the check is lenient and works for any language: the text must end with a colon and
-    /// contain a date, an address or a known verb.
+    /// Returns how many of the last lines form an attribution ("On ..., Anna wrote:"). The text
+    /// must end with a colon and contain a date, an address or a known verb. This lenient check
+    /// works for any language, and is safe because a quote is known to follow.
     static func length(atEndOf lines: ArraySlice<Substring>) -> Int {
         guard let last = lines.lastIndex(where: { !TextHygiene.isBlank($0) }),
             lines.endIndex - last <= 3, MailWords.endsWithColon(lines[last])
@@ -202,8 +203,9 @@ enum Attribution {
         return lines[last].contains("@") || MailWords.saysWrote(lines[last]) ? 1 : 0
     }
 
-    /// Whether an attribution starts at `index`, followed by history without quote marks. The check
-    /// is strict: it requires a date, an address, and either a known verb or a time of day.
+    /// Whether an attribution ("On ..., Anna wrote:") starts at `index` and introduces a quote
+    /// without `>` marks. The check is strict: it requires a date, an address, and either a known
+    /// verb or a time of day.
     static func begins(at index: Int, in lines: [Substring]) -> Bool {
         let line = lines[index]
         guard MailWords.opensAttribution(line) || hasMailbox(line) || hasDate(line) else {
@@ -219,8 +221,8 @@ enum Attribution {
                 MailWords.saysWrote(joined) || hasTime(joined[...])
             else { return false }
             let following = lines[(index + offset + 1)...].first { !TextHygiene.isBlank($0) }
-            // If quoted lines follow, leave the attribution to `length(atEndOf:)`, because a reply
-            // may come after them.
+            // Return false if lines with `>` follow, because the sender may have replied below
+            // them. `length(atEndOf:)` handles such quotes.
             return following?.first != ">" && following?.hasPrefix(" >") != true
         }
         return false
@@ -232,8 +234,8 @@ enum Attribution {
         hasMailbox(label[...]) && MailWords.saysWrote(label)
     }
 
-    /// Whether `line` ends a sentence. Short abbreviations such as Swedish `kl.` do not count,
-    /// because an attribution may wrap after them.
+    /// Whether `line` ends a sentence. The dot of a short abbreviation such as Swedish `kl.` does
+    /// not count, because an "On ..., Anna wrote:" line may wrap there.
     private static func endsSentence(_ line: Substring, mayAbbreviate: Bool = true) -> Bool {
         let words = TextHygiene.trimmed(line).split(separator: " ")
         guard let last = words.last, let end = last.last, ".!?".contains(end) else { return false }

@@ -24,8 +24,8 @@ struct ReportContent {
         read(text, isText: true)
         lowered = words.joined(separator: "\n").lowercased()
         walk(root)
-        // Some systems put the returned mail's headers in place of a part's headers, so search the
-        // raw body too.
+        // Search the raw body too. Some systems write the bounced mail's headers where the MIME
+        // part's own headers should be.
         if !returnsMail { read(body) }
         if !TextHygiene.isBlank(lowered) { lowered += "\n\(subject)" }
     }
@@ -64,8 +64,8 @@ struct ReportContent {
     /// per-recipient blocks.
     private mutating func keepAll(_ fields: [UInt8]) {
         var rest = fields.prefix(Self.partBytesMax)
-        // Blocks without fields also count toward the limit, because a part may contain nothing
-        // else.
+        // Count empty blocks toward the limit too, so that the loop ends early on a part that has
+        // only empty blocks.
         for _ in 0..<Self.headersMax where !rest.isEmpty && headers.count < Self.headersMax {
             let header = HeaderBlock(parsing: Array(rest))
             rest = rest.dropFirst(max(1, header.bodyStart))
@@ -108,8 +108,8 @@ struct ReportContent {
         if !header.isEmpty { keep(header) }
     }
 
-    /// Headers that indicate a returned mail, because mail programs omit them when a person quotes
-    /// a mail.
+    /// Headers that indicate a bounced mail. A bounce includes them, but a mail that a person
+    /// quotes does not.
     private static let mailFields: Set<String> = [
         "received", "return-path", "message-id", "delivered-to", "dkim-signature", "mime-version",
     ]
@@ -214,8 +214,8 @@ struct ReportContent {
         }
     }
 
-    /// Whether `line` contains an SMTP error code, such as 550. A status code alone is not enough,
-    /// because a date can look like one.
+    /// Whether `line` contains an SMTP error code, such as 550. An enhanced status code such as
+    /// 5.1.1 does not prove a bounce by itself, because it could be a date.
     private static func hasReplyCode(_ line: Substring) -> Bool {
         line.split { !$0.isNumber }.contains { $0.count == 3 && "45".contains($0.prefix(1)) }
     }

@@ -11,8 +11,8 @@ enum ReportSender {
     case office
     case person
 
-    /// `comesBack` is true if the mail was sent to an address that appears only in the return path
-    /// of one of our mails.
+    /// `comesBack` is true if the mail was sent to the bounce address (Return-Path) of one of our
+    /// mails. That address is used nowhere else.
     init(_ headers: HeaderBlock, _ root: MIMENode, comesBack: Bool) {
         if case .multipart("report", let type, _) = root {
             // Read receipts also use `multipart/report`, but they are not delivery reports.
@@ -45,8 +45,8 @@ enum ReportSender {
     private static let systems = ["mailer-daemon", "maildaemon"]
     /// The header that identifies an Amazon SNS notification, which SES uses for delivery events.
     private static let event = "x-amz-sns-message-id"
-    /// Sender names that suggest a mail system but do not prove it. People read some of these
-    /// addresses, and a parcel carrier may have such a name.
+    /// Sender names that suggest an automatic bounce but do not prove it. A postmaster may be a
+    /// person, and a parcel carrier may have a name like "Mail Delivery Service".
     private static let offices = [
         "postmaster@", "post_master@", "mail delivery s", "mail.delivery.s",
     ]

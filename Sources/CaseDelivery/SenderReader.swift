@@ -30,8 +30,8 @@ struct SenderReader {
         guard let writer = usable, let address = Self.normalised(writer, needsDomain: false) else {
             return nil
         }
-        // Trust From only if it has one address. With several, the server may have verified a
-        // different one than users see.
+        // Trust the From header only if it has exactly one address. Otherwise the mail server may
+        // have verified one address while users see another.
         let from = Set(authors.compactMap { Self.normalised($0, needsDomain: true) })
         guard from == [address] else {
             sender = Self.sender(name: writer.name, address: address)
@@ -39,8 +39,8 @@ struct SenderReader {
             return
         }
         let proof = AuthenticationResults.proof(of: address, in: headers, by: centre.servers)
-        // The delivery and To addresses belong to us or to a list, so they cannot be the author. A
-        // Cc address can be.
+        // Exclude the addresses that the mail was delivered to: they belong to the help desk or a
+        // mailing list, not to the author. Cc is not excluded, because it may name the author.
         let there = mailboxes(["x-original-to", "delivered-to", "envelope-to", "to"])
             .compactMap { Self.normalised($0, needsDomain: true) }
         func other(of people: [MailAddresses.Mailbox]) -> MailAddresses.Mailbox? {

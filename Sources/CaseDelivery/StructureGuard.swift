@@ -19,8 +19,8 @@ struct StructureGuard {
     private var boundaryLines = 0
     private var headerLikeLines = 0
     private var interpretedBytes = 0
-    /// The counts for the current field, including its continuation lines. Nil if the field is not
-    /// in `interpreted`.
+    /// The numbers of bytes and colons in the current header field, including its continuation
+    /// lines. Nil if the field is not in `interpreted`.
     private var field: (bytes: Int, colons: Int)?
 
     /// The fields that the MIME library parses instead of only storing.

@@ -7,8 +7,8 @@ import ShardRuntime
 
 /// Wires up a node's features: their RPCs and their background jobs.
 package final class Features: Sendable {
-    /// The maximum request size. It fits the longest text plus the maximum of fields, tags and
-    /// channel information.
+    /// The maximum request size. It is large enough for the longest text plus the largest allowed
+    /// fields, tags and channel information.
     package static let requestBytesMax = 1 << 20
     /// The maximum size of an intake request: the largest mail plus message overhead.
     package static let contactBytesMax = IntakeLimits.mailBytesMax + (64 << 10)

@@ -13,7 +13,7 @@ extension CaseAction {
 }
 
 extension CaseAction {
-    /// The action's text fields, with the names that refusals use for them.
+    /// The action's texts, each with the field name to report if that text is refused.
     var texts: [(field: TextField, text: String)] {
         switch self {
         case .comment(let message), .automaticReply(let message): [(.text, message.text)]

@@ -79,8 +79,8 @@ extension CaseRecord {
         )
     }
 
-    /// The case's status or, for a case in the bin, its status before deletion. The other fields
-    /// correspond to this status.
+    /// The case's status. For a deleted case that can still be restored, this is the status before
+    /// deletion, because the other fields still have their values from that time.
     var standing: CaseStatus { deletion?.from ?? status }
 
     /// True if the customer has received a reply, in writing or by phone.
@@ -121,7 +121,8 @@ extension CaseRecord {
         needsHelp ? needsHelpTurn : returnedFrom != nil ? 3 : status == .escalated ? 2 : 1
     }
 
-    /// The `turn` of a case that needs help, regardless of its status.
+    /// The rank in the queue (`turn`) of a case that needs a supervisor's help, regardless of its
+    /// status.
     package static let needsHelpTurn: UInt8 = 4
 
     /// True if people outside the case's team may read it.
@@ -134,6 +135,6 @@ extension CaseRecord {
     /// True while the case is offered to its owner, with a deadline to accept.
     package var isRinging: Bool { status == .assigned && dueAt != nil }
 
-    /// The time at which a case in the bin is erased.
+    /// The time at which a deleted case is erased permanently.
     package var eraseAt: Timestamp? { deletion.map { $0.at + CaseLimits.binTime } }
 }

@@ -61,8 +61,9 @@ extension ChatTranscript.Line {
     /// The length of the `[12:01:05] ` prefix.
     private static let timeBytes = 11
 
-    /// Parses a line as bytes. With characters, a combining accent at the start of the untrusted
-    /// text would merge with the separator and hide it.
+    /// Parses a transcript line byte by byte. Parsing by `Character` would be unsafe: if the
+    /// message starts with a combining accent, Swift merges the accent with the preceding
+    /// separator, which then no longer matches.
     fileprivate init?(_ line: [UInt8]) {
         guard line.count > Self.timeBytes, line[0] == UInt8(ascii: "["),
             line[9] == UInt8(ascii: "]"), line[10] == UInt8(ascii: " "),

@@ -1,7 +1,7 @@
 import ClusterPrimitives
 
-/// The shard state that a decision needs in addition to the case. It is read in the same
-/// transaction.
+/// The shard state that is needed to accept or refuse a command, besides the case itself. It is
+/// read in the same transaction as the case.
 package struct ShardFacts: Hashable, Sendable {
     /// True if the case's owner was removed from the directory. The shard keeps its own list of
     /// removed principals.

@@ -38,9 +38,10 @@ extension CaseEvent {
 }
 
 extension CaseCommand {
-    /// Attaches the command's files to the last text among its events: a solution's message rather than its note.
+    /// Attaches the command's files to the last event that has text. For a solution, this is the
+    /// message to the customer, not the internal note.
     func attachingFiles(to events: [CaseEvent]) throws(CaseRefusal) -> [CaseEvent] {
-        // An incoming mail lists its files itself.
+        // Skip an incoming mail, because its event already lists the attachments.
         guard !files.isEmpty, events.allSatisfy({ $0.interaction?.attachments.isEmpty ?? true })
         else { return events }
         let last = events.lastIndex {

@@ -12,9 +12,10 @@ extension CaseRecord {
         )
     }
 
-    /// Returns the case after applying the events of one accepted command. Pure and total: it
-    /// trusts `decide` and only asserts invariants. `CaseMachine.step` sets the audit head, because
-    /// that needs the salt.
+    /// Returns the case after applying the events of one accepted command. It has no side effects
+    /// and cannot fail: `decide` has already validated the command, so only invariants are
+    /// asserted. `CaseMachine.step` sets `auditHead` afterwards, because the hash needs the
+    /// command's salt.
     package func applying(
         _ events: [CaseEvent],
         by actor: Actor,
@@ -61,8 +62,8 @@ extension CaseRecord {
             // An agent who creates a case as its owner is already talking to the customer, so the
             // customer is not waiting.
             waitsSince = new.asOwner ? nil : at
-            // The first message counts as the customer's even if staff typed it, but then it has no
-            // author.
+            // The first message always counts as a message from the customer. If staff typed it,
+            // its author is left empty.
             let from = actor.role.isStaff ? PrincipalID("") : new.requester.principal
             note(new.firstMessage, from: from, isCustomers: true, at)
         case .statusChanged(let from, let to, _, _):
@@ -107,7 +108,8 @@ extension CaseRecord {
                 hasAskedTwice = hasAskedTwice || answers == 0 && status.isLive
                 isRejected = false
                 isForged = message.interaction?.isForged == true
-                // A message sent with "It works" should be read, but needs no reply.
+                // If the customer adds a message when accepting the solution, staff should read it
+                // but need not reply.
                 if action == .acceptSolution {
                     isUnread = true
                 } else {
@@ -285,13 +287,15 @@ extension CaseRecord {
         if to != .new { alsoFor = [] }
         if to != .new && to != .assigned { returnedFrom = nil }
         let move = moved
-        // Keep the move undoable until work starts. An offer does not count, because it can still
-        // be declined.
+        // A move to another queue can be undone until an agent starts work on the case. Offering
+        // the case to an agent does not start work, because the agent can still decline.
         if to != .new && to != .assigned || action == .takeBack { moved = nil }
-        // An escalation is kept during an offer, which may be declined. It ends when work starts.
+        // Keep the escalation while the case is only offered to an agent, who may decline. Clear it
+        // when work starts.
         if to != .escalated && to != .assigned { escalation = nil }
-        // A case that loses its owner is queued from the time that the customer began waiting for a
-        // reply. A declined offer, or a change between waiting statuses, keeps the old position.
+        // When a case loses its owner, its position in the queue depends on when the customer began
+        // waiting for a reply. The case keeps its old position if an agent only declined it, or if
+        // it had no owner before.
         if !to.hasOwner && to.isLive && from.hasOwner && action != .decline {
             queuedAt = waitsSince ?? at
         }
@@ -404,8 +408,8 @@ extension CaseRecord {
 }
 
 extension ActionName {
-    /// True if the action only annotates the case, so it does not make other users' concurrent
-    /// commands stale.
+    /// True if the action only annotates the case. Such an action does not cause a version conflict
+    /// for other users' concurrent commands.
     var isMark: Bool {
         switch self {
         case .delivered, .deliveryFailed, .serviceLevel, .draft, .remind, .markRead, .callForHelp,

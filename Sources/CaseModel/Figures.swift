@@ -1,8 +1,8 @@
 import ClusterPrimitives
 
 extension DurationSketch {
-    /// The base-2 logarithm of the number of buckets per doubling. With 16 buckets, each is at most
-    /// 1/16 of its value wide.
+    /// Each range from a power of two to the next is split into 2^`stepsLog2` histogram buckets.
+    /// With 16 buckets, a bucket's width is at most 1/16 of the values in it.
     private static let stepsLog2: UInt64 = 4
 
     package init(_ length: TimeSpan) {
@@ -29,7 +29,7 @@ extension DurationSketch {
         return (number % steps + steps) << shift + (UInt64(1) << shift) / 2
     }
 
-    /// Merges another sketch into this one.
+    /// Adds the durations recorded in `other` to this histogram.
     package mutating func add(_ other: DurationSketch) {
         count += other.count
         sum += other.sum
@@ -43,12 +43,13 @@ extension DurationSketch {
         }
     }
 
-    /// The average duration, or nil if the sketch is empty.
+    /// The average duration, or nil if no durations were recorded.
     package var average: TimeSpan? {
         count == 0 ? nil : TimeSpan(milliseconds: Int64(sum / count))
     }
 
-    /// Returns the approximate duration at the given percentile, or nil if the sketch is empty.
+    /// Returns the approximate duration at the given percentile, or nil if no durations were
+    /// recorded.
     package func percentile(_ percent: UInt64) -> TimeSpan? {
         guard count > 0 else { return nil }
         let rank = max(1, (count * percent + 99) / 100)
@@ -103,13 +104,13 @@ package struct FigureKey: Hashable, Comparable, Sendable {
     /// The length of one interval, 15 minutes. Midnight in every time zone falls on such a
     /// boundary.
     package static let quarterMilliseconds: Int64 = 900_000
-    /// A sentinel `quarter` that sorts last. Its row holds the current backlog, which is the sum of
-    /// all backlog changes.
+    /// A special value of `quarter` that sorts after all real time intervals. The row with this
+    /// value holds the current backlog, which is the sum of all backlog changes.
     package static let now = Int64.max
 
     /// The number of 15-minute intervals since 1970.
     package var quarter: Int64
-    /// The case's queue at that time.
+    /// The queue that the case was in when the counted event happened.
     package var queue: QueueID
     /// The queue's team.
     package var team: TeamID
@@ -142,7 +143,7 @@ package struct FigureKey: Hashable, Comparable, Sendable {
         )
     }
 
-    /// Orders by quarter, then bytewise by queue, team and agent, then by channel.
+    /// Orders by time interval, then by queue, team and agent (compared as bytes), then by channel.
     package static func < (left: FigureKey, right: FigureKey) -> Bool {
         guard left.quarter == right.quarter else { return left.quarter < right.quarter }
         for (one, other) in zip(left.names, right.names) where !one.hasSameBytes(as: other) {
@@ -180,8 +181,8 @@ extension CaseStep {
         // closed again.
         let status = before?.standing
         let isEnd = record.status == .resolved || record.status == .closed
-        // Resolving again after a customer's reply counts as a new solution only if staff responded
-        // to that reply.
+        // A customer's reply reopens a resolved case. Resolving it again counts as a new solution
+        // only if staff answered that reply.
         let isSameSolution =
             before?.answeredSolution != nil && record.reopenCount == before?.reopenCount
         let isSolution = isEnd && !isThanks && !isSameSolution && status?.isLive == true
@@ -204,7 +205,8 @@ extension CaseStep {
         if record.reopenCount > before?.reopenCount ?? 0 {
             count(before?.owner) { $0.reopened += 1 }
         }
-        // An automatic or AI reply neither meets nor misses a service level.
+        // Only a person's reply counts for the service levels. Automatic and AI replies are
+        // ignored.
         let isAnswer = actor.role.isPerson && events.contains(where: \.isPublicText)
         for (goal, isKept) in [(ServiceGoal.answer, isAnswer), (.solution, isSolution)] {
             // A missed deadline was already counted when the case was marked late.
@@ -252,8 +254,8 @@ extension CaseRecord {
             && team == other?.team
     }
 
-    /// True if the case was solved on first contact. A call counts as the single reply only if no
-    /// written reply followed.
+    /// True if the case was solved on first contact. This requires either exactly one written
+    /// reply, or a conversation and no written reply.
     fileprivate var wasSolvedAtOnce: Bool {
         reopenCount == 0 && !wasHandedOn && !hasAskedTwice
             && (answers == 1 || answers == 0 && hasSpoken)

@@ -1,7 +1,7 @@
 import ClusterPrimitives
 
 extension HelpReason {
-    /// The reason for a missed service-level deadline.
+    /// Creates the reason for alerting supervisors when the deadline for `goal` is missed.
     package init(late goal: ServiceGoal) {
         switch goal {
         case .answer: self = .answerLate
@@ -16,25 +16,26 @@ extension HelpReason {
 }
 
 extension CaseRecord {
-    /// The help calls that have not been handled yet, oldest first.
+    /// The case's alerts to supervisors that have not been handled yet, oldest first.
     package var openHelpCalls: [HelpCall] { status.isLive ? helpCalls.filter { !$0.isOver } : [] }
 
-    /// The time of the oldest open help call, or nil if there is none.
+    /// The time of the oldest unhandled alert to supervisors, or nil if there is none.
     package var needsHelpSince: Timestamp? { openHelpCalls.map(\.since).min() }
 
-    /// Ends the help calls with the given reason, or all of them if `reason` is nil.
+    /// Ends the supervisor alerts that have the given reason, or all of them if `reason` is nil.
     mutating func endHelpCalls(_ reason: HelpReason? = nil) {
         for place in helpCalls.indices where reason == nil || helpCalls[place].reason == reason {
             helpCalls[place].isOver = true
         }
     }
 
-    /// Removes help calls that no longer apply, because the overdue work is done or the case is no
-    /// longer urgent.
+    /// Removes supervisor alerts that no longer apply, because the overdue work is done or the case
+    /// is no longer urgent.
     mutating func dropHelpCalls(under rules: ClusterVersion) {
         guard !helpCalls.isEmpty, status != .deleted else { return }
-        // A resolved case keeps its ended urgent call, so that a thank-you does not alert
-        // supervisors again. Rejecting the solution does alert them.
+        // When an urgent case is resolved, mark its supervisor alert as ended instead of removing
+        // it. This prevents a second alert if the customer reopens the case just to say thanks.
+        // Rejecting the solution does raise a new alert.
         let remembers = rules >= 2 && status == .resolved && priority == .urgent
         if remembers { endHelpCalls(.urgent) }
         helpCalls.removeAll { call in

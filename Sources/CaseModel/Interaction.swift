@@ -4,7 +4,8 @@ extension Interaction {
     /// The `info` key for a Cc recipient. It appears once for each recipient other than the
     /// customer and the help desk.
     package static let copy = "cc"
-    /// The name in `info` that marks a mail to a third party. Its value is the forwarded entry, or 0.
+    /// The `info` key that marks a mail to a third party. Its value is the number of the forwarded
+    /// history entry, or 0 if there is none.
     package static let forwards = "forwards"
     /// The `info` key that records whether a third party's mail replies to one of ours: `yes` or
     /// `no`.

@@ -1,5 +1,6 @@
-// Labels for the protocol, the command line, the audit log and users: English in kebab case, and
-// the terms of Swedish contact centres. Stored data always uses the raw values instead.
+// Text labels for enum values, used in the protocol, the command line, the audit log and the UI.
+// English labels are in kebab case. Swedish labels use the terms of Swedish contact centres. Stored
+// data always uses raw values, not labels.
 
 extension CaseStatus {
     private static let labels = Labels<CaseStatus>()
@@ -119,8 +120,8 @@ extension CaseIterable {
     }
 }
 
-/// Caches the labels of an enum's cases. Getting a case's name by reflection is slow, and every
-/// response needs some.
+/// Caches the labels of an enum's values. Every response needs labels, and computing them by
+/// reflection is slow.
 struct Labels<Value: CaseIterable & Hashable & Sendable>: Sendable {
     private let texts = Dictionary(
         uniqueKeysWithValues: Value.allCases.map { ($0, kebab("\($0)")) }

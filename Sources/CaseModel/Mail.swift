@@ -19,11 +19,12 @@ extension MailFacts {
     }
 }
 
-/// The Message-ID of an outgoing mail: case, entry, incarnation and an unguessable signature
-/// (`mark`).
+/// The Message-ID of an outgoing mail. It consists of the case ID, the history entry's number, the
+/// cluster's incarnation and an unguessable signature (`mark`).
 ///
-/// The signature is an HMAC with the cluster's secret, so verifying it needs no stored state.
-/// History entries store the ID without the signature, so their readers cannot forge a reply.
+/// The signature is an HMAC with the cluster's secret, so verifying it needs no stored state. The
+/// case history stores the ID without the signature, so that users who read the history cannot
+/// forge a reply.
 package struct SentMail: Hashable, Sendable {
     /// The length of the signature in hexadecimal digits (80 bits).
     private static let markDigits = 20
@@ -32,8 +33,8 @@ package struct SentMail: Hashable, Sendable {
     /// The history entry's number. 0 is used for the thread ID, which all of the case's mails refer
     /// to.
     package let entry: UInt64
-    /// 0 for the mail to the customer, otherwise the 1-based index of the Cc recipient. This
-    /// distinguishes a bounced copy from a bounced reply.
+    /// 0 for the mail to the customer, otherwise the 1-based index of the Cc recipient. If the mail
+    /// bounces, this number shows which recipient did not get it.
     package var copy: UInt32
     /// The cluster's incarnation when the entry was written.
     package let incarnation: UInt64
@@ -78,7 +79,7 @@ package struct SentMail: Hashable, Sendable {
     private static let localPartBytesMax = 64
 
     /// Returns a bounce address such as `support+ID@example.com`, where ID is the Message-ID up to
-    /// the `@`. This matches a bounce to its mail regardless of its content. Returns `address`
+    /// the `@`. The address alone then identifies the mail that bounced. Returns `address`
     /// unchanged if the result would be too long.
     package static func returnAddress(_ address: String, messageID: String) -> String {
         guard let at = address.lastIndex(of: "@") else { return address }

@@ -23,8 +23,9 @@ extension QueueMove {
     /// The time after which the move can no longer be undone.
     package var standsAt: Timestamp { at + CaseLimits.takeBackTime }
 
-    /// Records that the awaited reply may have arrived since the move. Undoing the move then makes
-    /// the case open instead of pending or parked.
+    /// Records that the reply that the case was waiting for may have arrived after the case moved
+    /// to another queue. If the move is undone, the case then becomes open instead of pending or
+    /// parked.
     mutating func endWait() {
         guard status == .pending || status == .parked else { return }
         status = .open
@@ -47,8 +48,8 @@ extension CaseRecord {
     mutating func undo(_ move: QueueMove) {
         wasHandedOn = move.wasHandedOn
         queuedAt = move.queuedAt
-        // The status differs if the former owner is gone. The case then only waits in its former
-        // queue.
+        // If the former owner is gone, the case does not regain its old status. It waits unassigned
+        // in its former queue, so the remaining fields are not restored.
         guard status == move.status else { return }
         returnedFrom = move.returnedFrom
         alsoFor = move.alsoFor

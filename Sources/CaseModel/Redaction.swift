@@ -1,7 +1,9 @@
-// Decides which data a requester may read. Hidden are notes, close notes, reasons, escalation
-// summaries, tags, custom fields and third-party messages. A call's summary, recording, recording
-// URL and notes are internal too. When in doubt, hide an event: a customer can ask for missing
-// information, but a leak cannot be undone.
+// Decides which data a requester may read.
+//
+// Requesters cannot see notes, closing notes, reasons, escalation summaries, tags, custom fields or
+// third-party messages. They also cannot see a call's summary, recording, recording URL or notes.
+// When in doubt, hide an event: a customer can ask for missing information, but a leak cannot be
+// undone.
 
 extension CaseEvent {
 

@@ -47,7 +47,7 @@ extension CaseRecord {
         }
         guard !message.from.isEmpty else { return requester }
         let isBelieved = message.interaction.map { $0.channel == .email && !$0.isForged } ?? false
-        // If a form or group relayed the mail, use the address of the person that it names.
+        // If a web form or mailing group relayed the mail, use the address of the original author.
         let address = info("through") == nil ? message.from : info("from") ?? message.from
         if isBelieved, info("through") == nil, kind(ofSender: address) == .customer {
             return requester
@@ -60,8 +60,8 @@ extension CaseRecord {
         )
     }
 
-    /// Sets the Cc list from a mail. Only staff can remove a marked participant; a customer's mail
-    /// that omits one does not.
+    /// Sets the case's Cc list from a mail. An address that staff marked as a participant stays on
+    /// the list even if a customer's mail omits it. Only staff can remove such an address.
     mutating func setCopies(_ addresses: [String], byStaff: Bool) {
         copies = addresses
         guard !senders.isEmpty else { return }
@@ -111,8 +111,8 @@ extension CaseCommand {
                 origin: "split by \(actor.id)"
             ),
             action: .create(new),
-            // Derive a different salt, so that the old case's salt does not survive in the new case
-            // after an erasure.
+            // Give the new case a different salt. Erasing the old case must leave no copy of its
+            // salt behind.
             salt: Array(SHA256Digest(hashing: salt).bytes.prefix(CaseLimits.saltBytes))
         )
     }

@@ -118,8 +118,8 @@ extension CaseRecord {
         return ServiceClock(
             nearAt: end(of: near),
             dueAt: end(of: within.milliseconds),
-            // A late clock stays late, because the miss was already counted. A warning stays as
-            // long as it applies, even across a pause.
+            // A missed deadline stays `.late`, because the miss was already counted. The stage
+            // `.near` is kept as long as the deadline is still near, even if the clock was paused.
             stage: before?.stage == .late ? .late : min(before?.stage ?? .running, reached)
         )
     }

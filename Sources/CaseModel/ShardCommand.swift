@@ -11,8 +11,8 @@ extension IdempotencyScope {
     /// The prefix of channel principals, as in `channel:email`.
     package static let channelPrefix = "channel:"
 
-    /// True if the principal is a channel. The key is then a contact's Message-ID, chat ID or call
-    /// ID.
+    /// True if the principal is an intake channel. The key is then the ID of an incoming mail, chat
+    /// or call.
     package var isContact: Bool { principal.rawValue.hasPrefix(Self.channelPrefix) }
 
     /// The key in the idempotency table: SHA-256 over the length-prefixed principal, method and
@@ -42,7 +42,8 @@ extension ShardCommand {
         switch self {
         case .onCase(let command, _): command.clusterVersion
         case .raiseVersion(let version): version
-        // Nodes propose these only once the cluster has their version.
+        // Nodes propose these commands only after the cluster has reached the version that the
+        // commands need.
         case .putChunk, .sweepBeforeMail: versionNeeded
         default: nil
         }

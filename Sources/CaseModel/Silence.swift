@@ -1,9 +1,11 @@
 import ClusterPrimitives
 
 extension CaseRecord {
-    /// Sets the reminder time and the time at which waiting ends. Both count from the delivery of
-    /// the last staff message, or otherwise from the start of the wait. They are recomputed on
-    /// every change, so new settings take effect at a case's next change.
+    /// Sets when to send a reminder and when to stop waiting for a reply.
+    ///
+    /// Both times are measured from the delivery of the last staff message or, without one, from
+    /// the start of the wait. They are recomputed whenever the case changes, so new settings take
+    /// effect at its next change.
     mutating func setSilenceTimes(_ service: QueueService?) {
         guard let silence, status != .deleted else { return }
         let isAsked = pendingReason == .requester

@@ -14,11 +14,11 @@ package struct CaseTimer: Hashable, Sendable {
         case answer = 4
         /// Marks the solution deadline as near or missed.
         case solution = 5
-        /// Raises a help call for an urgent case.
+        /// Alerts supervisors to an urgent case.
         case urgent = 6
         /// Erases a case whose time in the bin has expired.
         case erase = 7
-        /// Removes an erased case's customer names from the feed.
+        /// Removes the customer's names from the change feed after the case has been erased.
         case forget = 8
         /// Reminds a customer who has not replied.
         case remind = 9

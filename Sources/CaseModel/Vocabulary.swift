@@ -65,11 +65,13 @@ package enum CaseLimits {
     package static let textBytesMax = 256 * 1_024
     /// The maximum size of a raw message stored with a case.
     package static let rawBytesMax = 4 * 1_024 * 1_024
-    /// Bytes of the files that one text can have: most mail servers take no more.
+    /// The maximum total size in bytes of the files attached to one message. Most mail servers
+    /// reject larger mails.
     package static let fileBytesMax = 25 << 20
-    /// Uploaded files of one text.
+    /// The maximum number of uploaded files per message.
     package static let filesMax = 20
-    /// Bytes of a file's chunk, which is one log entry. Stored files depend on this number.
+    /// The size of a file chunk in bytes. Each chunk is one log entry. Do not change this value,
+    /// because stored files depend on it.
     package static let chunkBytes = 1 << 20
     /// The maximum number of tags per case.
     package static let tagsMax = 64
@@ -83,7 +85,8 @@ package enum CaseLimits {
     package static let linksMax = 256
     /// The maximum number of Cc recipients. More would amount to a mass mailing.
     package static let copiesMax = 20
-    /// The maximum number of classified senders per case: all Cc recipients plus as many others.
+    /// The maximum number of senders that staff can classify on one case. It allows a full Cc list
+    /// and the same number of other senders.
     package static let sendersMax = 2 * copiesMax
     /// The maximum number of attachments listed for one message.
     package static let attachmentsMax = 256
@@ -94,14 +97,14 @@ package enum CaseLimits {
     package static let saltBytes = 16
     /// How long a case stays in the bin before it is erased. A month is enough to notice a mistake.
     package static let binTime = TimeSpan.days(30)
-    /// The minimum time before a resolved case closes after a thank-you, in case the customer has
-    /// more to add.
+    /// How long a case stays resolved, at minimum, after the customer's thank-you message. It does
+    /// not close sooner, because the customer may have more to add.
     package static let thankYouTime = TimeSpan.days(1)
     /// How long an agent can undo moving a case to another queue. A wrong click is noticed within
     /// minutes.
     package static let takeBackTime = TimeSpan.seconds(600)
-    /// How long the feed keeps an erased case's requester, so that their open watches learn that
-    /// the case is gone.
+    /// How long the requester's ID stays in the change feed after a case is erased. The ID is
+    /// needed to notify the requester's connected clients that the case is gone.
     package static let farewellTime = TimeSpan.seconds(10)
 }
 

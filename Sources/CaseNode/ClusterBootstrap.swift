@@ -38,9 +38,9 @@ struct ClusterBootstrap {
                 metadata: ["nodes": "\(others.map { "\($0.id)" }.joined(separator: " "))"]
             )
         }
-        // A single node's log may hold a bootstrap entry that is not applied yet, so wait for it
-        // with a linearizable read. A node with peers can rely on its store, because the peers send
-        // it the rest.
+        // On a single node, the log may hold a bootstrap entry that is not applied yet, so wait for
+        // it with a linearizable read. A node with peers only checks its store, because the peers
+        // send it any missing entries.
         while !isFounded || others.isEmpty && parts.knownMembers.count <= 1 {
             guard try await leads() else {
                 try await Task.sleep(for: .milliseconds(Self.pauseMilliseconds))
@@ -66,7 +66,8 @@ struct ClusterBootstrap {
         try markFounded()
     }
 
-    /// Writes the marker file that makes a missing log an error at later starts.
+    /// Writes a marker file that records the completed bootstrap. If the marker exists at a later
+    /// start, a missing log is an error.
     private func markFounded() throws {
         guard access(parts.directory.foundedPath, F_OK) != 0 else { return }
         try DataDirectory.writeDurably([], to: parts.directory.foundedPath, mode: 0o644)
@@ -120,8 +121,8 @@ struct ClusterBootstrap {
         }
     }
 
-    /// The initial members. Other nodes' peer addresses are placeholders until each reports its own
-    /// client address.
+    /// The initial members. The client addresses of other nodes are not known yet, so their peer
+    /// addresses serve as placeholders until those nodes report them.
     private var members: [Member] {
         let (configuration, node) = (parts.configuration, parts.directory.nodeID)
         let address = parts.clientAddress

@@ -62,7 +62,8 @@ extension Node {
         do {
             let count = system.machine.state.shardCount
             let asked = factory.parts.configuration.shardCount
-            // The default value counts as "not specified", so it is accepted for any cluster.
+            // The default shard count means "not specified", so it is accepted even if the cluster
+            // has a different count.
             guard asked == count || asked == NodeConfiguration().shardCount else {
                 throw ConfigurationError(
                     option: "shards",

@@ -27,8 +27,8 @@ package final class Node: Service, Sendable {
     /// The size limit in bytes for requests that need no token. They contain only a service name or
     /// a message name.
     static let openRequestBytesMax = 4 << 10
-    /// The memory limit in bytes for all client connections together; see `MemoryBudget`. It allows
-    /// ten concurrent contacts of maximum size.
+    /// The memory limit in bytes for all client connections together; see `MemoryBudget`. It is
+    /// enough to receive several mails of the maximum size concurrently.
     static let connectionBytesMax = 256 << 20
 
     /// The address on which the node listens for clients.
@@ -43,7 +43,7 @@ package final class Node: Service, Sendable {
     package let adminTokenPath: String
     /// The address that serves health probes and metrics, or nil if they are not served.
     package let operationsAddress: String?
-    /// The connection slots of the desk's listener.
+    /// The table that tracks and limits connections to the web UI.
     package var deskConnections: ConnectionTable { parts.places.desk }
 
     private let parts: NodeAssembly
@@ -140,9 +140,9 @@ package final class Node: Service, Sendable {
         }
     }
 
-    /// Returns a port that is currently free. The port is chosen first because bootstrapping
-    /// records the members' addresses. If another process binds it meanwhile, startup fails with an
-    /// error.
+    /// Returns a port that is currently free. The port must be known before the node listens,
+    /// because bootstrapping records the members' addresses. If another process binds the port
+    /// meanwhile, startup fails with an error.
     private static func freePort(_ host: String) async throws -> Int {
         let channel = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .bind(host: host, port: 0).get()

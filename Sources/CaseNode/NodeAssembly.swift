@@ -152,7 +152,7 @@ final class NodeAssembly: Sendable {
             .filter { !RPCTarget(host: $0, port: 0).isEverywhere }.sorted()
     }
 
-    /// The members on record when the node starts; none in a new cluster.
+    /// The cluster members stored on this node at startup. Empty in a new cluster.
     var knownMembers: [Member] { systemMachine.state.activeMembers }
 
     /// The path of the initial admin token on the node that bootstraps the cluster.

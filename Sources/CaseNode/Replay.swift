@@ -20,8 +20,9 @@ package enum Replay {
     /// Bytes of entries that are read at a time.
     private static let pageBytes = 4 << 20
 
-    /// Starts from `olderStore` if given, from an empty store if the log is complete, and else from the node's store.
-    /// Returns the applied index at the start, and the last committed index.
+    /// Replays the log. The starting state is `olderStore` if given. Otherwise it is an empty store
+    /// if the log was never compacted, or the node's store if it was. Returns the initial applied
+    /// index and the last committed index.
     package static func run(
         _ configuration: NodeConfiguration,
         shard number: Int,
@@ -56,7 +57,8 @@ package enum Replay {
             return try ShardStore(at: location, shard: shard)
         }
 
-        // Opening a log repairs a torn tail, so the log is copied too.
+        // Work on a copy of the log, because opening a log modifies it if its last write was
+        // incomplete.
         try files.copyItem(atPath: directory.logPath, toPath: copy + "/log")
         let (log, recovered) = try ReplicationLog.open(
             directory: copy + "/log",
@@ -72,7 +74,7 @@ package enum Replay {
             name: directory.shardStoreName(shard)
         )
         let current = try store("current", copying: location.path)
-        // The logged commit index may lag behind the store.
+        // The commit index in the log may be lower than the store's applied index.
         let committed = max(group.hardState.commit, current.appliedIndex)
         let replica =
             olderStore != nil || group.base.index == .zero
@@ -128,7 +130,8 @@ package enum Replay {
         )
     }
 
-    /// A value on one line, without type names and empty fields. Texts are escaped: customers wrote them.
+    /// Formats a value on one line, omitting type names and empty fields. Strings are escaped,
+    /// because they may contain untrusted customer input.
     private static func describe(_ value: Any) -> String {
         let mirror = Mirror(reflecting: value)
         var parts: String {

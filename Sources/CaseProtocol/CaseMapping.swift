@@ -5,7 +5,7 @@ extension PBCase {
     /// Converts a case for a reader. Unless `forStaff` is true, `redactedForRequester` is applied
     /// first.
     package init(_ record: CaseRecord, forStaff: Bool) {
-        // Redact here too, so that no caller can forget to.
+        // Remove staff-only fields here too, in case the caller has not done so.
         self.init(forStaff ? record : record.redactedForRequester())
         guard forStaff else {
             queuedAt = 0
@@ -34,8 +34,8 @@ extension PBCase {
 }
 
 extension PBCase {
-    /// Creates the outline of another team's case: the fields visible to an agent who serves the
-    /// same customer.
+    /// Creates a reduced view of a case. An agent of another team may see these fields when serving
+    /// the same customer.
     package init(outline record: CaseRecord) {
         self.init()
         isOutline = true

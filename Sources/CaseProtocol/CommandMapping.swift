@@ -107,7 +107,8 @@ extension PBCreateRequest {
         guard let known = [name, address, phone].first(where: { !$0.isEmpty }) else {
             throw RequestFault("requester", "needs a principal, an address, a phone or a name")
         }
-        // No caller can authenticate as an unverified principal, so no customer can read this case.
+        // Mark the requester as unverified. It is impossible to sign in as an unverified principal,
+        // so no customer can read this case.
         return Requester(principal: .unverified(known), name: name, address: address, phone: phone)
     }
 }
@@ -151,7 +152,7 @@ extension DirectoryLookup {
 }
 
 extension PBTakeAction {
-    /// The former owner travels beside the action, in `CaseCommand.assignment`.
+    /// Returns `.assignToMe`. The previous owner is passed separately, in `CaseCommand.assignment`.
     func action(_ directory: some DirectoryLookup) throws(RequestFault) -> CaseAction {
         .assignToMe
     }

@@ -1,5 +1,5 @@
-/// Stable, machine-readable error identifiers. Each needs a user-facing text in the desk
-/// (`Phrases.words`); the compiler enforces this.
+/// Stable, machine-readable error identifiers. The compiler enforces that each has a message for
+/// the web UI in `Phrases.words`.
 package enum ErrorKind: String, CaseIterable, Sendable {
     // Refusals by a business rule.
     case alreadyDone = "already-done"

@@ -84,8 +84,9 @@ extension WireError {
         WireError(RequestFault(field, reason))
     }
 
-    /// Converts a refusal by a business rule. Most refusals are stored under the idempotency key;
-    /// the others get a retry delay.
+    /// Creates the error for a command that a business rule refused. Most refusals are final and
+    /// are stored under the idempotency key. For a temporary refusal, the error includes a retry
+    /// delay.
     package init(_ refusal: CaseRefusal) {
         let (code, kind, field, message) = Self.describe(refusal)
         self.code = code

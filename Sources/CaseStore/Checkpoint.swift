@@ -9,8 +9,8 @@ package struct CheckpointOutcome: Hashable, Sendable {
     package let isComplete: Bool
     /// True if erased content may remain in the WAL. The next checkpoint tries again to remove it.
     package let leavesErased: Bool
-    /// The applied index committed before the checkpoint began. It is durable if `isComplete` is
-    /// true.
+    /// The index of the last log entry that the store had committed when the checkpoint began. It
+    /// is durable if `isComplete` is true.
     package let durableIndex: LogIndex
     /// Frames (pages) that the write-ahead log held when the checkpoint began.
     package let walFrames: Int

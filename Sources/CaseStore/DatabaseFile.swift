@@ -6,9 +6,9 @@ import Synchronization
 
 /// The identification and schema of one kind of database file.
 struct FileFormat: Sendable {
-    /// `PRAGMA application_id`.
+    /// The value of `PRAGMA application_id`, which identifies the kind of file.
     let applicationID: Int64
-    /// `PRAGMA user_version`: the one schema that this program knows.
+    /// The schema version, stored as `PRAGMA user_version`. This program supports no other version.
     let version: Int64
     /// The SQL that creates the tables in an empty file.
     let schema: String
@@ -54,9 +54,11 @@ final class DatabaseFile: Sendable {
         }
     }
 
-    /// Configures SQLite once per process, before its first use. Turns off memory statistics, which
-    /// lock a mutex on every allocation (26 per case comment on each replica). False if SQLite was
-    /// already in use; the statistics then stay on.
+    /// Configures SQLite once per process, before its first use. The value is false if SQLite was
+    /// already in use and could not be configured.
+    ///
+    /// Memory statistics are turned off, because they lock a mutex on every allocation. Storing one
+    /// comment takes 26 allocations on each replica.
     private static let libraryIsPrepared =
         casecluster_sqlite_without_memory_count() == SQLITE_OK
         && casecluster_sqlite_waits_for_descriptors() == SQLITE_OK
@@ -72,7 +74,8 @@ final class DatabaseFile: Sendable {
         settings.maximumReaderCount = configuration.readersMax
         settings.busyMode = .timeout(configuration.busySecondsMax)
         settings.label = "CaseStore"
-        // `extend` leaves a transaction open, for the next batch.
+        // Allow a transaction to stay open between calls, because `extend` applies several batches
+        // in one transaction.
         settings.allowsUnsafeTransactions = true
         settings.prepareDatabase { db in
             // Check the format first, so that another application's file is not switched to WAL
@@ -237,9 +240,9 @@ final class DatabaseFile: Sendable {
         try using { try pool.writeWithoutTransaction { db in try body(db) } }
     }
 
-    /// Runs VACUUM if the file is at most `bytesMax` bytes. When SQLite splits or merges pages, it
-    /// leaves copies of rows in unused space, which DELETE does not overwrite. Call this on the
-    /// apply thread with no transaction open.
+    /// Runs VACUUM to remove leftover copies of deleted rows, unless the file is larger than
+    /// `bytesMax`. SQLite leaves such copies when it splits or merges pages, and DELETE does not
+    /// overwrite them. Call this on the apply thread with no transaction open.
     func rewrite(bytesMax: Int64) throws(StoreError) {
         do {
             try onWriter { db throws(StoreError) in

@@ -3,7 +3,7 @@ import ClusterPrimitives
 
 extension CaseOutline {
 
-    /// Returns whether the actor may see a case with this outline.
+    /// Returns whether the actor may see the case that this summary describes.
     package func isVisible(to actor: Actor, as id: CaseID) -> Bool {
         CaseMachine.maySee(
             actor,
@@ -43,7 +43,7 @@ extension FeedItem {
         after.requester = names.requester
     }
 
-    /// Returns how this item appears to the actor.
+    /// Returns whether the actor sees this feed item as a change, as a removal, or not at all.
     package func view(for actor: Actor) -> FeedView {
         if after.isVisible(to: actor, as: caseID) {
             return actor.role == .requester && publicEntryCount == 0 ? .hidden : .changed

@@ -1,7 +1,7 @@
 import CaseModel
 import ClusterPrimitives
 
-/// One item of a case's history: one event of one accepted command, read from that command's row.
+/// One event in a case's history. It is read from the database row of the command that caused it.
 package struct HistoryEntry: Hashable, Sendable {
     /// The entry's number within the case, starting at 1. Public and staff-only entries share one
     /// sequence.
@@ -23,8 +23,8 @@ package struct HistoryEntry: Hashable, Sendable {
 
     package var hasRaw: Bool { rawDigest != nil }
 
-    /// Returns the entries of one row. If an event has both a full version for staff and an
-    /// abridged public version, the full version is used.
+    /// Returns the history entries stored in one database row. If an event has both a full version
+    /// for staff and a shortened public version, the full version is used.
     static func all(
         _ head: AuditEntry,
         _ names: CustomerNames,

@@ -3,9 +3,9 @@ import ClusterPrimitives
 
 /// Caches recently written cases, so that a busy case is not read and decoded for every command.
 ///
-/// The cache has two generations. When the young one is full, it replaces the old one. Each entry
-/// equals the case's row or its deferred write (`UnwrittenCases`). A failed transaction clears the
-/// cache.
+/// New entries go into `young`. When `young` is full, it replaces `old`. Each entry holds the
+/// case's latest state, even if that is still waiting in `UnwrittenCases` to be written. A failed
+/// transaction clears the cache.
 struct RecordCache {
     /// The maximum number of cases per generation (about 500 KB).
     static let generationMax = 256

@@ -13,7 +13,7 @@ package struct RowTrace {
                     "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'sqlite%'"
             )
             try db.execute(sql: "CREATE TABLE trace (line TEXT)")
-            // Every entry rewrites `meta`.
+            // Skip the `meta` table, because every log entry rewrites it.
             for table in tables where table != "meta" {
                 for (operation, row) in [("insert", "new"), ("update", "new"), ("delete", "old")] {
                     let values = try db.columns(in: table).map { column in

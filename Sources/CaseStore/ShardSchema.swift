@@ -33,12 +33,14 @@ enum ShardSchema {
         record BLOB NOT NULL
         """
 
-    /// The schema changes of each cluster version. They run when the log entry that raises the
-    /// shard's version is applied. Running them when the file is opened would prevent downgrades
-    /// and make replicas differ. Migrations only add, and never change after release.
+    /// The schema migrations of each cluster version. They only add to the schema, and never change
+    /// after release.
+    ///
+    /// A shard runs them when it applies the log entry that raises its version. Running them when
+    /// the file is opened would prevent downgrades and make replicas differ.
     static let migrations: [(version: ClusterVersion, sql: String)] = [
-        // Without this index, moving a queue to another team scans all of the shard's cases for
-        // each page.
+        // When a queue moves to another team, its cases are updated in batches. Without this index,
+        // each batch would scan all of the shard's cases.
         (
             2,
             """

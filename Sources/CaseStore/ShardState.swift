@@ -17,9 +17,10 @@ package struct ShardState: Hashable, Sendable {
     package internal(set) var lastCaseID: CaseID?
     /// The highest coordinator epoch that the shard has seen.
     package internal(set) var epoch = Epoch(incarnation: 0, term: .zero)
-    /// Reservations of the current epoch up to and including this number are void.
+    /// The current coordinator's reservations of agent capacity are invalid if their number is at
+    /// or below this value.
     package internal(set) var reservationsEnded: UInt64 = 0
-    /// The number of the last nightly run that began, or 0 before the first.
+    /// The number of the most recently started nightly run, or 0 if none has started.
     package internal(set) var night: UInt64 = 0
     /// The cutoff time of the last nightly run, which archives cases closed before this time.
     package internal(set) var nightBoundary = Timestamp.zero
@@ -35,8 +36,8 @@ package struct ShardState: Hashable, Sendable {
         repeating: 0,
         count: CaseStatus.allCases.count + 1
     )
-    /// How long idempotency keys and feed items are kept. Each case command carries this setting,
-    /// so it is nil before the first one.
+    /// How long idempotency keys and feed items are kept. The shard learns this setting from case
+    /// commands, so it is nil until the first such command is applied.
     package internal(set) var retention: Retention?
     /// The queues that temporarily accept no cases, in the order in which they were closed.
     package internal(set) var closedQueues: [ClosedQueue] = []
@@ -45,8 +46,8 @@ package struct ShardState: Hashable, Sendable {
     package internal(set) var nextDeliveryAt: Timestamp?
     /// The group's membership as of the applied index, as the replica encodes it; empty before the first change.
     package internal(set) var configuration: [UInt8] = []
-    /// The index of the last entry that removed erased data from the store. The log must be
-    /// compacted up to here, because it still holds that data.
+    /// The index of the last log entry that erased data from the store. The log still holds that
+    /// data, so it must be compacted up to this index.
     package internal(set) var erasedIndex = LogIndex.zero
     /// The service targets of each queue, copied from the directory at `serviceVersion`. Stored in
     /// a separate table.

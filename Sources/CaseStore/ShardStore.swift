@@ -156,13 +156,14 @@ package final class ShardStore: Sendable {
         }
         guard let memory else { return false }
         writer.before = nil
-        // Rewrite the file before publishing the state, so that no earlier checkpoint is assumed to
-        // cover the erasure.
+        // Remove leftovers of the erased data before publishing the new state. Otherwise a
+        // checkpoint could report the erasure as complete while the file still holds the data.
         if memory.state.erasedIndex > state.erasedIndex {
             try file.rewrite(bytesMax: StoreLimits.rewriteBytesMax)
         }
         published.withLock { $0 = memory.state }
-        // The writer never reads those pages again, and they would fill every shard's cache.
+        // Release SQLite's page cache after writing files or large mails. The writer never reads
+        // their pages again, so they would waste memory in every shard.
         if memory.hasFiles {
             try file.onWriter { db throws(StoreError) in
                 _ = sqlite3_db_release_memory(db.sqliteConnection)

@@ -1,7 +1,8 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Applies case commands, exactly once per idempotency key, and claims of contact keys.
+/// Applies case commands, exactly once per idempotency key. Also records the keys of incoming
+/// messages, to detect duplicates.
 extension ShardWriter {
     /// Executes a command, or returns the stored result if its idempotency key is known. Refusals
     /// are stored too.
@@ -11,8 +12,8 @@ extension ShardWriter {
         _ index: LogIndex,
         _ changes: inout [FeedItem]
     ) throws(StoreError) -> AppliedResult.Outcome {
-        // A contact may be redelivered weeks later, so its keys never expire, even if the command's
-        // actor is the requester.
+        // An incoming message may be delivered again weeks later, so its idempotency key never
+        // expires. This also holds if the command runs as the requester.
         let isContact = command.actor.role == .intake || scope.isContact
         let table = isContact ? contactKeys : keys
         let digest = scope.digest
@@ -24,7 +25,8 @@ extension ShardWriter {
         if case .reserved(let reservation) = command.assignment?.room, !isKept(reservation) {
             return .answered(.refused(.staleEpoch), remembered: false)
         }
-        // Not remembered: the same command works once the file is uploaded again.
+        // Do not store this refusal under the idempotency key, so that a retry can succeed after
+        // the file is uploaded again.
         for file in command.files where try files?.isComplete(file) != true {
             return .answered(
                 .refused(.invalid(field: "files", reason: "one has expired: upload it again")),
@@ -51,15 +53,15 @@ extension ShardWriter {
         return .answered(result, remembered: false)
     }
 
-    /// Returns whether a reservation is still valid. It is void once the shard has seen a newer
-    /// epoch or the coordinator has ended it.
+    /// Returns whether a reservation of an agent's capacity is still valid. It becomes invalid when
+    /// the coordinator ends it, or when the shard hears from a newer coordinator.
     private func isKept(_ reservation: Reservation) -> Bool {
         reservation.epoch == memory.state.epoch
             && reservation.number > memory.state.reservationsEnded
     }
 
-    /// The version whose rules apply. The log determines it, even if this program supports a newer
-    /// one.
+    /// The cluster version whose rules this shard follows. It is the version recorded in the log,
+    /// even if this program supports a newer one.
     private var rules: ClusterVersion {
         #if CASECLUSTER_FAULTS
         if DeliberateFault.followsNewRuleEarly.isOn { return versionKnown }
@@ -76,7 +78,8 @@ extension ShardWriter {
         let stored = try command.target.flatMap { id throws(StoreError) in try load(id) }
         let time = memory.state.shardTime
         let newID = CaseID.next(after: memory.state.lastCaseID, at: time, in: shard)
-        // For a moved case, check the previous owner, who gets the case back if the move is undone.
+        // If the case was moved to another queue, check its previous owner, who gets the case back
+        // if the move is undone.
         let owner = stored?.record.owner ?? stored?.record.moved?.owner
         let isOwnerGone = owner.map { memory.gone.contains($0) } ?? false
         let step = CaseMachine.step(
@@ -99,7 +102,8 @@ extension ShardWriter {
             return .failure(.queueClosed(step.record.queue))
         case .success(let step):
             if case .split(let entry, let queue) = command.action {
-                // Create the new case first, so that nothing has been written if it is refused.
+                // Create the new case before updating the original, so that nothing is written if
+                // the creation is refused.
                 let made = try split(entry, of: step.record, command, defaultQueue: queue, &changes)
                 if case .success = made { try write(step, command, over: stored, &changes) }
                 return made
@@ -171,7 +175,8 @@ extension ShardWriter {
         memory.state.feedPosition += 1
         try history.append(step, at: memory.state.feedPosition)
         if memory.oldestFeedItem == nil { memory.oldestFeedItem = step.audit.at }
-        // A case that was split off has its message's files, though its command names none.
+        // Check new cases even if the command lists no files. A case split from another one
+        // inherits the attachments of the copied message.
         if !command.files.isEmpty || stored == nil {
             for file in step.events.flatMap({ $0.interaction?.attachments ?? [] }) {
                 try files?.use(file, in: step.record.id, at: step.audit.at)
@@ -198,8 +203,8 @@ extension ShardWriter {
         changes.append(FeedItem(step.audit, step.names, position: memory.state.feedPosition))
     }
 
-    /// Removes an erased case's customer names from the feed, and records that the log must be
-    /// compacted to remove them too.
+    /// Removes the customer's names from the change feed after a case is erased. The Raft log still
+    /// holds the names, so this also marks the log for compaction.
     func forget(_ id: CaseID) throws(StoreError) {
         guard let stored = try load(id), stored.record.isErased else { return }
         try history.forgetCustomers(of: id)
@@ -213,9 +218,9 @@ extension ShardWriter {
     }
 
     func save(_ stored: StoredCase, over old: StoredCase?) throws(StoreError) {
-        // Unlike case rows, timer writes are not deferred. A sweep changes timers independently of
-        // the record, so merging two updates could change the result. Replicas commit at different
-        // entries and would then diverge.
+        // Write timers immediately, although case rows are deferred until commit. A sweep also
+        // changes timers, so merging two deferred updates could give a different result. Each
+        // replica commits at different points, so the replicas would diverge.
         try timers.replace(
             old?.record.timers ?? [],
             with: stored.record.timers,
@@ -241,7 +246,8 @@ extension ShardWriter {
         cache.insert(archived)
     }
 
-    /// Claims a contact's key, creates its case and records that in the claim. A key that is claimed already creates nothing.
+    /// Registers an incoming message's key, creates a case for the message, and stores the case ID
+    /// under the key. Creates nothing if the key is already registered.
     func claimAndCreate(
         _ contact: ContactClaim,
         _ command: CaseCommand,
@@ -260,7 +266,8 @@ extension ShardWriter {
         return outcome
     }
 
-    /// Claims a contact's key. For a repeated contact, returns its case if one has been recorded.
+    /// Registers an incoming message's key, to detect duplicates. For a duplicate, returns the
+    /// original's case if one has been recorded.
     func claim(
         _ key: String,
         _ channel: PrincipalID,
@@ -286,8 +293,8 @@ extension ShardWriter {
         return .claimed(caseID: nil)
     }
 
-    /// Records the case that a contact was added to. The first call wins, and later calls get its
-    /// case id.
+    /// Records the case that an incoming message was added to. If a case is already recorded, keeps
+    /// that case and returns its ID.
     func recordClaim(
         _ key: String,
         _ channel: PrincipalID,

@@ -1,12 +1,11 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Applies the coordinator's commands. They process cases in pages and are fenced by the
-/// coordinator's epoch.
+/// Applies the coordinator's commands. Each command processes a limited batch of cases. Commands
+/// from an outdated coordinator are rejected by their epoch.
 ///
 /// The shard checks each case again, because the coordinator's information may be stale. For
-/// example, a case answered in the meantime is no longer in the index of due cases. `decide` makes
-/// the final decision.
+/// example, a case answered in the meantime is no longer due. `decide` makes the final decision.
 extension ShardWriter {
     func coordinate(
         _ command: ShardCommand,
@@ -89,7 +88,8 @@ extension ShardWriter {
         _ changes: inout [FeedItem]
     ) throws(StoreError) -> ShardResult {
         guard let limit = pageLimit(limit) else { return Self.badLimit }
-        // Timers must not fire early because the coordinator's clock is ahead of the shard's time.
+        // Refuse the command if the coordinator's clock is ahead of the shard's time. Otherwise
+        // timers would fire early.
         guard asOf <= memory.state.shardTime else { return .refused(.notDue(dueAt: asOf)) }
         var count: UInt32 = 0
         #if CASECLUSTER_FAULTS
@@ -124,14 +124,14 @@ extension ShardWriter {
             )
         }
         let next = try timers.first()
-        // Continue only after progress, so that a timer whose action is refused can't make the
-        // sweep loop forever.
+        // Report more work only if this pass made progress. Otherwise a timer whose action is
+        // always refused would cause an endless loop.
         let more = count > 0 && next.map { $0 <= asOf } ?? false
         return .swept(count: count, more: more, nextDueAt: next)
     }
 
-    /// Returns the mail settings for a message triggered by a timer. It is sent the same way as the
-    /// question that the customer has not answered.
+    /// Returns the mail settings for an automatic message to a customer who has not answered a
+    /// question. Returns nil if the question was not sent by mail.
     private func mail(of record: CaseRecord) -> MailFacts? {
         guard let domain = record.silence?.mailDomain, !domain.isEmpty else { return nil }
         return MailFacts(domain: domain, incarnation: memory.state.epoch.incarnation)
@@ -159,8 +159,8 @@ extension ShardWriter {
         try save(StoredCase(record: record, isArchived: stored.isArchived), over: stored)
     }
 
-    /// Raises a call for help on a case that has just missed its deadline, if its queue is
-    /// configured to do so.
+    /// Alerts the supervisors that a case has just missed its deadline, if its queue is configured
+    /// for such alerts.
     private func callForHelp(
         _ id: CaseID,
         for kind: CaseTimer.Kind,
@@ -204,8 +204,8 @@ extension ShardWriter {
         return try answer(count: UInt32(count), more: false)
     }
 
-    /// Begins a nightly run. Advances the shard's time to the boundary, so that cases closed from
-    /// now on belong to the next run.
+    /// Begins a nightly archiving run. Advances the shard's time to the cutoff time `boundary`, so
+    /// that cases closed from now on are left for the next run.
     private func beginNight(_ night: UInt64, boundary: Timestamp) throws(StoreError) -> ShardResult
     {
         guard night > 0 else { return .refused(.missing(field: "night")) }
@@ -219,12 +219,12 @@ extension ShardWriter {
             let oldest = boundary.rawValue - StoreLimits.figuresLifetime.milliseconds
             try figures.remove(before: oldest / FigureKey.quarterMilliseconds)
         }
-        // A repeated command gets the same response and keeps the first boundary.
+        // If the run has already begun, keep its original cutoff time and respond in the same way.
         let more = try !cases.closed(before: memory.state.nightBoundary, limit: 1).isEmpty
         return try answer(count: 0, more: night == memory.state.night && more)
     }
 
-    /// Archives one page of the cases closed before the nightly run's boundary.
+    /// Archives one batch of the cases that were closed before the nightly run's cutoff time.
     private func archivePage(
         _ night: UInt64,
         boundary: Timestamp,
@@ -233,8 +233,8 @@ extension ShardWriter {
     ) throws(StoreError) -> ShardResult {
         guard let limit = pageLimit(limit) else { return Self.badLimit }
         guard night == memory.state.night, boundary == memory.state.nightBoundary else {
-            // The current run also covers all earlier nights. A later run has not begun on this
-            // shard.
+            // Report an earlier run as finished, because the current run archives its cases too.
+            // Refuse a run that has not begun on this shard.
             return night < memory.state.night
                 ? try answer(count: 0, more: false)
                 : .refused(.invalid(field: "night", reason: "it has not begun with this boundary"))
@@ -310,8 +310,8 @@ extension ShardWriter {
             assignment: assignment
         )
         guard case .success = try carryOut(command, &changes) else { return false }
-        // Flush now, because the caller queries the tables at the end of the page. Each row of the
-        // page is still written only once.
+        // Write the case rows now, because the caller queries the tables after this batch. This
+        // costs no extra writes, because a batch changes each case only once.
         try writeCases()
         return true
     }

@@ -3,8 +3,9 @@ import ClusterPrimitives
 
 /// Tracks outgoing mails to customers and their delivery results.
 ///
-/// A node must commit each attempt through the log before sending, which a deposed leader can't do.
-/// So two nodes send the same mail only if one crashed or was partitioned during an attempt.
+/// Before sending a mail, a node must commit the attempt to the Raft log. A former leader cannot
+/// commit, so it cannot start sending. Two nodes send the same mail only if one crashed or was
+/// partitioned during its attempt.
 extension ShardWriter {
     /// Queues a delivery for each outgoing mail of a command.
     func sendMails(
@@ -72,8 +73,8 @@ extension ShardWriter {
         let action: CaseAction
         switch result.outcome {
         case .arrived where delivery.copy > 0:
-            // A delivered copy gets no history entry, because the case waits only for the
-            // customer's own mail.
+            // Delivery to a CC recipient gets no history entry. The case waits only for delivery to
+            // the customer.
             try deliveries.remove(delivery)
             return try done(1)
         case .arrived: action = .delivered(report)
@@ -122,7 +123,7 @@ extension ShardWriter {
         return try done(isNew ? 1 : 0)
     }
 
-    /// Makes mails whose last attempt failed due immediately. Attempts in flight are not affected.
+    /// Schedules failed mails for an immediate retry. Attempts in flight are not affected.
     func retryDeliveries(of id: CaseID?, limit: Int) throws(StoreError) -> ShardResult {
         let now = memory.state.shardTime
         let failed = try deliveries.failed(of: id, after: now, limit: limit)

@@ -22,8 +22,8 @@ package struct AppliedResult: Hashable, Sendable {
     /// The items that the entry added to the feed, in order.
     package var changes: [FeedItem]
 
-    /// The earliest due time that the entry set. The coordinator must be notified if it only knows
-    /// of later ones.
+    /// The due time of the earliest timer that this entry set. The coordinator must be notified if
+    /// this is earlier than all due times that it knows.
     package var dueAt: Timestamp? { changes.compactMap(\.dueAt).min() }
 }
 
@@ -47,7 +47,7 @@ final class ShardWriter {
         var tallies: [TallyKey: Int64] = [:]
         /// True if this transaction erased a case or removed customer names from the feed.
         var hasErased = false
-        /// This transaction wrote a file or a large mail.
+        /// True if this transaction wrote a file or a large mail.
         var hasFiles = false
     }
 
@@ -115,7 +115,8 @@ final class ShardWriter {
     func apply(_ batch: [Entry]) throws(StoreError) -> [AppliedResult] {
         var results: [AppliedResult] = []
         results.reserveCapacity(batch.count)
-        // A transaction that raised the version may have been rolled back.
+        // Prepare the statements again if the version differs, as happens when a version upgrade is
+        // rolled back.
         if cases.version != memory.state.version {
             cases = try CaseTable(db, version: memory.state.version)
         }
@@ -258,8 +259,9 @@ final class ShardWriter {
         memory.oldestKey = try keys.oldest()
     }
 
-    /// Advances the feed's floor past expired rows, or past the oldest rows if there are too many.
-    /// A watch that is behind the floor must start over.
+    /// Drops expired items from the change feed by advancing `feedFloor`. Also drops the oldest
+    /// items if there are too many. A subscriber that has not read the dropped items must start
+    /// over.
     private func trimFeed() throws(StoreError) {
         let count = memory.state.feedPosition - memory.state.feedFloor
         guard count > 0, let oldest = memory.oldestFeedItem else { return }

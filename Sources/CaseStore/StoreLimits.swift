@@ -3,8 +3,8 @@ import ClusterPrimitives
 /// The store's limits. Limits that affect `apply` must be equal on every replica, so changing one
 /// is a format change.
 package enum StoreLimits {
-    /// The maximum number of cases per page of a sweep, archive run or release. Applying one page
-    /// takes about 20 ms.
+    /// The maximum number of cases that one command processes when it fires timers, archives cases
+    /// or releases them from their owner. Applying such a command takes about 20 ms.
     package static let sweepPageMax = 500
     /// The maximum number of rows per read of a list, history or feed. The response usually stays
     /// under about 5 MB.
@@ -13,8 +13,8 @@ package enum StoreLimits {
     package static let figuresLifetime = TimeSpan.days(400)
     /// The size limit of one history page in bytes. Two texts of maximum length fit.
     package static let readPageBytesMax = 8 * 1_024 * 1_024
-    /// How long an idempotency key's result is kept. Clients are guaranteed at least 24 h of
-    /// replicated time.
+    /// How long an idempotency key's result is kept. Clients are guaranteed at least 24 h, measured
+    /// by the timestamps in the replicated log.
     package static let keyLifetime = TimeSpan.days(1)
     /// The extra time that an expired key may stay, so that keys are removed in batches and not on
     /// every command.
@@ -28,36 +28,40 @@ package enum StoreLimits {
     package static let feedSlack = TimeSpan.seconds(60)
     /// The maximum number of queues that can be closed for removal at the same time.
     package static let closedQueuesMax = 64
-    /// The maximum number of feed rows that a watch may lag behind, regardless of their age. Beyond
-    /// that, reloading the lists is cheaper.
+    /// The maximum number of change feed rows that a watching client may lag behind, regardless of
+    /// their age. For a client that lags further, reloading its case lists is cheaper than catching
+    /// up.
     package static let feedRowsMax: UInt64 = 200_000
     /// The maximum number of rows trimmed from the feed per log entry (about 1 ms).
     package static let feedPageMax: UInt64 = 1_000
-    /// How far a nightly run's boundary may be ahead of the shard's time. Without a limit, a wrong
-    /// boundary could move the shard's time into the far future permanently.
+    /// How far the nightly job's cutoff time may be ahead of the shard's clock. Without a limit, a
+    /// wrong cutoff could permanently move that clock into the far future.
     package static let nightAheadMax = TimeSpan.days(1)
-    /// The maximum size of a claimed key in bytes. It fits the longest legal Message-ID line (998
-    /// bytes, RFC 5322).
+    /// The maximum size in bytes of the key that identifies an incoming contact. It fits the
+    /// longest legal Message-ID line (998 bytes, RFC 5322).
     package static let claimKeyBytesMax = 1_000
-    /// Abandoned uploads that a shard removes each night, beside one for each chunk that it stores.
+    /// The maximum number of abandoned uploads that a shard removes each night. In addition, the
+    /// shard removes up to one whenever it stores a chunk.
     static let uploadsExpiredMax: Int64 = 64
-    /// The retry delay for a timer whose queue is being removed. A removal takes at most this long.
+    /// How long a case's timer is postponed while the case's queue is being removed. Removing a
+    /// queue takes at most this long.
     static let timerPause = TimeSpan.seconds(60)
-    /// The delay before copies of a reply are sent, so that the customer's own mail goes first on a
-    /// slow relay.
+    /// The delay before a reply is sent to its Cc recipients, so that a slow relay delivers the
+    /// mail to the customer first.
     package static let copyDelay = TimeSpan.seconds(1)
     /// How long delivery is retried before a failure is recorded on the case. Mail servers use a
     /// similar period.
     package static let deliveryPatience = TimeSpan.days(2)
-    /// The maximum size in bytes of a file that is vacuumed after an erasure. At this size, VACUUM
-    /// blocks the shard for half a second.
+    /// After a case is erased, the database file is vacuumed only if it has at most this many
+    /// bytes. At this size, VACUUM blocks the shard for half a second.
     static let rewriteBytesMax: Int64 = 32 * 1_024 * 1_024
     /// The actor name shown for the coordinator's commands in histories and audit entries.
     package static let systemName = "system"
 }
 
-/// Retention periods and cleanup batch sizes for keys and the feed. The periods apply until a case
-/// command supplies the cluster's settings. Only tests override the defaults.
+/// Retention periods and cleanup batch sizes for idempotency keys and the change feed. The periods
+/// are initial values: the cluster's settings replace them once they arrive with a case command.
+/// Only tests override the defaults.
 struct StoreRetention: Sendable {
     var keyLifetime = StoreLimits.keyLifetime
     var keySlack = StoreLimits.keySlack

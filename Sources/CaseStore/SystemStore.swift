@@ -30,7 +30,7 @@ package struct SystemImage: Sendable {
 ///
 /// Call `apply` from one thread at a time. All other methods are safe on any thread.
 package final class SystemStore: Sendable {
-    /// "CaSy" in ASCII.
+    /// The SQLite application ID that identifies a system store: "CaSy" in ASCII.
     static let applicationID: Int64 = 0x4361_5379
     static let format = FileFormat(
         applicationID: applicationID,

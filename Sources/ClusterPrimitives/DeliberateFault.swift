@@ -98,8 +98,8 @@ public enum DeliberateFault: String, CaseIterable, Sendable {
     case skipsArchiving
     /// An assignment in flight does not count toward the agent's load.
     case forgetsPlaces
-    /// A reservation is freed when its command completes, before the case counts toward the agent's
-    /// load.
+    /// The slot reserved with an agent is freed too early: when the assignment completes, but
+    /// before the case counts toward the agent's load.
     case freesPlacesEarly
     /// A new coordinator assigns cases before it has read all shards.
     case givesBeforeItKnows

@@ -9,7 +9,8 @@ public enum SealedBytes {
     public static let nonceBytes = 12
     private static let tagBytes = 16
 
-    /// Seals `plain`; the result is `nonceBytes + 16` bytes longer.
+    /// Encrypts and authenticates `plain`. The result is `nonceBytes + 16` bytes longer than the
+    /// input.
     public static func seal(_ plain: [UInt8], key: [UInt8], nonce: [UInt8]) -> [UInt8] {
         precondition(key.count == keyBytes && nonce.count == nonceBytes)
         let context = newContext()

@@ -31,7 +31,8 @@ public struct Timestamp: RawRepresentable, Hashable, Comparable, Sendable, Custo
         TimeSpan(milliseconds: left.rawValue &- right.rawValue)
     }
 
-    /// ISO 8601 in UTC with milliseconds, by the civil-from-days algorithm (H. Hinnant).
+    /// The time in ISO 8601 format, in UTC with milliseconds. The date is computed with H.
+    /// Hinnant's `civil_from_days` algorithm.
     public var description: String {
         let dayMilliseconds: Int64 = 86_400_000
         var days = rawValue / dayMilliseconds

@@ -25,11 +25,12 @@ public struct TimeKeeper: Sendable {
     /// The minimum time that the confirming readings must span, in milliseconds. A busy node reads
     /// its clock thousands of times per second, so a count alone would accept a brief glitch.
     public static let jumpConfirmMilliseconds: Int64 = 2_000
-    /// The largest forward jump that a running node accepts without an admin's confirmation, in
-    /// milliseconds. It is one day, because cases close and tokens expire after days.
+    /// The largest forward clock jump that a running node accepts without an admin's confirmation,
+    /// in milliseconds. It is one day, because a jump of several days could close cases and expire
+    /// tokens too early.
     public static let stepMaxMilliseconds: Int64 = 86_400_000
-    /// The longest downtime that is accepted without an admin's confirmation, in milliseconds. It
-    /// is 30 days, longer than a holiday.
+    /// How far the clock may advance while a node is off before an admin must confirm the new time,
+    /// in milliseconds. It is 30 days, so that a node can be off during a holiday.
     public static let absenceMaxMilliseconds: Int64 = 30 * 86_400_000
     /// The window of monotonic time in which forward jumps are added up, in milliseconds (one
     /// hour). This keeps many small jumps, or a very fast clock, from bypassing the limit.
@@ -48,7 +49,7 @@ public struct TimeKeeper: Sendable {
         /// corrected.
         public var isRefused: Bool
 
-        /// Creates a step, which by default awaits an admin's decision.
+        /// Creates a record of a clock jump. By default, the jump still awaits an admin's decision.
         public init(ahead: TimeSpan, isRefused: Bool = false) {
             self.ahead = ahead
             self.isRefused = isRefused
@@ -72,8 +73,9 @@ public struct TimeKeeper: Sendable {
     private var course: (time: Timestamp, monotonic: Int64)
     /// The clock jump that has not been accepted, or nil while the clock is trusted.
     public private(set) var step: Step?
-    /// How far the wall clock is behind the returned time, or how far the median is behind a log's
-    /// time. Zero if they agree.
+    /// How far the wall clock is behind the time that `now` returns. When the median of several
+    /// clocks is used, how far that median is behind the latest timestamp in a log. Zero if the
+    /// clock is not behind.
     public private(set) var alarm = TimeSpan(milliseconds: 0)
 
     /// Starts at the wall clock's time. Starts at `floor` (the latest timestamp in a log) instead
@@ -137,8 +139,8 @@ public struct TimeKeeper: Sendable {
         if !isMedian,
             asleep > Self.absenceMaxMilliseconds || elapsed - asleep > Self.stepMaxMilliseconds
         {
-            // A node reads its clocks every second, so a gap this large needs an admin's
-            // confirmation.
+            // A node reads its clocks every second, so this much time between two readings is
+            // suspicious. Ignore the elapsed time until an admin confirms it.
             elapsed = 0
             course = (lastTime, lastMonotonic)
         }
@@ -146,7 +148,8 @@ public struct TimeKeeper: Sendable {
         defer { renewCourse() }
         let ahead = wall - expected
         if !isMedian, ahead.milliseconds > 0, gain(at: wall) > Self.stepMaxMilliseconds {
-            // A clock that runs too fast has a different offset at each reading.
+            // Count the readings even if their offsets differ, because a clock that runs too fast
+            // is further ahead at each reading.
             if isConfirmed(ahead, mayDiffer: true) || step != nil {
                 step = Step(ahead: ahead, isRefused: step?.isRefused ?? false)
             }
@@ -176,8 +179,9 @@ public struct TimeKeeper: Sendable {
         (wall - course.time).milliseconds - (lastMonotonic - course.monotonic)
     }
 
-    /// Renews the reference point when its window has passed. Does nothing while `step` is set,
-    /// because the jumps measured so far would be lost.
+    /// Moves the reference point for measuring clock jumps (`course`) to the current time, once per
+    /// `gainWindowMilliseconds`. Does nothing while a jump has not been accepted, because that jump
+    /// would be forgotten.
     private mutating func renewCourse() {
         guard step == nil, lastMonotonic - course.monotonic >= Self.gainWindowMilliseconds else {
             return

@@ -15,8 +15,8 @@ package enum SystemLimits {
     /// The maximum number of current members. Each adds heartbeats and a learner in the system
     /// group.
     package static let membersActiveMax = 128
-    /// The maximum number of replicas per shard, including learners. It allows a joint change from
-    /// three nodes to three others, plus one spare.
+    /// The maximum number of replicas per shard, including learners. Moving a shard from three
+    /// nodes to three others needs six, and one is spare.
     package static let replicasMax = 7
     /// The number of replicas per shard if there are enough nodes. Three tolerate one failure.
     package static let replicasTarget = 3
@@ -39,8 +39,8 @@ package enum SystemLimits {
     package static let queuesPerPrincipalMax = 64
     /// The maximum number of skills that an agent has or a queue requires.
     package static let skillsMax = 32
-    /// The maximum number of supervisors that a queue calls for help. It exceeds the number on a
-    /// typical shift.
+    /// The maximum number of supervisors that a queue alerts when a case needs help. A typical
+    /// shift has fewer supervisors than this.
     package static let helpersMax = 32
     /// The maximum number of verified mail addresses and phone numbers per requester. Every read of
     /// the requester's cases checks them.
@@ -50,9 +50,11 @@ package enum SystemLimits {
     /// The number of directory and settings changes kept in the audit chain. It allows ten per day
     /// for five years.
     package static let changesKept = 20_000
-    /// Mailboxes, and also OAuth providers. The coordinator has a thread and a connection for each mailbox.
+    /// The maximum number of mailboxes. The same limit applies to OAuth providers. The coordinator
+    /// needs one thread and one connection per mailbox.
     package static let mailboxesMax = 50
-    /// Bytes of a mailbox or provider record. Refresh tokens have up to 4 kB.
+    /// The maximum size in bytes of a mailbox record or an OAuth provider record. It must fit a
+    /// refresh token of up to 4 kB.
     package static let mailboxBytesMax = 16 << 10
     /// The maximum number of canned replies. Agents pick them from a list.
     package static let repliesMax = 500
@@ -79,11 +81,11 @@ package enum SystemLimits {
     /// The default limit of an agent's assigned and open cases. It is more than a person can
     /// handle, so it acts only as a safety limit.
     package static let caseMaximumDefault: UInt32 = 20
-    /// The default time for which a call or chat rings at an agent. Callers hang up if it takes
-    /// longer.
+    /// The default time that an agent has to accept an offered call or chat. Callers hang up if
+    /// they wait longer.
     package static let offerTimeDefault = TimeSpan.seconds(60)
-    /// The allowed range of the ring time. An agent needs a few seconds to notice an offer, and no
-    /// offer needs more than a week.
+    /// The allowed range of the time that an agent has to accept an offered case. Noticing an offer
+    /// takes a few seconds, and no offer needs more than a week.
     package static let offerTimeBounds = TimeSpan.seconds(5)...TimeSpan.days(7)
     /// The highest case limit that can be set for an agent.
     package static let caseMaximumMax: UInt32 = 1_000
@@ -101,7 +103,7 @@ package enum SystemLimits {
     /// The lifetime of a session. A user who signed in with a one-time link needs a new link
     /// afterwards.
     package static let sessionLife = TimeSpan.days(30)
-    /// An admin token can be given up only if another one stays valid for at least this long, so
+    /// An admin token can be invalidated only if another one stays valid for at least this long, so
     /// that admins are not locked out overnight.
     package static let adminTokenLifeMin = TimeSpan.days(1)
     /// The maximum size of an idempotency key in bytes. It fits the longest legal Message-ID line

@@ -50,9 +50,9 @@ final class FirstBytes: ChannelDuplexHandler {
         }
         if phase == .silent {
             if showsSession(bytes) {
-                // Protect the connection from eviction by an unauthenticated flood until its
-                // session is checked. Only complete requests are protected, so a slow client can't
-                // hold a slot.
+                // Keep a flood of unauthenticated connections from evicting this one before its
+                // session is checked. Do so only if the request is complete, so that a slow client
+                // can't hold a connection slot.
                 let isWhole = bytes.readableBytesView.suffix(4).elementsEqual("\r\n\r\n".utf8)
                 if isWhole { connections.keepsPlace(context.channel, true) }
                 begin(context.channel)

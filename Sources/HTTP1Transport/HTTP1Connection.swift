@@ -8,8 +8,8 @@ package struct HTTP1Connection: Sendable {
     /// The connection of the request that the current task handles, or nil outside a request.
     @TaskLocal package static var current: HTTP1Connection?
 
-    /// The total size in bytes of the request bodies that a server reads concurrently, enough for
-    /// sixty texts of maximum length. Half of it is reserved for staff.
+    /// The maximum total size in bytes of the request bodies that a server reads concurrently. It
+    /// fits sixty messages of maximum length. Half of it is reserved for staff.
     static let bodyBytesMax = 64 << 20
     /// Bodies up to this many bytes don't count toward `bodyBytesMax`, so large requests never
     /// block small ones.
@@ -93,7 +93,8 @@ package struct HTTP1Connection: Sendable {
         return try await use(current.collect(request, upTo: bytesMax))
     }
 
-    /// A connection that is sending its body can be evicted, so that slow senders hold no slots.
+    /// Reads the request body. The connection may be evicted during the read, so that slow clients
+    /// cannot occupy all connection slots.
     private func collect(_ request: Request, upTo bytesMax: Int) async throws -> ByteBuffer {
         connections.keepsPlace(channel, false)
         defer { connections.keepsPlace(channel, connections.caller(channel) != .stranger) }

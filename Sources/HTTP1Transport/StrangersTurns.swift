@@ -5,8 +5,9 @@ import Synchronization
 /// for signed-in users. The newest connection goes first, so a user who signs in during a flood
 /// does not wait behind the backlog.
 final class StrangersTurns: Sendable {
-    /// The interval between admitted connections. A thousand per second use a tenth of a core, and
-    /// suffice when a whole centre signs in in the morning.
+    /// The delay between admitting two connections. It allows 1,000 connections per second, which
+    /// use a tenth of a CPU core. That is enough even when all staff sign in at the start of the
+    /// day.
     private static let pause = TimeAmount.milliseconds(1)
     /// The minimum queue length at which closed connections are purged from the queue.
     private static let tidyMin = 1_024
@@ -16,8 +17,8 @@ final class StrangersTurns: Sendable {
         let begin: @Sendable () -> Void
     }
 
-    /// The maximum number of cached sessions. On overflow the cache is cleared, and each session is
-    /// throttled once.
+    /// The maximum number of cached sessions. When the cache is full, it is cleared. The next
+    /// connection of each session is then throttled like an unknown one.
     private static let sessionsMax = 16_384
 
     private struct State {

@@ -6,8 +6,8 @@ package struct RPCLimits: Sendable {
     /// before it is read.
     package var messageBytesMax = 4 * 1024 * 1024
 
-    /// A writer stops being writable when it has queued more than this. The value covers a few
-    /// round trips.
+    /// A writer stops being writable when it has queued more than this many bytes. That is enough
+    /// data for a few network round trips.
     package var writerHighWaterBytes = 256 * 1024
 
     /// A writer becomes writable again when its queue drops to this size.

@@ -13,7 +13,8 @@ package struct Configuration: Hashable, Sendable {
     /// Outgoing voters that become learners when the group leaves the joint configuration. Sorted
     /// by ID.
     package internal(set) var learnersNext: [NodeID]
-    /// Whether the leader automatically leaves the joint configuration as soon as it is applied.
+    /// If true, the leader automatically ends the joint-consensus phase once the joint
+    /// configuration is applied.
     package internal(set) var autoLeave: Bool
 
     /// Creates a configuration. The lists do not need to be sorted.

@@ -28,20 +28,22 @@ package struct ConfigurationChange: Hashable, Sendable {
 
     /// Selects whether and how the change uses joint consensus.
     package enum Transition: UInt8, Sendable {
-        /// Applies a single step directly. Several steps use a joint configuration, which is left
-        /// automatically.
+        /// Uses joint consensus only if the change has more than one step. The leader then ends the
+        /// joint phase automatically.
         case automatic = 0
-        /// Enters a joint configuration, which the leader leaves as soon as it is applied.
+        /// Uses joint consensus. The leader ends the joint phase automatically once the change is
+        /// applied.
         case jointAutoLeave = 1
-        /// Enters a joint configuration. A later change without steps leaves it.
+        /// Uses joint consensus. The caller must end the joint phase later by proposing a change
+        /// without steps.
         case jointExplicitLeave = 2
         /// Applies exactly one step, without joint consensus.
         case single = 3
     }
 
     package var transition: Transition
-    /// The steps, in the order to apply them. An empty list with `.automatic` leaves the joint
-    /// configuration.
+    /// The steps, in the order to apply them. An empty list with the `.automatic` transition ends
+    /// the joint-consensus phase.
     package var steps: [Step]
     /// Application data that the Raft core does not interpret.
     package var context: [UInt8]
@@ -52,17 +54,17 @@ package struct ConfigurationChange: Hashable, Sendable {
         self.context = context
     }
 
-    /// The change that leaves a joint configuration.
+    /// The change that ends the joint-consensus phase.
     package static let leaveJoint = ConfigurationChange()
 
     /// The maximum number of steps in a change. It far exceeds any group's size, yet keeps the log
     /// entry small.
     package static let stepsMax = 64
 
-    /// Whether this change leaves a joint configuration.
+    /// Whether this change ends the joint-consensus phase.
     package var leavesJoint: Bool { transition == .automatic && steps.isEmpty }
 
-    /// Whether this change enters a joint configuration, and whether that configuration is left
+    /// Whether this change starts a joint-consensus phase, and whether that phase ends
     /// automatically.
     package var entersJoint: (Bool, autoLeave: Bool) {
         switch transition {
@@ -89,8 +91,8 @@ extension ConfigurationChange.Step: BinaryCodable {
 }
 
 extension ConfigurationChange: BinaryCodable {
-    /// Encodes `leaveJoint` as zero bytes, so that the limit on uncommitted bytes can never reject
-    /// it. A leader must always be able to finish a joint change.
+    /// Encodes the change. `leaveJoint` has an empty encoding, so that the limit on uncommitted
+    /// bytes can never reject it. A leader must always be able to finish a joint change.
     package func encode(to writer: inout ByteWriter) {
         if leavesJoint, context.isEmpty { return }
         writer.write(transition)

@@ -30,7 +30,8 @@ package enum ConfigurationChangeError: Error, Equatable, Sendable, CustomStringC
     }
 }
 
-/// Computes the configuration and the members' progress that result from a change.
+/// Computes the result of a membership change: the new configuration, and the replication progress
+/// of each member.
 ///
 /// It works on copies, so an error leaves the replica's state unchanged.
 struct ConfigurationChanger {
@@ -125,8 +126,8 @@ struct ConfigurationChanger {
         configuration.voters.incoming.insert(id)
     }
 
-    /// Makes a node a learner. An outgoing voter cannot also be a learner, so it waits in
-    /// `learnersNext`.
+    /// Makes a node a learner. If the node still votes in the old half of a joint configuration, it
+    /// is kept in `learnersNext` until the joint phase ends.
     private mutating func makeLearner(_ id: NodeID) {
         guard let known = progress[id] else {
             admit(id, isLearner: true)

@@ -47,12 +47,13 @@ package struct Effects: Sendable {
     package internal(set) var snapshot: Snapshot?
     /// The entries to append. They replace all existing entries from their first index onward.
     package internal(set) var entries: [Entry] = []
-    /// Whether the write must be synced because entries, term or vote changed. A new commit index
-    /// alone needs no sync, because it is safe to lose. Neither does a snapshot, because its
-    /// installation is always durable before its receipt.
+    /// True if the write must be synced to disk, because the entries, term or vote changed.
+    ///
+    /// A new commit index alone needs no sync, because it is safe to lose. A snapshot needs none
+    /// either, because installing it already makes it durable.
     package internal(set) var mustSync = false
-    /// Whether the core expects a storage receipt for these effects. Deliver exactly one, in the
-    /// order in which the effects were taken.
+    /// If true, the driver must confirm this write to the core with exactly one `StorageReceipt`.
+    /// It must confirm writes in the order in which it received them.
     package internal(set) var needsReceipt = false
     /// The messages to send immediately.
     package internal(set) var messages: [Message] = []
@@ -67,14 +68,14 @@ package struct Effects: Sendable {
 
 /// An in-flight storage write and the messages that wait for it to become durable.
 struct StorageWrite: Sendable {
-    /// The log's last entry once this write is durable. The receipt must match both `last` and
-    /// `term`, the hard state's term.
+    /// The log's last entry after this write. The receipt that confirms the write must have the
+    /// same `last` and the same hard state `term`.
     let last: SnapshotID
     let term: Term
-    /// Whether the receipt confirms that the unstable entries up to `last` are durable.
+    /// True if this write's receipt confirms that all entries up to `last` are durable.
     ///
-    /// Each write confirms all in-flight entries, not only its own, because an earlier write's
-    /// receipt may be ignored after a term change.
+    /// This includes the entries of earlier writes, because their own receipts may be ignored after
+    /// a term change.
     let attestsEntries: Bool
     let snapshot: LogIndex?
     /// The votes and acknowledgements to release once the write is durable. Some are addressed to

@@ -17,8 +17,9 @@ package struct Entry: Hashable, Sendable {
     package var kind: PayloadKind
     /// The entry's data. The Raft core does not interpret commands.
     package var payload: [UInt8]
-    /// The group's encoded `Configuration` after this entry, which the store keeps. The driver sets it when a membership
-    /// change commits; it is never logged or sent.
+    /// The group's encoded `Configuration` after this entry. The driver sets it when a membership
+    /// change commits, so that the store can save it. It is never written to the log or sent to
+    /// peers.
     package var configuration: [UInt8]?
 
     /// The state machine's command; nil for a leader's no-op and for a membership change.
@@ -70,10 +71,12 @@ public struct SnapshotID: Hashable, Sendable {
 
 /// Proof that a group's log is on stable storage up to a given entry.
 ///
-/// The core releases messages that depend on durability only when it gets a receipt. Only the log's
-/// sync creates receipts: the initialiser is behind `@_spi(StableStorage)`, which requires public
-/// declarations. A receipt includes the term, because the same index can be written again in a
-/// later term (the ABA race of asynchronous log writes).
+/// The core holds back votes and acknowledgements until it gets a receipt. A receipt includes the
+/// term, because the same index can be overwritten in a later term while a write is in flight (an
+/// ABA race).
+///
+/// Only the log may create receipts, after a sync. `@_spi(StableStorage)` enforces this, and
+/// requires the type to be public.
 public struct StorageReceipt: Hashable, Sendable {
     package let group: GroupID
     /// The index and term of the last durable entry. Both are zero if there is none.

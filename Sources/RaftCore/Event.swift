@@ -12,8 +12,8 @@ package enum Event: Sendable {
     case proposeConfigurationChange(ConfigurationChange)
     /// A message arrived from another replica of this group.
     case received(Message)
-    /// The write described by the receipt is durable. Deliver one receipt for each `Effects` with
-    /// `needsReceipt`, in the order in which the effects were taken.
+    /// The write described by the receipt is durable. The driver sends this event once for each
+    /// `Effects` that has `needsReceipt` set, in the same order.
     case persisted(StorageReceipt)
     /// The state machine has applied everything up to this index.
     case applied(LogIndex)
@@ -27,9 +27,9 @@ package enum Event: Sendable {
     /// Reports whether a snapshot reached the given node. The driver must report every snapshot
     /// sent. Replication to the node pauses until this report or the node's own response arrives.
     case reportSnapshot(NodeID, arrived: Bool)
-    /// If true, stops this replica from campaigning, even for a leadership transfer. It still
-    /// follows and votes, and a leader keeps leading. A group's only voter still campaigns, because
-    /// no other replica can.
+    /// If true, this replica starts no elections, even for a leadership transfer. It still
+    /// replicates and votes, and if it is the leader it does not step down. A group's only voter
+    /// ignores this setting, because no other replica could lead.
     case holdBack(Bool)
     /// Forgets a leader that is known to be gone, so that this replica grants votes without waiting
     /// for the election timeout.
@@ -47,8 +47,8 @@ package enum Refusal: Equatable, Sendable {
     case uncommittedTailFull(bytes: UInt64, limit: UInt64)
     /// This leader was removed from the group. Retry at another member.
     case removed
-    /// The membership change is not allowed now for the given reason, such as another change in
-    /// progress. An empty entry was appended instead. Check the configuration before retrying.
+    /// The membership change is not allowed now, for example because another change is in progress.
+    /// The leader appended an empty entry instead. Check the configuration before retrying.
     case unfitChange(String)
     /// Too many reads are waiting for quorum confirmation. Retry later.
     case tooManyReads(limit: Int)

@@ -10,7 +10,7 @@ import ClusterPrimitives
 package struct MemoryLog: Sendable {
     /// The last compacted entry, or the snapshot that the log starts from.
     package private(set) var base: SnapshotID
-    /// The membership at the applied index that the core is started with.
+    /// The membership that the core starts with. It must match the applied index at startup.
     package var configuration: Configuration
     /// A snapshot that may be sent to a follower now; nil while there is none.
     package var snapshot: Snapshot?

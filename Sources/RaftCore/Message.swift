@@ -9,9 +9,11 @@ package struct Message: Hashable, Sendable {
         case append = 1
         /// Acknowledges or rejects an append.
         case appendResponse = 2
-        /// A leader's heartbeat. `commit` is capped at the entries that the receiver has, and
-        /// `context` identifies a read round. `index` may carry the leader's real commit index for
-        /// follower reads. The core ignores `index`.
+        /// A leader's heartbeat.
+        ///
+        /// `commit` is the commit index, capped at the last entry that the receiver has. `context`
+        /// identifies the reads that this heartbeat confirms. `index` may carry the uncapped commit
+        /// index for reads on followers; the core ignores it.
         case heartbeat = 3
         /// Acknowledges a heartbeat and echoes its `context`.
         case heartbeatResponse = 4
@@ -30,7 +32,7 @@ package struct Message: Hashable, Sendable {
         case timeoutNow = 10
         /// Forwards proposed payloads to the leader.
         case proposal = 11
-        /// Asks the leader to transfer leadership to `from`.
+        /// Asks the leader to transfer leadership. The message's `from` field names the new leader.
         case transferLeadership = 12
         /// Requests a read index from the leader.
         case readIndex = 13
@@ -47,7 +49,7 @@ package struct Message: Hashable, Sendable {
             }
         }
 
-        /// Whether only the leader of `term` sends this.
+        /// Whether only a leader sends this kind of message.
         var isFromLeader: Bool {
             self == .append || self == .heartbeat || self == .snapshot
         }
@@ -80,7 +82,8 @@ package struct Message: Hashable, Sendable {
     package var reject: Bool
     /// In an append rejection, the highest index at which the two logs may match.
     package var rejectHint: LogIndex
-    /// A read round number, a read's identifier, or the reason for an election.
+    /// Extra data that depends on the message kind: the sequence number of a batch of reads, the ID
+    /// of one read, or the reason for an election.
     package var context: [UInt8]
 
     package init(

@@ -35,8 +35,9 @@ extension Sequence<Entry> {
     /// The entries' total size as counted against message and batch limits.
     var costBytes: UInt64 { reduce(0) { $0 + $1.costBytes } }
 
-    /// The total size of the payloads. Empty entries count as zero, so an entry that opens a term
-    /// or leaves a joint configuration is never refused for its size.
+    /// The total size of the payloads, without per-entry overhead. Size limits therefore never
+    /// reject an empty entry, such as a new leader's first entry or the entry that ends joint
+    /// consensus.
     var payloadBytes: UInt64 { reduce(0) { $0 + UInt64($1.payload.count) } }
 }
 

@@ -27,8 +27,8 @@ package struct Progress: Hashable, Sendable {
     /// Whether appends are paused until the member responds. Set after a probe, or when the window
     /// is full.
     var flowPaused = false
-    /// The last commit index sent. It moves back when `next` does, because the messages that
-    /// carried it may have been lost.
+    /// The last commit index sent to the member. It is lowered whenever `next` is lowered, because
+    /// the messages that carried it may have been lost.
     private(set) var sentCommit = LogIndex.zero
     var inflights: Inflights
 
@@ -57,8 +57,8 @@ package struct Progress: Hashable, Sendable {
         inflights.reset()
     }
 
-    /// Starts probing after the matched prefix, or after the pending snapshot, which is assumed to
-    /// have arrived.
+    /// Switches to the probe state. Probing starts after the last entry known to match. If a
+    /// snapshot is pending, it is assumed to have arrived, and probing starts after it.
     mutating func becomeProbe() {
         let afterSnapshot = state == .snapshot ? pendingSnapshot.next : .zero
         enter(.probe)

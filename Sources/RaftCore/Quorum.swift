@@ -12,10 +12,11 @@ package enum VoteResult: Sendable {
 
 /// A set of voters that decides by majority.
 ///
-/// The empty set agrees to everything: it commits without bound and wins every vote, so that a
-/// joint quorum with an empty half behaves as its other half alone.
+/// An empty set treats every index as committed and every election as won. If one of a joint
+/// quorum's two sets is empty, the other set therefore decides alone.
 package struct MajorityQuorum: Hashable, Sendable {
-    /// Sorted and unique. It is not a Set, because the iteration order must be deterministic.
+    /// The voter IDs, sorted and unique. This is not a Set, because the iteration order must be
+    /// deterministic.
     package private(set) var voters: [NodeID]
 
     /// Creates a quorum from voter IDs in any order. Duplicates are ignored.

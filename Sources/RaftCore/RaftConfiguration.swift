@@ -54,8 +54,8 @@ package struct RaftConfiguration: Sendable {
     /// The seed for this replica's random choices. Each replica needs a different seed, or they
     /// time out together and keep splitting the vote.
     package var seed: UInt64
-    /// Whether several storage writes may be in flight. If false, the core waits for each receipt
-    /// before the next write, so the driver needs no queue.
+    /// Whether several storage writes may be in flight. If false, the core waits until storage
+    /// confirms one write before it issues the next, so the driver needs no queue.
     package var asyncStorageWrites = true
 
     /// Whether a follower forwards proposals to the leader. It is off by default, because the layer
@@ -71,10 +71,12 @@ package struct RaftConfiguration: Sendable {
     /// Whether vote responses carry the voter's commit index, so that the candidate can advance its
     /// own.
     ///
-    /// This prevents a deadlock. A removed replica knows that its removal is committed, and no
-    /// longer campaigns. The remaining replicas may have lost that commit index and still need its
-    /// vote, which it refuses if its log is longer. etcd's Raft test scripts do not expect this
-    /// behaviour. Source: TiKV's raft-rs, where groups got stuck this way.
+    /// This prevents the following deadlock. A replica knows that its own removal is committed, so
+    /// it no longer campaigns. The other replicas have lost that commit index, so they still need
+    /// its vote. It refuses to vote for them because its log is longer.
+    ///
+    /// etcd's Raft test scripts do not expect this behaviour. Source: TiKV's raft-rs, where groups
+    /// got stuck this way.
     package var tellsCommitToCandidates = true
     /// Whether a leader steps down automatically when it is removed or demoted.
     package var stepsDownOnRemoval = true

@@ -2,11 +2,11 @@ import ClusterPrimitives
 
 /// Selects how the core groups its output into effects.
 enum EffectsForm {
-    /// The production mode. Entries are applied only once they are durable, and a receipt is
-    /// required only if there is something to persist.
+    /// The production mode. Entries are applied only once they are durable. The core waits for a
+    /// confirmation from storage only if there is something to persist.
     case product
-    /// The asynchronous mode of etcd's Raft test scripts. Held messages always get a write of their
-    /// own.
+    /// The asynchronous mode of etcd's Raft test scripts. Messages that wait for durability always
+    /// trigger a storage write, even if there is nothing new to persist.
     case asynchronous
     /// The synchronous mode of etcd's Raft test scripts. The driver writes everything before it
     /// applies entries or sends messages.
@@ -37,8 +37,8 @@ extension RaftCore {
         if wantsSnapshot, form == .product { return true }
         if log.hasNextCommitted(beyondDurable: form.beyondDurable) { return true }
         guard mayWrite else { return false }
-        // In production mode, held messages alone produce no effects. They are attached to the
-        // write that they wait for.
+        // In production mode, messages that wait for durability do not trigger a new write. They
+        // are attached to the write that they wait for.
         return mustPersist || hardState != takenHardState
             || (form != .product && !messagesAfterWrite.isEmpty)
     }
@@ -96,13 +96,13 @@ extension RaftCore {
         log.takeUnstable()
     }
 
-    /// Releases held messages whose required state is already durable. It loops, because a message
-    /// to this replica itself may produce more held messages.
+    /// Releases the messages that were waiting for state that is now durable. This loops, because
+    /// handling a message addressed to this replica may queue more such messages.
     private mutating func releaseIfDurable() {
         while !messagesAfterWrite.isEmpty, !mustPersist {
             if !writes.isEmpty {
-                // The newest in-flight write covers all pending state, so its receipt can release
-                // these messages too.
+                // The newest in-flight write covers all pending state, so send these messages when
+                // that write completes.
                 writes[writes.count - 1].held += messagesAfterWrite
                 messagesAfterWrite = []
                 return

@@ -71,9 +71,9 @@ extension RaftCore {
         return configuration
     }
 
-    /// Appends an empty entry after leaving a joint configuration. A replica stores this entry and
-    /// the commit index in one write. Its acknowledgement therefore proves that it durably knows
-    /// that the change is committed.
+    /// Appends an empty entry after the group leaves a joint configuration. Each follower stores
+    /// this entry and the commit index in one write. Its acknowledgement therefore proves that it
+    /// has durably recorded the membership change as committed.
     private mutating func settleMembership() {
         guard role == .leader, settings.strictChanges else { return }
         let refusal = appendOwn([Entry(term: .zero, index: .zero)])

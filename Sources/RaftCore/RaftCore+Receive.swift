@@ -73,8 +73,8 @@ extension RaftCore {
     private mutating func answerLowerTerm(of message: Message) {
         switch message.kind {
         case .heartbeat, .append:
-            // Inform the stale leader of the higher term. Its followers ignore vote requests, so
-            // this response may be the only way for a replica with a higher term to rejoin.
+            // Inform the stale leader of the higher term, so that it steps down. Otherwise this
+            // replica might never rejoin, because the leader's followers ignore its vote requests.
             if settings.checkQuorum || settings.preVote {
                 sendAfterWrite(Message(.appendResponse, to: message.from))
             }

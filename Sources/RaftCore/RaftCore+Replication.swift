@@ -135,8 +135,8 @@ extension RaftCore {
         return true
     }
 
-    /// Sends heartbeats with the newest read round to all peers. Starts a new round first if reads
-    /// are waiting.
+    /// Sends heartbeats to all peers. They carry the newest round number, which confirms leadership
+    /// for pending reads. Starts a new round first if reads are waiting.
     mutating func beat() {
         let round = reads.startRound()
         broadcastHeartbeat(round: round ?? reads.latestRound)

@@ -10,8 +10,8 @@ extension RaftCore {
         electionElapsed += 1
         guard isPromotable, electionElapsed >= electionTimeout else { return }
         electionElapsed = 0
-        // A held-back replica does not campaign, but it must forget the silent leader so that it
-        // can vote for other candidates.
+        // A replica that is barred from campaigning must still forget the unresponsive leader, so
+        // that it can vote for other candidates.
         if isHeldBack { forgetLeader() }
         campaignIfAllowed(settings.preVote ? .preElection : .election)
     }
@@ -76,9 +76,9 @@ extension RaftCore {
             $0.becomeReplicate()
             $0.recentActive = true
         }
-        // Existing entries may include a membership change, so block new changes until all are
-        // applied. This is cheaper than scanning the log, and upholds the rule that a leader
-        // proposes no change before it commits in its term.
+        // The existing entries may include a membership change, so block new changes until all
+        // entries are applied. This is cheaper than scanning the log. It also ensures that the
+        // leader proposes no change before it has committed an entry in its own term.
         pendingChangeIndex = log.lastIndex
         // Append an empty entry, because entries of earlier terms can be committed only together
         // with an entry of this term.

@@ -2,12 +2,12 @@ import ClusterPrimitives
 
 /// Handles completion events from storage and from the state machine.
 extension RaftCore {
-    /// Handles a storage receipt. Releases the messages held for the matching write and all earlier
-    /// writes, because the log persists in order.
+    /// Handles storage's confirmation (receipt) of a write. Sends the messages that waited for this
+    /// write or an earlier one, because writes become durable in order.
     ///
-    /// The oldest matching write is used. Two writes can have the same receipt, such as a term
-    /// change followed by a vote. Choosing the later one would release a vote that is not durable
-    /// yet.
+    /// Two writes can have the same receipt, for example a term change followed by a vote. The
+    /// receipt is matched to the older write. Matching the newer one would send a vote that is not
+    /// durable yet.
     mutating func persisted(_ receipt: StorageReceipt) -> Refusal? {
         let place = writes.firstIndex { $0.last == receipt.last && $0.term == receipt.term }
         guard receipt.group == settings.group, let place else { return .unknownReceipt }

@@ -63,7 +63,7 @@ package struct RaftCore: Sendable {
     var wantsSnapshot = false
     var takenSoftState: SoftState
     var takenHardState: HardState
-    /// In-flight storage writes that have no receipt yet, oldest first.
+    /// The storage writes that have not been confirmed yet, oldest first.
     var writes: [StorageWrite] = []
 
     /// Starts a replica from its durable state.

@@ -189,8 +189,8 @@ struct RaftLog: Sendable {
         return next
     }
 
-    /// Records that `entries` were given to the driver to apply. If the byte limit is reached or
-    /// truncated this batch, delivery pauses until the driver reports progress.
+    /// Records that `entries` were given to the driver to apply. If this batch reached the byte
+    /// limit or was shortened to fit it, delivery pauses until the driver reports progress.
     mutating func accept(committed entries: [Entry], beyondDurable: Bool) {
         guard let last = entries.last?.index else { return }
         precondition(applying < last && last <= committed, "entries are handed out once, in order")

@@ -77,7 +77,8 @@ package struct ClockReading: Hashable, Sendable {
         return offset.milliseconds - gained
     }
 
-    /// Carries over the history from an earlier reading of the same clock.
+    /// Copies `watchedSince` from an earlier reading of the same clock. Also copies `steadyFrom`,
+    /// unless the clock has jumped.
     fileprivate mutating func follow(_ earlier: ClockReading) {
         watchedSince = earlier.watchedSince
         if goesOn(from: earlier) { steadyFrom = earlier.steadyFrom }
@@ -103,18 +104,19 @@ package struct ClockReading: Hashable, Sendable {
 package enum ClockVerdict: Hashable, Sendable {
     /// There are too few recent readings to decide.
     case unknown
-    /// A majority of clocks was sampled, but no majority agrees: some nodes are unreachable, and it
-    /// is unclear which remaining clock is wrong. A node that already knew the time advances it by
-    /// its monotonic clock.
+    /// A majority of clocks was sampled, but no majority agrees. Some nodes are unreachable, and it
+    /// is unclear which of the remaining clocks is wrong. A node that already knew the time
+    /// advances it by its monotonic clock.
     ///
-    /// `clocks` holds the offsets of the steady clocks, in ascending order, so that a briefly wrong
-    /// clock is not followed forever. It is empty until the steadiness of every sampled clock is
-    /// known.
+    /// `clocks` holds the offsets of the clocks that have not jumped recently, in ascending order.
+    /// Other clocks are excluded, so that a brief error does not become permanent. The list is
+    /// empty until every sampled clock has been observed for long enough.
     case unsettled(clocks: [TimeSpan])
-    /// The local clock is within the bound. The agreed time is the local time plus `median`.
+    /// The local clock is close enough to the voters' median. The agreed time is the local time
+    /// plus `median`.
     case sound(median: TimeSpan)
-    /// The local clock is off by more than the bound, so this node should not lead. `median` is how
-    /// far the other clocks are ahead.
+    /// The local clock is too far from the voters' median, so this node should not lead. `median`
+    /// is how far the other clocks are ahead.
     case off(median: TimeSpan)
 
     /// Picks the best verdict among several groups. Returns the first `sound` or `off` verdict
@@ -183,8 +185,9 @@ package struct ClockJudge: Sendable {
     }
 
     /// Returns the sorted offsets of the voters' clocks that have not jumped for
-    /// `TimeKeeper.jumpConfirmMilliseconds`. The result is empty while any clock needs more
-    /// observation. A clock that keeps jumping is eventually excluded, unless all clocks do.
+    /// `TimeKeeper.jumpConfirmMilliseconds`. The result is empty until every clock has been
+    /// observed for long enough. A clock that keeps jumping is eventually excluded, unless all
+    /// clocks keep jumping.
     private func steadyClocks(
         of voters: [NodeID],
         own id: NodeID,
@@ -258,11 +261,12 @@ package struct ClockJudge: Sendable {
     }
 
     /// Chooses a clock when no majority agrees and no earlier time is known. `clocks` holds offsets
-    /// from `wall` in ascending order. Returns nil if it is empty.
+    /// from `wall` in ascending order. Returns nil if `clocks` is empty.
     ///
-    /// `floor` is a time from the log, which most clocks had already reached. The result is the
-    /// earliest clock that is not behind `floor`, or otherwise the latest clock. The comparison
-    /// allows for `boundMilliseconds`, because correct clocks may differ by that much.
+    /// `floor` is a timestamp from the log, so the real time should not be earlier. The result is
+    /// the earliest clock that is not behind `floor`. If all clocks are behind, it is the latest
+    /// clock. The comparison has a tolerance of `boundMilliseconds`, because correct clocks may
+    /// differ by that much.
     package static func guess(
         among clocks: [TimeSpan],
         wall: Timestamp,
@@ -272,9 +276,9 @@ package struct ClockJudge: Sendable {
         return clocks.first { wall + $0 >= floor } ?? clocks.last
     }
 
-    /// Returns the nodes whose clocks are certainly within the bound of the median, so that they
-    /// may receive leadership. `median` is an offset from the local clock. The other arguments are
-    /// the same as for `verdict`.
+    /// Returns the nodes whose clocks are certainly within `boundMilliseconds` of the median. These
+    /// nodes may receive leadership. `median` is an offset from the local clock. The other
+    /// arguments are the same as for `verdict`.
     package func agreeing(
         with median: TimeSpan,
         wall: Timestamp,

@@ -5,20 +5,21 @@ package struct DriverLimits: Sendable {
     /// overload.
     package var proposalsMax = 4_096
     /// The maximum payload bytes batched for one `flush`. Further proposals are refused as
-    /// overload, but the first is always accepted. It equals the core's limit on uncommitted bytes,
-    /// above which the core would refuse the whole batch.
+    /// overload, but a batch's first proposal is always accepted. The value equals the Raft core's
+    /// limit on uncommitted bytes, because the core would refuse a larger batch entirely.
     package var proposalBytesMax = 64 << 20
     /// The maximum size of one payload. The log cannot store a larger record.
     package var payloadBytesMax = 2 << 20
-    /// The maximum number of reads waiting for a quorum round and, separately, of reads waiting for
-    /// the store to catch up. Further reads are refused as overload.
+    /// The maximum number of waiting reads. The limit applies separately to reads that wait for
+    /// quorum confirmation and to reads that wait for the store to catch up. Further reads are
+    /// refused as overload.
     package var readsMax = 8_192
 
-    /// The payload bytes that the log retains before the store's checkpoint, so that a briefly
-    /// absent follower can catch up without a snapshot. A single-member group retains nothing.
+    /// How many payload bytes of already checkpointed entries the log keeps. They let a briefly
+    /// absent follower catch up without a snapshot. A single-member group keeps none.
     package var retainedBytes = 16 << 20
-    /// The maximum number of entries retained before the checkpoint. For small entries, the count
-    /// costs more than the bytes.
+    /// The maximum number of already checkpointed entries that the log keeps. A byte limit alone is
+    /// not enough, because the overhead of a small entry exceeds its payload.
     package var retainedEntries = 65_536
     /// The maximum log bytes retained for an active but lagging member. A member that lags further
     /// needs a snapshot. This bounds memory, and is four times `retainedBytes`.
@@ -37,19 +38,23 @@ package struct DriverLimits: Sendable {
     package var noticesAreHeld = true
 
     /// A leader transfers leadership if its disk completes no write for this many ticks. Otherwise
-    /// its heartbeats would prevent an election while it cannot acknowledge anything. The default,
-    /// three seconds on the server, tolerates a merely slow disk, because the other replicas' disks
-    /// are then usually slow too.
+    /// it would block the group: it cannot acknowledge commands, but its heartbeats prevent an
+    /// election.
+    ///
+    /// The default is three seconds on the server, so a disk that is only slow causes no transfer.
+    /// A transfer would rarely help then, because the other replicas' disks are usually slow too.
     package var stalledWriteTicks = 120
     /// How long the preferred leader must be healthy before leadership returns to it (five seconds
     /// on the server).
     package var returnTicks = 200
-    /// The initial delay, in ticks, before returning leadership again to a preferred leader that
-    /// did not keep it. It doubles each time, up to `returnPauseMax`.
+    /// The initial backoff, in ticks, between transfers to a preferred leader that keeps losing
+    /// leadership. The backoff doubles each time, up to `returnPauseMax`.
     package var returnPauseMin = 400
-    /// The maximum delay between leadership returns, in ticks (ten minutes on the server).
+    /// The maximum backoff between transfers to the preferred leader, in ticks (ten minutes on the
+    /// server).
     package var returnPauseMax = 24_000
-    /// Staggers the leadership returns of a node's groups by this many ticks.
+    /// The offset in ticks between a node's groups, so that they do not all transfer leadership to
+    /// their preferred leaders at the same time.
     package var returnTicksApart = 10
     /// A snapshot that is not sent for this many ticks is deleted, because it uses as much disk
     /// space as the store.

@@ -1,9 +1,10 @@
-/// Decides when a leader returns leadership to the group's preferred leader.
+/// Decides when to transfer leadership back to the group's preferred leader.
 ///
 /// After a failure, the surviving nodes lead all groups, and would keep them after the other nodes
-/// recover. Leadership therefore returns once the preferred leader has been responsive and caught
-/// up for a while. If it keeps giving up leadership, because of its disk or clock, returns back off
-/// exponentially. A long period as leader resets the backoff.
+/// recover. The leader therefore transfers leadership once the preferred leader has been responsive
+/// and caught up for a while. The preferred leader may keep giving up leadership because of its
+/// disk or clock. The delay between transfers then grows exponentially, until that node has led for
+/// a long time.
 ///
 /// The preferred leader does not simply campaign: a deposed leader fails its in-flight requests,
 /// whereas a transfer lets them finish.
@@ -19,9 +20,11 @@ struct PreferredLeader {
         case unfit
     }
 
-    /// The number of ticks for which the preferred leader must be `fit` before leadership returns.
+    /// The number of ticks for which the preferred leader must be `fit` before leadership is
+    /// transferred to it.
     private let fitTicksMin: Int
-    /// The initial delay between two leadership returns, in ticks. It doubles after each return.
+    /// The initial delay between two transfers to the preferred leader, in ticks. The delay doubles
+    /// after each transfer.
     private let pauseMin: Int
     private let pauseMax: Int
     /// `fitTicks` is reset if the preferred leader does not respond for more than this many ticks.
@@ -29,7 +32,7 @@ struct PreferredLeader {
     private var pause = 0
     private var fitTicks = 0
     private var silentTicks = 0
-    /// Ticks since the last leadership return, capped at `pauseMax`.
+    /// The ticks since the last transfer to the preferred leader, capped at `pauseMax`.
     private var sinceReturn = 0
     /// Consecutive ticks for which the preferred leader has led, capped at `pauseMax`.
     private var ledTicks = 0

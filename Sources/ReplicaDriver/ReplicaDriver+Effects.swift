@@ -83,9 +83,9 @@ extension ReplicaDriver {
     }
 
     /// Stores the leader's real commit index in each heartbeat's `index`, so that followers can
-    /// tell how stale they are. The `commit` field cannot serve, because it is capped at what the
-    /// follower has. A leader that has not committed in its term omits the index, because it may be
-    /// outdated.
+    /// tell how stale they are. The `commit` field is unsuitable, because it is capped at the
+    /// follower's last acknowledged entry. A leader that has not committed an entry in its term
+    /// omits the index, which may be outdated.
     private func sayingCommit(_ messages: [Message]) -> [Message] {
         guard messages.contains(where: { $0.kind == .heartbeat }), raft.hasCommittedInTerm else {
             return messages
@@ -115,8 +115,8 @@ extension ReplicaDriver {
         ports.apply(delivered)
     }
 
-    /// Removes and returns the ticket that waits for this entry. Fails tickets with a lower index
-    /// or a different term, because a newer leader has replaced their entries.
+    /// Removes and returns the ticket of the proposal that waits for this entry. Proposals with a
+    /// lower index or a different term fail, because a newer leader has replaced their entries.
     private mutating func takeTicket(for entry: Entry) -> Ticket? {
         while pendingStart < pending.count {
             let first = pending[pendingStart]
@@ -156,8 +156,8 @@ extension ReplicaDriver {
         let lost = leadership.leader == id && (now.leader != id || now.term != leadership.term)
         leadership = now
         if lost || now.leader == nil { failReads(.notLeader(leader: now.leader)) }
-        // Also fail reads that only wait for the local store. It may be stalled, while other
-        // replicas can serve them.
+        // Also fail reads that are only waiting for the local store. That store may be stalled, and
+        // another replica can serve the reads.
         if lost { failGrantedReads(.notLeader(leader: now.leader)) }
         // The next leader decides whether pending proposals commit. This replica might never find
         // out, so their outcome is reported as unknown.

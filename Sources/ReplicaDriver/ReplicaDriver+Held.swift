@@ -31,14 +31,15 @@ extension ReplicaDriver {
         return now
     }
 
-    /// Sends the held commit updates and stops holding them until the next tick. A read on another
-    /// replica is about to need the commit index.
+    /// Sends the delayed commit index updates now, and delays no others until the next tick. A read
+    /// on another replica is about to need the commit index.
     mutating func awaitNotices() {
         noticesAreAwaited = true
         sendNotices()
     }
 
-    /// Sends the held commit updates and writes the pending commit index. Called on every tick.
+    /// Sends the delayed commit index updates and writes the pending commit index to the log.
+    /// Called on every tick.
     mutating func tellHeld() {
         noticesAreAwaited = false
         sendNotices()

@@ -3,8 +3,9 @@ import RaftCore
 
 /// Membership changes and leadership transfers.
 extension ReplicaDriver {
-    /// Proposes a membership change immediately. The store completes the ticket when the change is
-    /// applied, as for any proposal. A joint configuration is then left automatically.
+    /// Proposes a membership change immediately. As for any proposal, the caller gets its result
+    /// when the store applies the change. If the change enters a joint configuration, Raft exits
+    /// that configuration automatically.
     package mutating func propose(_ change: ConfigurationChange, ticket: Ticket) {
         guard !isStopped else { return ports.failed(ticket, .stopping) }
         let inFlight = proposalsInFlight
@@ -35,9 +36,12 @@ extension ReplicaDriver {
         }
     }
 
-    /// Starts transferring leadership to a recently active voter. Prefers caught-up voters, then
-    /// those with the most entries. The choice rotates, so that a node's groups spread out and a
-    /// retry picks another target. Does nothing unless this replica leads.
+    /// Starts transferring leadership to a recently active voter. Does nothing unless this replica
+    /// is the leader.
+    ///
+    /// Prefers voters that have caught up, then those with the most entries. The choice rotates
+    /// among the candidates, so that different groups pick different nodes and a retry picks a new
+    /// target.
     /// - Returns: False if no voter qualifies. Retry on the next tick, because each quorum check
     ///   briefly marks all peers as inactive.
     @discardableResult
@@ -66,7 +70,8 @@ extension ReplicaDriver {
         beginTransfer(to: preferredLeader)
     }
 
-    /// Returns the preferred leader's condition, or nil if it is unknown or irrelevant here.
+    /// Returns whether the preferred leader already leads or is healthy enough to lead. Nil if this
+    /// replica does not know or does not need to know.
     private mutating func standingOfPreferred() -> PreferredLeader.Standing? {
         guard let node = preferredLeader, node != id, !isStopped else { return nil }
         guard leads else { return raft.brief.lead == node ? .leads : nil }
@@ -91,10 +96,12 @@ extension ReplicaDriver {
         return raft.step(.transferLeadership(to: node))
     }
 
-    /// Compacts the first log entry after a membership change, which forces empty replicas to start
-    /// from a snapshot. A new member cannot replay the log from the start, because it lacks the
-    /// initial membership that the changes apply to. While the membership has never changed, the
-    /// initial members need only the log.
+    /// Removes the first log entry once the membership has changed. This forces new replicas to
+    /// start from a snapshot.
+    ///
+    /// A new member cannot replay the log from the start, because it does not know the initial
+    /// membership to which the logged changes apply. Until the first change, all members know that
+    /// membership and need no snapshot.
     mutating func forgetFirstEntry() {
         guard raft.storage.base.index == .zero, applied >= LogIndex(1) else { return }
         raft.storage.compact(through: LogIndex(1))
@@ -102,8 +109,8 @@ extension ReplicaDriver {
 }
 
 extension RaftStatus {
-    /// The number of entries by which a member may lag and still count as caught up. It is about
-    /// one round trip's worth.
+    /// The number of entries by which a member may lag and still count as caught up. About this
+    /// many entries are written during one round trip.
     package static let caughtUpEntriesMax: UInt64 = 1_000
 
     /// Whether a member, usually a learner, has nearly all committed entries, so that it would not

@@ -1,8 +1,9 @@
 import ClusterPrimitives
 import RaftCore
 
-/// A replica's pending reads. Each read is batched, confirmed by a quorum round, and then waits for
-/// the store to catch up.
+/// A replica's pending linearizable reads. Reads are batched. For each batch, a quorum confirms
+/// that this replica still leads (a "round"). The reads then wait until the store has applied the
+/// read index.
 struct ReadQueue<Ticket: Sendable> {
     struct Round {
         let context: [UInt8]
@@ -16,9 +17,10 @@ struct ReadQueue<Ticket: Sendable> {
         let wantsIndex: Bool
     }
 
-    /// Reads that arrived after the last round was sent.
+    /// Reads that arrived after the last leadership check was sent to the followers. They wait for
+    /// the next check.
     var gathered: [Read] = []
-    /// The round in flight.
+    /// The batch of reads that is waiting for a quorum to confirm this replica's leadership.
     var round: Round?
     private var rounds: UInt64 = 0
     /// Reads waiting for the store to apply an index, sorted by that index.
@@ -76,14 +78,14 @@ struct ReadQueue<Ticket: Sendable> {
 }
 
 extension ReplicaDriver {
-    /// Queues a linearizable read for the next round. The `readable` port is called when the store
-    /// may be read.
+    /// Queues a linearizable read until a quorum next confirms the leader. Calls `ports.readable`
+    /// when the store may be read.
     package mutating func read(ticket: Ticket) {
         gather(ReadQueue.Read(ticket: ticket, wantsIndex: false))
     }
 
-    /// Requests the index that any replica must apply before it serves a linearizable read. The
-    /// `readIndexKnown` port is called after the next round.
+    /// Requests the index that any replica must apply before it serves a linearizable read. Calls
+    /// `ports.readIndexKnown` once a quorum has confirmed the leader.
     package mutating func readIndex(ticket: Ticket) {
         awaitNotices()
         gather(ReadQueue.Read(ticket: ticket, wantsIndex: true))
@@ -120,9 +122,9 @@ extension ReplicaDriver {
         ports.storeAwaited(through: index)
     }
 
-    /// Starts a quorum round for the batched reads, unless one is in flight. A read may only join a
-    /// round that starts after it arrived. Only the leader starts rounds, because a follower's
-    /// request could be lost and would block all later reads.
+    /// Asks a quorum to confirm this leader for the batched reads, unless such a round is already
+    /// in flight. A read may only join a round that starts after it arrived. Only the leader starts
+    /// rounds, because a follower's request could be lost and would block all later reads.
     mutating func startRound() {
         guard reads.round == nil, !reads.gathered.isEmpty else { return }
         let status = raft.brief

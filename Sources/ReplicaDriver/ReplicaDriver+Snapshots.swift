@@ -32,8 +32,9 @@ struct SnapshotCopies {
 extension ReplicaDriver {
     // MARK: Making and sending
 
-    /// Requests a snapshot, unless one is being created or a retry delay is running. The core
-    /// repeats its request on every heartbeat response until it has a snapshot.
+    /// Starts creating a snapshot, unless one is being created or a retry delay is running.
+    /// Skipping is safe: the Raft core asks again on every heartbeat response until it has a
+    /// snapshot.
     mutating func makeCopyIfNone() {
         guard !copies.isBeingMade, copies.pauseTicks == 0, !isStopped else { return }
         copies.isBeingMade = true
@@ -181,8 +182,9 @@ extension ReplicaDriver {
         return min(base, safe)
     }
 
-    /// Returns the index to compact through. It keeps the standard retention before `safe`, and
-    /// more (within limits) for active members that lag but are making progress.
+    /// Returns the last index to remove from the log. A configured number of entries before `safe`
+    /// is always kept. More are kept, up to a limit, for active members that are behind but
+    /// catching up.
     private mutating func indexToKeepBehind(_ safe: LogIndex) -> LogIndex {
         let status = raft.status
         guard status.configuration.members.count > 1 else { return safe }

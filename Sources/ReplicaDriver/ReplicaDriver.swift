@@ -42,16 +42,18 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
     var copies = SnapshotCopies()
     /// Ticks since the driver started.
     var ticks: UInt64 = 0
-    /// A received snapshot whose write has no receipt yet.
+    /// A received snapshot that the log has not yet confirmed as durable.
     var installing: SnapshotID?
     /// True if the membership has changed since this replica started. An empty replica then needs a
     /// snapshot to catch up. See `forgetFirstEntry`.
     var hasChangedMembership = false
-    /// The number of log writes that await a receipt.
+    /// The number of log writes that have not yet been confirmed as durable.
     var writesUnderWay = 0
-    /// Ticks since the last receipt, counted only while writes are in flight.
+    /// Ticks since the log last confirmed a write as durable. Counted only while writes are in
+    /// flight.
     var ticksWithoutReceipt = 0
-    /// Held appends that carry only a commit index, at most one per follower. See `holdNotices`.
+    /// Append messages that are being delayed because they carry only a new commit index. There is
+    /// at most one per follower. See `holdNotices`.
     var notices: [Message] = []
     /// If true, commit updates are sent without delay until the next tick.
     var noticesAreAwaited = false
@@ -107,9 +109,11 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
         )
     }
 
-    /// Assigns a group one of 16 time slots for returning leadership. Uses multiplicative hashing
-    /// (Knuth, TAOCP 3, 6.4) rather than modulo, because the IDs of one node's groups usually share
-    /// a remainder.
+    /// Picks one of 16 time slots in which the group may transfer leadership back to its preferred
+    /// leader.
+    ///
+    /// Uses multiplicative hashing (Knuth, TAOCP 3, 6.4). A plain modulo would put many of a node's
+    /// groups into the same slot, because their IDs usually have the same remainder.
     private static func returnTurn(of group: GroupID) -> Int {
         Int(group.rawValue &* 2_654_435_769 >> 28)
     }
@@ -152,8 +156,8 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
         giveBackIfFit()
         guard writesUnderWay > 0 else { return }
         ticksWithoutReceipt += 1
-        // Retry periodically while the disk is stalled, because an unfinished transfer is aborted
-        // after one election timeout.
+        // While the disk is stalled, keep trying to transfer leadership. Raft aborts an unfinished
+        // transfer after one election timeout.
         if ticksWithoutReceipt.isMultiple(of: limits.stalledWriteTicks) { handOver() }
     }
 
@@ -171,9 +175,9 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
         raft.step(.received(message))
     }
 
-    /// Whether this is an append from the start of the log while the replica has no membership yet.
-    /// The replica could not apply the log's membership changes, so it must wait for a snapshot,
-    /// which includes the membership.
+    /// True if `message` appends from the start of the log, but this replica does not know the
+    /// group's members yet. The replica could not apply the membership changes in the log. It must
+    /// wait for a snapshot, which lists the members.
     private func isBeyond(_ message: Message) -> Bool {
         message.kind == .append && message.index == .zero
             && raft.membership.members.isEmpty
@@ -204,8 +208,8 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
         releaseReads()
     }
 
-    /// Fails all pending requests and refuses new ones, because the node is stopping. The store
-    /// still completes the tickets that it has already received.
+    /// Fails all pending requests and refuses new ones, because the node is stopping. Proposals
+    /// that were already passed to the store still get their results.
     package mutating func stop() {
         isStopped = true
         for proposal in proposals { ports.failed(proposal.ticket, .stopping) }

@@ -1,7 +1,8 @@
 import ClusterPrimitives
 import RaftCore
 
-/// One batch of a replica's state for the log to write, in order, before it issues a receipt.
+/// A batch of changes to one replica's durable state. The log writes them in order and then
+/// confirms them with a receipt.
 package struct ReplicaWrite: Sendable {
     package var group: GroupID
     /// The hard state to persist, or nil if it is unchanged.
@@ -11,7 +12,7 @@ package struct ReplicaWrite: Sendable {
     /// A received snapshot to install, or nil. The log then starts after the snapshot, with
     /// `entries`.
     package var snapshot: Snapshot?
-    /// Whether the core expects a receipt for this write.
+    /// Whether the Raft core must be notified when this write is durable.
     package var needsReceipt: Bool
 
     package init(
@@ -33,7 +34,8 @@ package struct ReplicaWrite: Sendable {
 /// result.
 package struct DeliveredEntry<Ticket: Sendable>: Sendable {
     package var entry: Entry
-    /// The proposer's ticket, if the entry was proposed on this node in the entry's term.
+    /// Identifies the caller that waits for the result. Set only if this node proposed the entry in
+    /// the entry's term.
     package var ticket: Ticket?
 }
 
@@ -46,15 +48,15 @@ package protocol ReplicaPorts<Ticket> {
     /// Identifies the caller that waits for a proposal or a read.
     associatedtype Ticket: Sendable
 
-    /// Makes the write durable. If it needs a receipt, report completion with `persisted`.
+    /// Makes the write durable. If `needsReceipt` is true, call `persisted` when done.
     ///
-    /// For a write with a snapshot, the receipt guarantees two more steps. First, the log has
-    /// durably recorded the snapshot and its configuration. Then the snapshot has replaced the
-    /// store, after all earlier `apply` calls.
+    /// A write with a snapshot needs two more steps before `persisted` is called. First, the log
+    /// must durably record the snapshot and its configuration. Then the snapshot must replace the
+    /// store, after all earlier `apply` calls have finished.
     func write(_ write: ReplicaWrite)
 
-    /// Applies the entries and completes their tickets. Report `applied` once the changes are
-    /// visible to the store's readers, which may be later.
+    /// Applies the entries and sends the results to any waiting callers. Call the driver's
+    /// `applied` once the store's readers can see the changes, which may be later.
     func apply(_ entries: [DeliveredEntry<Ticket>])
 
     /// Signals that a reader is waiting for `index`, so the store should make it visible without
@@ -76,12 +78,12 @@ package protocol ReplicaPorts<Ticket> {
     /// that snapshot is being sent.
     func dropSnapshot(_ id: SnapshotID)
 
-    /// Signals that these tickets may now read the store linearizably. It also completes
-    /// `waitUntilApplied` requests.
+    /// Signals that the callers identified by `tickets` may now read the store linearizably. Also
+    /// used to complete `waitUntilApplied` requests.
     func readable(_ tickets: [Ticket])
 
-    /// Delivers a read index. These tickets may read linearizably from any replica that has applied
-    /// `index`.
+    /// Delivers a read index to the callers identified by `tickets`. They may read linearizably
+    /// from any replica that has applied `index`.
     func readIndexKnown(_ tickets: [Ticket], _ index: LogIndex)
 
     /// A proposal or read ended without a result.

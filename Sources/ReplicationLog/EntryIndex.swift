@@ -3,8 +3,8 @@ import ClusterPrimitives
 /// The location of an entry's record on disk. It takes only 12 bytes, because a log holds millions
 /// of entries.
 struct EntryLocation: Equatable {
-    /// The segment's generation, truncated to 32 bits. No disk survives writing 2^32 segments of 64
-    /// MiB.
+    /// The segment's sequence number (generation). 32 bits are enough, because a disk would wear
+    /// out before 2^32 segments of 64 MiB were written.
     let generation: UInt32
     let offset: UInt32
     /// The record's length, header included.

@@ -26,8 +26,8 @@ final class FreeFiles {
     private let segmentBytes: UInt64
     /// The target number of spare files: the reserve, plus one for the next segment.
     let wanted: Int
-    /// The maximum number of spare files. It is one more than `wanted`, so that a segment can be
-    /// reused even if it retires just after the pool was refilled.
+    /// The maximum number of spare files. It is one more than `wanted`, so that a freed segment
+    /// file can be kept for reuse even if the pool was just refilled.
     private var keptMax: Int { wanted + 1 }
     private(set) var files: [File] = []
     private var nextNumber: UInt64 = 1

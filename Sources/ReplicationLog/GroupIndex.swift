@@ -16,11 +16,11 @@ final class GroupIndex {
     /// The index and term that precede the first retained entry.
     private(set) var base = SnapshotID.none
     private(set) var entries = EntryIndex(first: 1)
-    /// True while the group's start index is unknown during recovery of a log whose first segments
-    /// were retired. The record with the start index may have been moved forward, so it can appear
-    /// after the group's entries.
+    /// True while recovery does not yet know the index at which this group's log starts. When old
+    /// segments are freed, the record with that index can be copied to the end of the log. Recovery
+    /// may therefore read it after the group's entries.
     private(set) var isProvisional: Bool
-    /// Whether the next sync must issue a receipt for this group.
+    /// True if the group was written since the last sync, so the next sync must confirm its writes.
     var isTouched = false
 
     private var hardStateGeneration: UInt64?
@@ -44,7 +44,8 @@ final class GroupIndex {
         return entries.term(of: index).map { Term($0) }
     }
 
-    /// The oldest segment generation that holds one of the group's live non-entry records.
+    /// The oldest segment that holds part of the group's current state: its hard state, snapshot
+    /// record, configuration or start index.
     var stateGeneration: UInt64? {
         [hardStateGeneration, snapshotGeneration, configurationGeneration, baseGeneration]
             .compactMap { $0 }.min()
@@ -188,8 +189,8 @@ final class GroupIndex {
         configurationGeneration = state.configuration.map { _ in generation }
     }
 
-    /// Returns the state to rewrite at the end of the log when the group's older records are
-    /// retired.
+    /// Returns the group's current state, which is copied to the end of the log before an old
+    /// segment is freed.
     func state(resets: Bool) -> GroupState {
         GroupState(
             resets: resets,

@@ -49,14 +49,15 @@ package struct LogConfiguration: Hashable, Sendable {
     /// segment. The default of 16 MiB is a quarter of a segment, so retiring always frees more than
     /// it writes.
     package var moveBytesMax: Int
-    /// A busy log copies live records forward only once it has this many segments, including the
-    /// open one. The default is 3, because compaction usually frees newer segments without copying.
+    /// The number of segments, including the open one, at which a busy log starts copying live
+    /// records to free its oldest segment. The default is 3, because compaction usually frees
+    /// recent segments without any copying.
     package var moveSegmentsMin: Int
     /// If the log has more segments than this, including the open one, `compactionWanted` lists the
-    /// groups that pin the oldest segments. The default is 15, or nearly 1 GiB.
+    /// groups that still have entries in the oldest segments. The default is 15, or nearly 1 GiB.
     package var segmentsMax: Int
-    /// Replaces `segmentsMax` while the log is idle, because a checkpoint then delays no writes.
-    /// The default is 4.
+    /// The segment limit that applies instead of `segmentsMax` while the log is idle. It can be
+    /// lower, because checkpointing an idle node delays no writes. The default is 4.
     package var segmentsIdleMax: Int
 
     /// Creates a configuration. The defaults suit a server.

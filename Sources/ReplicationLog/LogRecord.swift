@@ -1,7 +1,7 @@
 import ClusterPrimitives
 import RaftCore
 
-/// A group's state, which is rewritten at the end of the log when its older records are retired.
+/// A group's current state, which is copied to the end of the log before an old segment is freed.
 struct GroupState: Equatable {
     /// If true, the group's earlier entries are discarded, and its live entries follow in the same
     /// batch. If false, the entries after `base` are kept.
@@ -15,8 +15,8 @@ struct GroupState: Equatable {
     static let fixedBytes = 56
 }
 
-/// A log record. It stores the result of a write rather than the request, so replay never depends
-/// on retired records.
+/// A log record. It stores the result of a write rather than the request, so it can be replayed
+/// even after earlier records were deleted.
 enum LogRecord: Equatable {
     case entry(term: Term, index: LogIndex)
     case hardState(HardState)

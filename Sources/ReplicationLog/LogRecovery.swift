@@ -3,9 +3,9 @@ import ClusterPrimitives
 /// Opens a log directory. It creates a new log or recovers the existing one, and fails if any
 /// durable data is missing.
 ///
-/// A new log is created in three steps: write metadata with a `mark` of generation 0, create the
-/// first segment, then write that segment's mark to both metadata slots. Losing one slot therefore
-/// cannot make the log look new.
+/// A new log is created in three steps. First, metadata is written with generation 0, which means
+/// "being created". Next, the first segment is created. Finally, that segment's position is written
+/// to both copies of the metadata, so that losing one copy cannot make the log look new.
 struct LogRecovery {
     let fileSystem: any LogFileSystem
     let directory: String
@@ -106,8 +106,8 @@ struct LogRecovery {
         var generations: [UInt64] = []
         for generation in names.compactMap(Segment.generation(of:)).sorted() {
             if generation < metadata.firstGeneration {
-                // The segment was durably retired, but the removal of its file did not reach the
-                // disk.
+                // The metadata says that this segment is no longer used, but the deletion of its
+                // file did not reach the disk. Delete it again.
                 try fileSystem.remove("\(directory)/\(Segment.name(of: generation))")
             } else {
                 generations.append(generation)

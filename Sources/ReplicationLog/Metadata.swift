@@ -16,7 +16,8 @@ struct Metadata: Equatable {
 final class MetadataFile {
     static let name = "log.meta"
     static let slotBytes = 512
-    /// A slot has a page of its own.
+    /// The distance between the two copies of the metadata, in bytes. Each copy has its own disk
+    /// page.
     static let slotStride = 4096
     static let fileBytes = 2 * slotStride
 
@@ -77,8 +78,8 @@ final class MetadataFile {
         guard let best else {
             throw .corrupted(file: path, offset: 0, reason: "neither slot has a right checksum")
         }
-        // After a process crash, the slot may exist only in the page cache. Sync it before recovery
-        // deletes the segments that it marks as retired.
+        // After a process crash, the metadata just read may exist only in the page cache. Sync it
+        // first, because recovery relies on it to delete old segments.
         try file.synchronize()
         return MetadataFile(file: file, path: path, identity: identity, current: best)
     }
@@ -90,7 +91,7 @@ final class MetadataFile {
         self.current = current
     }
 
-    /// Writes and syncs the older slot.
+    /// Overwrites the older of the two metadata copies and syncs the file.
     func write(firstGeneration: UInt64, mark: LogPosition) throws(LogError) {
         assert(firstGeneration >= current.firstGeneration && mark >= current.mark)
         var next = current

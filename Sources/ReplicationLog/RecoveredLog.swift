@@ -17,9 +17,11 @@ package struct RecoveredLog: Hashable, Sendable {
 /// One group's state as stored in the log.
 package struct RecoveredGroup: Hashable, Sendable {
     package var group: GroupID
-    /// The term, vote and commit index. If the last entry has a higher term than the stored hard
-    /// state, that term is used. This happens after a crash in a write that spans several batches.
-    /// No vote can have been sent in that term.
+    /// The term, vote and commit index.
+    ///
+    /// A crash during a write of several batches can leave the last entry with a higher term than
+    /// the stored hard state. The entry's term is then used. This is safe, because the node cannot
+    /// have sent a vote in that term.
     package var hardState: HardState
     /// The last snapshot recorded in the log.
     package var snapshot: SnapshotID?

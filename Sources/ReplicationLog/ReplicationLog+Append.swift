@@ -38,7 +38,8 @@ extension ReplicationLog {
                 bytes += LogFormat.recordBytesOverheadMax
             }
         }
-        // Accept entries only if the reserve is complete. Refilling it also detects a full disk.
+        // Accept new entries only if all reserve segment files exist. Creating the missing ones
+        // throws if the disk is full.
         if hasEntries { try free.fill(to: configuration.reserveSegments) }
         if !batch.isEmpty, bytes > batch.room, bytes <= batch.capacity { try commitBatch() }
         if bytes > 0 { try openBatch(takesReserve: !hasEntries) }
@@ -148,7 +149,8 @@ extension ReplicationLog {
     /// first.
     private func makeRoom(_ bytes: Int) throws(LogError) {
         if !batch.isEmpty, bytes > batch.room { try commitBatch() }
-        // Allow use of the reserve, because an admitted append must complete.
+        // Use a reserve segment if necessary, because an append must not fail once it has passed
+        // the checks in `admit`.
         try openBatch(takesReserve: true)
     }
 

@@ -24,8 +24,8 @@ extension ReplicationLog {
                 // Spare files from previously retired segments may also contain erased data.
                 guard try free.replaceUsed() else { return }
                 replacesUsedFiles = false
-                // Purge the current segment too. The log may have moved to a reused file meanwhile,
-                // with old data after its last batch.
+                // Purge the current segment too. Since the purge began, the log may have switched
+                // to a reused file, whose unwritten part still holds old data.
                 erasedGeneration = current.generation
                 try commitBatch()
                 try roll(takesReserve: true)

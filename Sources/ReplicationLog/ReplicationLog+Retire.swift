@@ -2,9 +2,9 @@ import ClusterPrimitives
 import RaftCore
 
 extension ReplicationLog {
-    /// Returns the groups that pin the oldest segment, with the size of their entries, if the log
-    /// exceeds `segmentsMax` (`segmentsIdleMax` when idle). The caller should checkpoint and
-    /// compact these groups.
+    /// Returns the groups whose entries keep the oldest segment from being freed, with the size of
+    /// their entries. This applies when the log has more than `segmentsMax` segments
+    /// (`segmentsIdleMax` when idle). The caller should checkpoint and compact these groups.
     package func compactionWanted(
         isIdle: Bool = false
     ) -> [(group: GroupID, entryBytes: UInt64)] {
@@ -13,15 +13,15 @@ extension ReplicationLog {
             segments.count > most || isBeingOverwritten
         else { return [] }
         let last = max(oldest, erasedGeneration ?? 0)
-        // Skip groups that have only state records there. Those records are copied forward once the
-        // other groups have compacted.
+        // Skip groups that have no entries in the old segments. Their other records are copied to
+        // the end of the log once the listed groups have compacted.
         return groups.values.filter { $0.holdsEntries(through: last) }
             .sorted { $0.group < $1.group }
             .map { (group: $0.group, entryBytes: $0.entries.bytes) }
     }
 
-    /// Retires every segment that can be retired. Call it when no writes are waiting. `sync`
-    /// retires only one segment per call.
+    /// Frees as many old segments as possible, whereas `sync` frees only one per call. Call it when
+    /// no writes are waiting.
     package func retireAll() throws(LogError) {
         try writing { () throws(LogError) in try retireAll(isIdle: false) }
     }
@@ -107,8 +107,9 @@ extension ReplicationLog {
         return true
     }
 
-    /// Rewrites a group's state, and all its entries if the first is in `segment`. The move uses
-    /// one batch, because a partial move would lose the group's last entries.
+    /// Copies a group's state to the end of the log. If the group's first entry is in `segment`,
+    /// all of its entries are copied too. Everything is written in one atomic batch, because a
+    /// partial copy would lose the group's last entries.
     private func move(_ index: GroupIndex, from segment: Segment) throws(LogError) {
         let resets = entriesMove(index, from: segment)
         let entries =

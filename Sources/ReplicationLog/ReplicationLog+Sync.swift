@@ -26,9 +26,11 @@ extension ReplicationLog {
         }
     }
 
-    /// Syncs, then records the durable end of the log in the metadata file. Call it when the log
-    /// goes idle. Recovery reports damage before this mark as corruption, whereas a damaged last
-    /// batch after it could be mistaken for a torn write.
+    /// Syncs, then records the log's end position in the metadata file. Call it when the log goes
+    /// idle.
+    ///
+    /// Recovery reports any damage before this position as corruption. Without the position, it
+    /// could mistake a corrupt last batch for a write that a crash interrupted.
     ///
     /// - Returns: The same receipts as `sync`.
     package func mark() throws(LogError) -> [StorageReceipt] {
@@ -128,13 +130,14 @@ extension ReplicationLog {
     /// Whether the current segment is more than half full, so that the next one should be prepared.
     var isNextSegmentDue: Bool { current.room < current.header.segmentBytes / 2 }
 
-    /// Performs housekeeping after the receipts are issued. A full disk is ignored here, because a
-    /// later write reports it if it needs the space.
+    /// Frees the oldest segment and prepares the next one, if due. Runs after the writes were
+    /// acknowledged. A disk-full error is ignored here, because a later write reports it if it
+    /// needs the space.
     private func tidy(after bytes: Int) throws(LogError) {
         do {
             try retireOldest()
-            // Prepare twice as many bytes as were just written, so that the next segment is ready
-            // in time.
+            // Fill the next segment file with zeros twice as fast as the log grows, so that the
+            // file is ready in time.
             guard isNextSegmentDue else { return }
             for _ in 0...(2 * bytes / FreeFiles.stepBytes)
             where free.files.count < free.wanted {

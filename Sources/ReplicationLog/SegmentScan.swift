@@ -6,8 +6,8 @@ struct SegmentScan {
     private(set) var groups: [GroupID: GroupIndex] = [:]
     private(set) var batches = 0
     private(set) var bytes: UInt64 = 0
-    /// True if the log's first segments were retired, so that a group's earliest records may be
-    /// absent.
+    /// True if the log's oldest segments have been discarded. A group's earliest records may then
+    /// be missing.
     private let isProvisional: Bool
     private var image = RawBuffer(count: LogFormat.segmentHeaderBytes)
 

@@ -21,8 +21,8 @@ package final class SparseLog: Sendable {
 
     /// - Parameters:
     ///   - text: the message to log.
-    ///   - metadata: the metadata of this occurrence. Other occurrences in the same count may have
-    ///     had different metadata.
+    ///   - metadata: the metadata of this occurrence. The metadata of suppressed occurrences is not
+    ///     logged.
     package func notice(_ text: String, metadata: Logger.Metadata = [:]) {
         let now = SystemClock.monotonicMilliseconds()
         let count = entries.withLock { entries -> UInt64? in

@@ -29,11 +29,11 @@ struct LanguageModel {
         var choices: [Choice]
     }
 
-    /// Returns a reply based on the texts, or the reason why a person should reply.
+    /// Returns a reply based on the prepared texts, or the reason why a person should reply.
     ///
-    /// A random delimiter that customers can't guess marks their messages as data. This does not
-    /// reliably prevent prompt injection, so the model's output can only cause a reply or a
-    /// handover to a person.
+    /// The prompt wraps customer messages in a random delimiter, so that the model treats them as
+    /// data. Prompt injection is still possible. The model can therefore do only two things: reply,
+    /// or hand the case to a person.
     func answer(to talk: Conversation, from texts: Texts) async throws -> Answer {
         let mark = String(UInt64.random(in: .min ... .max), radix: 36)
         let rules = """

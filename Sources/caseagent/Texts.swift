@@ -24,9 +24,10 @@ struct Texts {
 
     /// The maximum size of a text or a reply, in bytes.
     static let bytesMax = 64 << 10
-    /// The reason given when a case goes to a person because no text matches.
+    /// The reason given when a case is handed to a person because no prepared reply matches.
     static let noAnswer = "No text answers this."
-    /// The minimum number of words that a question and a text must share.
+    /// The minimum number of keywords that a prepared reply must share with the customer's question
+    /// to match.
     private static let wordsMin = 2
     /// The minimum length of a word that counts for matching.
     private static let letters = 4
@@ -35,7 +36,8 @@ struct Texts {
 
     var count: Int { texts.count }
 
-    /// The files with too few keywords to ever match. Only a language model can use them.
+    /// The reply files that have too few keywords to match any question. They are useful only as
+    /// input for a language model.
     var withoutWords: [String] { texts.filter { $0.words.count < Self.wordsMin }.map(\.path) }
 
     init(folder: String) throws {

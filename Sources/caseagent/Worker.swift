@@ -185,8 +185,8 @@ struct Worker {
         Self.say("\(record.id): handed over: \(reason)")
     }
 
-    /// Runs `work` shielded from cancellation. At shutdown the agent can hand a case back only if
-    /// its commands are known to have finished.
+    /// Runs `work` to completion even if the task is cancelled. At shutdown, the agent's commands
+    /// on a case must have finished before it can hand that case back.
     private func whole(_ work: @escaping @Sendable () async throws -> Void) async throws {
         try await Task(operation: work).value
     }

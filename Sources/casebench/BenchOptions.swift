@@ -64,8 +64,8 @@ struct BenchOptions: ParsableArguments {
     /// The maximum number of callers. One process can't drive more without distorting the
     /// measurements.
     private static let inFlightMax = 10_000
-    /// The allowed payload sizes in bytes. A payload must hold a comment's marker and stay within
-    /// the protocol's limit.
+    /// The allowed payload sizes in bytes. The minimum leaves space for the header that identifies
+    /// each comment. The maximum is the protocol's limit.
     private static let payloadRange = 64...262_144
 
     func validate() throws {
@@ -95,8 +95,8 @@ struct BenchOptions: ParsableArguments {
         return .milliseconds(span.milliseconds)
     }
 
-    /// Creates clients that use the admin's token. Each has its own connections, and the node that
-    /// is tried first rotates from client to client.
+    /// Creates clients that use the admin's token. Each client has its own connections. The clients
+    /// start at different nodes, in round-robin order.
     func clients() throws -> [CaseClient] {
         let endpoints = try server.split(separator: ",").map { try CaseEndpoint(String($0)) }
         guard let bytes = FileManager.default.contents(atPath: adminTokenFile) else {

@@ -1,7 +1,7 @@
 import CaseClient
 
-/// Changes cases while desks are open in simulated browsers. A change is complete when every
-/// affected browser has received it. It must not reach any other browser.
+/// Changes cases while simulated browsers have the agents' web UI open. A change is complete when
+/// every affected browser has received it. It must not reach any other browser.
 struct BrowserWorkload: Workload {
     static let name = "browsers"
 
@@ -12,8 +12,7 @@ struct BrowserWorkload: Workload {
 
     /// The number of browsers that sign in concurrently.
     private static let signInsInFlight = 64
-    /// The interval between one caller's changes. The number of changes per second therefore equals
-    /// the number of callers.
+    /// Each caller makes one change per second, so the total rate equals the number of callers.
     fileprivate static let pause = Duration.seconds(1)
 
     init(stage: Stage, desk: CaseEndpoint, browsers: Int, teams: Int, callers: Int) async throws {
@@ -81,8 +80,8 @@ struct BrowserWorkload: Workload {
         return audit
     }
 
-    /// Comments on its own case once a second, provided that the previous comment has reached the
-    /// browsers.
+    /// A worker that adds a comment to its own case once a second. It first waits for its previous
+    /// comment to reach the browsers.
     struct Worker: LoadWorker {
         let screens: Screens
         let client: CaseClient

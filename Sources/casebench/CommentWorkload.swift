@@ -39,7 +39,7 @@ struct CommentWorkload: Workload {
         )
     }
 
-    /// Comments on a random case as that case's owner.
+    /// A worker that picks a random case and adds a comment as the case's owner.
     struct Worker: LoadWorker {
         let stage: Stage
         let cases: [OwnedCase]

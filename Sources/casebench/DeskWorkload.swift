@@ -1,8 +1,8 @@
 import CaseClient
 import ClusterPrimitives
 
-/// Simulates agents' desks in a centre with many cases. Each desk requests one list and the counts
-/// of all lists, while other clients watch and write.
+/// Simulates the agents' web UI in a help desk with many cases. Each agent requests one case list
+/// and the sizes of all lists, while other clients watch and write.
 ///
 /// Of every 100 cases, 10 are waiting, 1 is open, 10 are resolved and the rest are closed.
 struct DeskWorkload: Workload {
@@ -10,7 +10,7 @@ struct DeskWorkload: Workload {
 
     let stage: Stage
     let queues: [String]
-    /// The open cases that the writing caller comments on.
+    /// The open cases to which worker 0 adds comments.
     let open: [OwnedCase]
     let waiting: Int
     let seed: UInt64
@@ -19,8 +19,7 @@ struct DeskWorkload: Workload {
     private static let queueCount = 10
     /// The number of cases created concurrently.
     private static let creationsInFlight = 64
-    /// The pause between the writing caller's comments. It gives about 40 comments per second, as
-    /// in a busy centre.
+    /// The pause between comments. It gives about 40 comments per second, as in a busy help desk.
     static let writePause = Duration.milliseconds(25)
     /// The number of cases created between two progress messages.
     private static let batch = 20_000
@@ -128,7 +127,8 @@ struct DeskWorkload: Workload {
                 try await look(client, &meter)
                 meter.rounds += 1
             } catch {
-                return  // The meter has counted the error. Reads change nothing.
+                // Ignore the error: `meter` has counted it, and a failed read changes no data.
+                return
             }
         }
 

@@ -9,7 +9,7 @@ struct Journal: Sendable {
 
     /// The outcome of sending a text, as seen by the worker.
     enum Outcome: Sendable, Hashable {
-        /// The cluster acknowledged the text as part of this version of the case.
+        /// The cluster acknowledged the text. `version` is the case's version after the write.
         case acknowledged(version: UInt64)
         /// The text may or may not have been stored.
         case unknown
@@ -129,7 +129,7 @@ struct Audit: Sendable, Equatable {
         }
     }
 
-    /// Records a problem with a case that `check` does not cover.
+    /// Records a problem that was found outside of `check`.
     mutating func fail(_ text: String) {
         altered += 1
         note(text)

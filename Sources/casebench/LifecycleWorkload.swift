@@ -80,7 +80,8 @@ struct LifecycleWorkload: Workload {
                 finished.append(id)
                 meter.rounds += 1
             } catch {
-                // The meter has counted the error, and a failed comment is already in the journal.
+                // Ignore the error: `meter` has counted it, and `journal` has recorded any failed
+                // comment.
                 return
             }
         }

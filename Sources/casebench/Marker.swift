@@ -14,8 +14,8 @@ struct Marker: Hashable, Sendable {
         let head = "casebench \(run) \(worker) \(sequence) "
         let missing = max(0, bytes - head.utf8.count)
         let start = sequence % Self.letters
-        // Append in chunks, because the benchmark shares the machine with the nodes. Appending
-        // single letters would cost more than the RPC.
+        // Append in chunks. Appending single letters would use more CPU than the RPC itself, and
+        // would slow the nodes running on the same machine.
         var text = head
         text.reserveCapacity(head.utf8.count + missing)
         var filled = 0

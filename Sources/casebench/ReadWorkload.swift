@@ -69,7 +69,8 @@ struct ReadWorkload: Workload {
                     wrong.append("\(known.id): a read answered something else")
                 }
             } catch {
-                return  // The meter has counted the error. Reads change nothing.
+                // Ignore the error: `meter` has counted it, and a failed read changes no data.
+                return
             }
         }
     }

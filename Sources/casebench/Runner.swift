@@ -27,8 +27,8 @@ struct Runner<Load: Workload>: Sendable {
         let ends = begun + duration
         let results = await withTaskGroup(of: (Int, Load.Worker, Meter).self) { group in
             for (index, worker) in workers.enumerated() {
-                // A task that makes sequential calls is fastest on the executor where its responses
-                // arrive.
+                // Run the worker on the executor that receives its responses, to avoid a thread
+                // switch per call.
                 let executor = workload.stage.client(index).taskExecutor
                 group.addTask(executorPreference: executor) {
                     var worker = worker

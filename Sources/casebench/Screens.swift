@@ -5,8 +5,8 @@ import Synchronization
 
 /// Simulates the event streams of open browsers and tracks which changes they have received.
 ///
-/// A change is a comment whose text begins with `~caller.number.`. This marker can be found
-/// whatever markup the desk puts around it.
+/// Each change is a comment that begins with the marker `~<caller>.<number>.`. The marker can be
+/// found in the stream without parsing the surrounding HTML.
 final class Screens: Sendable {
     /// How long to wait for a change to reach all browsers.
     static let patience = TimeAmount.seconds(10)
@@ -100,15 +100,15 @@ final class Screens: Sendable {
     }
 }
 
-/// One connection to a desk. It signs in, requests the event stream and scans the stream for
-/// markers.
+/// A simulated browser connection to the web UI. It signs in, opens the event stream and scans it
+/// for the benchmark's comments.
 private final class Browser: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
     private enum Phase { case signingIn, opening, listening }
 
-    /// The part of a marker that the last scanned byte belonged to.
+    /// The parser's position within a `~<caller>.<number>.` marker.
     private enum Place { case outside, caller, number }
 
     private let token: String

@@ -16,7 +16,7 @@ struct MailboxCommand: AsyncParsableCommand {
         subcommands: [Add.self, List.self, Test.self, Remove.self, Provider.self]
     )
 
-    /// Bytes of a file with a password or a client secret.
+    /// The maximum size of a password or client secret file, in bytes.
     private static let secretBytesMax = 4_096
 
     private static func secret(in path: String) throws -> String {

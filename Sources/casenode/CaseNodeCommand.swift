@@ -69,7 +69,7 @@ struct CaseNodeCommand: AsyncParsableCommand {
                 desk: \(console.map { signInAddress($0, node) } ?? "off")
 
                 """
-            // Services stop in reverse order. The desk must stop first because it depends on the
+            // Services stop in reverse order. The web UI must stop first because it depends on the
             // node.
             let group = ServiceGroup(
                 services: [GreetingNode(node: node, greeting: greeting)]
@@ -85,8 +85,8 @@ struct CaseNodeCommand: AsyncParsableCommand {
         }
     }
 
-    /// Starts the web server for the desk. If that fails, logs the reason and returns nil, and the
-    /// node runs without a desk.
+    /// Starts the server for the agents' web UI. If that fails, logs the reason and returns nil,
+    /// and the node runs without the web UI.
     private static func console(
         _ configuration: NodeConfiguration,
         _ node: Node,
@@ -106,8 +106,8 @@ struct CaseNodeCommand: AsyncParsableCommand {
                     cluster: CaseClientConfiguration(
                         endpoints: [try CaseEndpoint(node.clientAddress)],
                         security: certificate.map { .tls(roots: $0.path) } ?? .plaintext,
-                        // The desk trusts only its own node's certificate, and that node forwards
-                        // calls to the leader.
+                        // Do not connect to leaders directly, because the web UI trusts only its
+                        // own node's certificate. That node forwards calls to the leader.
                         followsLeaders: false
                     ),
                     now: { Date(timeIntervalSince1970: Double(node.time.rawValue) / 1_000) }
@@ -122,7 +122,7 @@ struct CaseNodeCommand: AsyncParsableCommand {
         }
     }
 
-    /// Returns the desk's URL. It includes the admin token only if the output is a terminal, so
+    /// Returns the web UI's URL. It includes the admin token only if the output is a terminal, so
     /// that the token does not end up in a log.
     private static func signInAddress(_ console: ConsoleServer, _ node: Node) -> String {
         guard isatty(STDOUT_FILENO) == 1,

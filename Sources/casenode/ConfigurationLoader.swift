@@ -46,8 +46,8 @@ enum ConfigurationLoader {
     }
 
     /// Rejects unknown keys, so that a misspelt option is not silently ignored. `ConfigReader`
-    /// can't list keys, so this function reads them from the file itself. Options are not nested,
-    /// and YAML has one per line.
+    /// can't list keys, so this function reads them from the file itself. It relies on options not
+    /// being nested, and on a YAML file having one option per line.
     private static func refuseUnknownKeys(path: String) throws {
         let contents: Data
         do {

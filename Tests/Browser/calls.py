@@ -15,7 +15,7 @@ def help_comes(floor):
     node.ctl("queue", "set", queue, "--service-level", "first-answer 1s", "--call-for-help", "--helper", "bea")
     late, _ = floor.open("Late already")
     eva.see("Needs help: the answer is late", "#moves .facts", seconds=10)
-    # The exact count is unknown, because urgent cases from other tests may also call for help.
+    # The exact count is unknown, because urgent cases from other tests may also be in the "Needs help" list.
     expect(bea.page.locator("#count-help")).not_to_have_text("0", timeout=10_000)
     bea.page.locator("#views a", has_text="Needs help").click()
     bea.page.locator("#cases a", has_text="Late already").click()

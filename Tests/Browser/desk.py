@@ -119,7 +119,7 @@ def nothing_is_lost(node, eva, sam):
     token = node.ctl("token", "issue", "sam")[0]["secret"]
     entries = node.ctl("case", "history", case, token=token)
     assert sum(entry["text"] == text for entry in entries) == 1, entries
-    # A colleague replies first. The desk keeps the unsent text and shows the colleague's reply.
+    # A colleague replies first. The page keeps the agent's unsent text and shows the colleague's reply.
     eva.page.route("**/events", lambda route: route.abort())
     eva.page.reload()
     eva.page.locator("#composer textarea").fill("Too late")
@@ -160,7 +160,8 @@ def who_can_get_in(node, browser, used):
     node.ctl("token", "list", token=own)
 
 
-# Ignore "help" in data-lists. Streamed rows include it, but a freshly loaded page of another list does not.
+# Remove "help" from the `data-lists` attribute before comparing pages. Rows from the event stream include that value,
+# but rows on a freshly loaded page of another list do not.
 SCREEN = """() => [...document.querySelectorAll("#cases li, #views a")]
     .map(part => part.outerHTML.replace(/(?<=data-lists=")[^"]*/, lists => lists.split(" ").filter(list => list != "help").join(" ")))
     .concat(document.title)"""
@@ -196,7 +197,8 @@ def lists_stay_true(node, browser, seed):
         }
         return subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
 
-    # Create a case that calls the supervisor for help, because the random actions rarely leave one.
+    # Create an urgent case for the supervisor's "Needs help" list, because the random actions usually leave that list
+    # empty.
     act("case", "create", "--message", "It burns.", "--requester-name", "Kim", "--queue", "support", "--priority", "urgent",
         "--as-owner", who="bo").check_returncode()
     cases, done = [], 0
@@ -333,7 +335,8 @@ def answers_from_a_mail(node, browser):
         assert status() == after, status()
         expect(page.locator("#log")).to_contain_text(f"Thank you: it {answer}")
     expect(page.locator("#answer")).to_contain_text("How did we do?")
-    # A comment sent with "It works" keeps the case in the owner's list until the owner has read it.
+    # If the customer adds a comment when clicking "It works", the case stays in the owner's list until the owner has
+    # read the comment.
     owner = Screen(browser, node.link("sam"), locale="en").page
     owner.goto(f"{node.address}/desk/mine/{case}")
     expect(owner.locator("#cases")).to_contain_text("To read")
@@ -377,7 +380,8 @@ def whom_an_answer_reaches(node, browser):
     sam.page.locator("#people input[name=address]").fill("lou@kund.example")
     sam.page.get_by_role("button", name="Add an address").click()
     expect(sam.page.locator("#as-reply")).to_be_visible()
-    # Unset the stopped mail relay, so that later replies count as delivered without any mail being sent.
+    # The mail relay has stopped, so clear its setting. Later replies then count as delivered without any mail being
+    # sent.
     node.ctl("settings", "set", "mail-relay", "")
 
 

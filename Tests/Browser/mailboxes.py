@@ -215,7 +215,8 @@ def few_calls(case):
     eva.page.goto(f"{node.address}/desk/mine/{case}")
     eva.page.locator("summary[title=Solve]").click()
     eva.page.locator("#do-propose-solution [name=message]").fill("It is dry.")
-    # Without mail, no delivery changes the case a second time.
+    # Remove the mailboxes so that no mail is sent. A mail delivery would change the case again and add to the calls
+    # counted below.
     for address in ("help@example.com", "plain@example.com"):
         node.ctl("mailbox", "remove", address)
 

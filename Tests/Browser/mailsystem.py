@@ -22,7 +22,9 @@ import urllib.parse
 import zlib
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-PORT = 7940  # SMTP; then IMAP, LMTP, the provider in plain HTTP for Dovecot, and the provider in HTTPS.
+# The first of five ports: SMTP, IMAP, LMTP, the OAuth provider over HTTP (for Dovecot), and the OAuth provider over
+# HTTPS.
+PORT = 7940
 SMTP, IMAP, PROVIDER = f"smtp://localhost:{PORT}", f"imap://localhost:{PORT + 1}", f"https://localhost:{PORT + 4}"
 PASSWORD, CLIENT_SECRET = "open-sesame", "client-sesame"
 TOKEN_SECONDS = 6
@@ -84,7 +86,8 @@ class MailSystem(contextlib.ExitStack):
             server = self.enter_context(http.server.ThreadingHTTPServer(("127.0.0.1", port), Provider))
             if port == PORT + 4:
                 server.socket = tls.wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False)
-                server.handle_error = lambda *_: None  # Browsers drop their first connection to an unknown certificate.
+                # Ignore errors: browsers drop their first connection to a server with an unknown certificate.
+                server.handle_error = lambda *_: None
             threading.Thread(target=server.serve_forever, daemon=True).start()
             self.callback(server.shutdown)
         unused = {"CASECTL_SERVER": "", "CASECTL_TOKEN_FILE": "/dev/null"}

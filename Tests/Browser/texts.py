@@ -115,7 +115,7 @@ def at_once(floor, browser):
         screen.page.evaluate("void setTimeout(sending)")
     for screen in screens:
         expect(screen.page.locator("#composer[data-under-way]")).to_have_count(0)
-    floor.eva.page.wait_for_timeout(500)  # Give a wrong second notice time to appear.
+    floor.eva.page.wait_for_timeout(500)  # Wait, in case a second notice appears by mistake.
     told = [screen.page.locator("#notice").is_visible() for screen in screens]
     assert sorted(told) == [False, True] and len(floor.said(case)) == 1, (told, floor.said(case))
 
@@ -167,7 +167,7 @@ def keeper(floor):
     eva.page.locator("main button.primary").click()
     eva.page.wait_for_url("**/desk/mine/*")
     eva.page.goto(f"{node.address}/new")
-    eva.page.wait_for_timeout(200)  # Give a wrongly restored draft time to appear.
+    eva.page.wait_for_timeout(200)  # Wait, in case the draft is restored by mistake.
     expect(eva.page.locator("main [name=text]")).to_have_value("")
 
 

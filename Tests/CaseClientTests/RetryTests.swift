@@ -109,7 +109,7 @@ import Testing
         }
     }
 
-    /// If the server reports that it did nothing, the error does not have an unknown outcome.
+    /// If the server reports that it did not execute the command, `outcomeUnknown` is false.
     @Test func aToldOutcomeIsKnown() async throws {
         let detail = PBErrorDetail.with { $0.kind = "starting" }
         try await withScript([try .failure(.unavailable, detail)], attemptsMax: 2) { client, _ in

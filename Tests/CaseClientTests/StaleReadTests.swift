@@ -26,7 +26,8 @@ import Testing
         }
     }
 
-    /// If the age is too high or invalid, the client repeats the read as a linearizable read.
+    /// If a stale read returns data that is too old or has an invalid age, the client repeats it as
+    /// a linearizable read.
     @Test(arguments: ["251", "-1", "soon"]) func whatIsTooOldIsReadAgain(age: String) async throws {
         var newer = Self.record
         newer.version = 5

@@ -22,7 +22,7 @@ import Testing
         }
     }
 
-    /// A newer server may return error kinds that this desk does not know.
+    /// A newer server may return error kinds that this version of the web UI does not know.
     @Test func anUnknownRefusalSaysThatItFailed() {
         let error = CaseClientError(code: .unknown, kind: "some-kind", message: "some message")
         #expect(Phrases.swedish.refusal(error) == Phrases.swedish.failed)

@@ -171,9 +171,9 @@ struct LimitTests {
     }
 
     #if os(Linux)
-    /// The locale does not affect parsing, even if it has different case rules and decimal
-    /// separators. (The tests of dates without a zone check the same for the time zone, on machines
-    /// that are not set to UTC.)
+    /// The locale does not affect parsing, even if it has different letter case rules and decimal
+    /// separators. Independence from the time zone is covered by the tests of dates without a zone,
+    /// when they run on a machine outside UTC.
     @Test func localeDoesNotMatter() throws {
         let expected = try Fixtures.awkward.map { try MailParser.parse($0) }
         // LC_ALL_MASK, which Swift does not import: categories 0...12 except 6, which is LC_ALL.

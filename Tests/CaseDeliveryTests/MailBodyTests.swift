@@ -145,8 +145,8 @@ struct MailBodyTests {
         #expect(contact.fullText.contains("> Hej"))
     }
 
-    /// Covers a name made of two encoded words, the first with padding, and names that attempt path
-    /// traversal.
+    /// Tests attachment names. One consists of two MIME encoded words, the first with base64
+    /// padding. Others attempt path traversal.
     @Test(arguments: [
         ("filename=\"=?UTF-8?B?csOkaw==?=\n =?UTF-8?B?bmluZy5wZGY=?=\"", "räkning.pdf"),
         ("filename=\"../../etc/passwd\"", "passwd"),

@@ -229,10 +229,10 @@ struct MailFieldTests {
         ),
         // A person who sets a different Reply-To is still the sender.
         ("Karin <k@kund.se>", "Office <office@kund.se>", "", "k@kund.se", "Karin"),
-        // The centre's own address in Reply-To is never taken as the sender.
+        // The help desk's own address in Reply-To is never taken as the sender.
         ("Shop <noreply@shop.se>", "support@example.com", "", "noreply@shop.se", "Shop"),
-        // These senders are not configured as forms. Any sender could claim to be one, so Reply-To
-        // is not trusted.
+        // These senders are not configured as trusted web forms, so their Reply-To is not taken as
+        // the sender. Anyone could pretend to be a form.
         ("noreply@evil.se", "Karin <k@kund.se>", "", "noreply@evil.se", "noreply@evil.se"),
         ("Karin via Shop <x@evil.se>", "k@kund.se", "", "x@evil.se", "Karin via Shop"),
         (
@@ -280,8 +280,8 @@ struct MailFieldTests {
         #expect(origin?.from != "k@kund.se")
     }
 
-    /// Tests the Authentication-Results of the centre's mail server for `k@kund.se`, in the formats
-    /// of Postfix, Exim, Gmail and Microsoft.
+    /// Tests the Authentication-Results header that our mail server adds to mail from `k@kund.se`.
+    /// Covers the formats of Postfix, Exim, Gmail and Microsoft.
     @Test(arguments: [
         ("mx.example.com; dmarc=pass (p=REJECT) header.from=kund.se", MailOrigin.Proof.proved),
         (

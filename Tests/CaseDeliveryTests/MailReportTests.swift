@@ -234,8 +234,8 @@ import Testing
         #expect(reasons[2].hasPrefix("<karin@kund.example>: 192.0.2.1 does not like recipient."))
     }
 
-    /// A mail sent to a per-message return address refers to that message, regardless of its
-    /// content.
+    /// Each outgoing mail has a unique return address. A bounce sent to that address is matched to
+    /// the mail, even if its text does not identify the mail.
     @Test func theReturnAddressNamesTheMail() throws {
         let address = SentMail.returnAddress("support@example.com", messageID: Self.id)
         let text = "From: system@kund.example\nDelivered-To: \(address)\n\nNo such user: karin"

@@ -92,8 +92,8 @@ struct RecordTests {
         #expect(contact.sender.displayName == "Withheld number")
     }
 
-    /// Each argument has a part of a valid chat, its invalid replacement, and the expected error,
-    /// which names the field.
+    /// Each test case replaces part of a valid chat with invalid text. The tuple holds the original
+    /// part, the replacement and the expected error, which names the field.
     @Test(arguments: [
         ("\"chatID\": \"c-81\", ", "", "chatID: missing"),
         ("\"c-81\"", "\"c 81\"", "chatID: must be 1 to 320 visible ASCII characters"),

@@ -122,8 +122,8 @@ struct SampleMailTests {
     @Test func chinesePage() throws {
         let contact = try MailParser.parse(Fixtures.sample("mail_test_9.eml"))
         #expect(contact.text.hasPrefix("http://go2buy.com.cn/ 9065\n\n13:33:39 13:33:39\n\n我把镜头"))
-        // The subject consists of two encoded words, the first with padding. The HTML body ends
-        // with the same text.
+        // The subject consists of two MIME encoded words, the first with base64 padding. The HTML
+        // body ends with the same text as the subject.
         #expect(contact.title.count == 30)
         #expect(contact.text.hasSuffix(contact.title))
         #expect(contact.recipients.first?.value == "sherlock@dada.com")

@@ -57,8 +57,8 @@ import Testing
         try act(.thanks, by: .owner)
         #expect(record?.status == .resolved && record?.dueAt == closes)
         #expect(record?.waitsSince == nil && record?.reopenCount == 0)
-        // After another thank-you on the last day, the case still has at least a day before it
-        // closes.
+        // The customer says thanks again just before the case would close. The case then stays
+        // resolved for at least one more day.
         try act(says("Thanks again!"), by: .requester, after: 6 * 86_400 - 100)
         try act(.thanks, by: .owner)
         #expect(record?.dueAt == now + .days(1))
@@ -98,8 +98,8 @@ import Testing
         #expect(record?.status == .resolved)
     }
 
-    /// A thank-you after closing creates a follow-up case. Once marked as thanks, it does not count
-    /// as a case in the statistics.
+    /// A thank-you message on a closed case creates a follow-up case. Once an agent marks it as a
+    /// thank-you, the statistics no longer count it as a case.
     @Test mutating func aFollowUpThatOnlyThanksIsNoCase() throws {
         var new = Fixture.newCase()
         new.links = [CaseLink(kind: .followUpOf, other: Fixture.otherID)]

@@ -2,8 +2,8 @@ import CaseModel
 import ClusterPrimitives
 import Testing
 
-/// Goal: a reply either reaches everyone that the customer copied or is refused, and the customer's
-/// final message is not overlooked.
+/// Goal: a reply either reaches all of the customer's Cc recipients or is refused. Also, staff do
+/// not overlook the customer's final message.
 @Suite struct AnswerWayTests {
     private let answer = CaseAction.comment(CaseMessage(text: "Change the fuse."))
 
@@ -35,7 +35,7 @@ import Testing
         )
         let record = try #require(asked.value).record
         let sent = try #require(step(record, answer, by: .owner).value)
-        // The customer is not among the copies, because she gets her own mail.
+        // The customer is not in the Cc list, because she is the main recipient.
         #expect(sent.events.first?.outgoingMail?.mail.copies == ["ben@x.example"])
         let choice = CopyChoice(added: ["cia@x.example"], removed: ["BEN@x.example"])
         let second = try #require(step(sent.record, answer, by: .owner, copies: choice).value)

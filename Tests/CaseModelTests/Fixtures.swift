@@ -259,7 +259,7 @@ enum Fixture {
 }
 
 extension CaseRecord {
-    /// A copy of this case whose wait for a reply has just timed out.
+    /// A copy of this case in which the time limit for the customer's reply has just expired.
     var waitedInVain: CaseRecord {
         var record = self
         let since = Fixture.now + .days(-7)

@@ -324,7 +324,8 @@ enum GoldenPage {
           comment             R= S>open IN= C=
         """
 
-    /// Overrides of `moves` for a queue in which the owner's public comment makes a case pending.
+    /// Overrides of `moves` for a queue that sets a case to `pending` whenever its owner replies to
+    /// the customer.
     static let movesWhereCommentPends = """
         open
           comment             R= O>pending B>pending S= IN= C=

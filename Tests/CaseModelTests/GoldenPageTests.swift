@@ -108,8 +108,8 @@ import Testing
 
     // MARK: - Comparing
 
-    /// Returns whether the actor applies to a case with this owner. For example, O applies only if
-    /// an agent owns the case.
+    /// Returns whether the actor `who` can exist for this case. For example, `.owner` exists only
+    /// if a human agent owns the case.
     private func exists(_ who: Fixture.Who, in record: CaseRecord, owner: Fixture.Owner) -> Bool {
         switch who {
         case .owner: record.owner != nil && owner == .agent

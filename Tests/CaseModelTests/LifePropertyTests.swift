@@ -34,7 +34,7 @@ private struct Life {
 
     typealias Wait = (since: Timestamp, window: TimeSpan, after: UInt64)
 
-    /// The service levels are short, so that many of the random cases exceed them.
+    /// Uses short deadlines, so that many of the random cases miss them.
     static let service = QueueService(
         levels: ServicePromise.allCases.map { ServiceLevel($0, within: .seconds(7_200)) }
     )
@@ -44,11 +44,11 @@ private struct Life {
     var record: CaseRecord?
     var nextID = Fixture.id
     var chain: [ChangeRow] = []
-    /// The model's auto-close timer for the current solution: its start, its duration, and the
-    /// entry count before the solution.
+    /// The expected auto-close timer of the resolved case: its start, its duration, and the number
+    /// of history entries before the solution.
     var waits: Wait?
-    /// The timer of the last solution that the customer replied to. `least` is the earliest close
-    /// time after a thank-you.
+    /// The auto-close timer that was running when the customer last replied to a solution. If that
+    /// reply was only a thank-you, the case may close no earlier than `least`.
     var answered: Wait?
     var least = Timestamp.zero
     var lastWord = Timestamp.zero
@@ -74,8 +74,9 @@ private struct Life {
             if record == nil || record?.isErased == true || values.below(90) == 0 { startAnew() }
             ownerGone = values.below(8) == 0
             candidateGone = values.below(8) == 0
-            // Favour the coordinator, which has the most exclusive actions. For a resolved case
-            // favour the requester, who judges the solution.
+            // Pick the system actor more often, because it has the most actions that no other actor
+            // may perform. For a resolved case, pick the requester instead, who accepts or rejects
+            // the solution.
             let mostly = record?.status == .resolved ? Fixture.Who.requester : .system
             let anybody = values.below(8) == 0 ? mostly : values.pick(Fixture.Who.allCases)
             let who = chance?.who ?? anybody
@@ -275,7 +276,7 @@ private struct Life {
             default: break
             }
         }
-        // A resolved case keeps its timer while it is in the bin.
+        // A resolved case keeps its auto-close timer while it is deleted but still restorable.
         let standing = step.record.deletion?.from ?? step.record.status
         guard standing == .resolved else {
             answered = waits ?? answered

@@ -70,8 +70,8 @@ extension RuleTests {
         let agent = AgentFacts(id: PrincipalID("xerxes"), role: .agent, teams: [Fixture.billing])
         let offered = Fixture.result(record, .assign(agent), by: .system).value?.record
         #expect(offered?.status == .assigned && offered?.team == Fixture.support)
-        // However an agent of the other team starts work, the case moves to that team but stays in
-        // its original queue.
+        // Each of these actions lets an agent of the other team start work. The case then belongs
+        // to that team, but stays in its original queue.
         let answer = CaseAction.comment(CaseMessage(text: "We look into it."))
         for (before, action) in [
             (record, CaseAction.assignToMe), (record, answer), (offered, .accept),

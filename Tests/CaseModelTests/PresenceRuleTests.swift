@@ -30,8 +30,8 @@ import Testing
         #expect(refusal(false) == nil)
     }
 
-    /// A returned case stays at the front of its queue until an agent starts work on it, even after
-    /// a decline.
+    /// A case that was returned to its queue stays at the front until an agent starts work on it,
+    /// even if an agent declines it first.
     @Test func whatComesBackGoesFirst() throws {
         let back = try waiting()
         #expect(back.status == .new && back.owner == nil)
@@ -73,8 +73,8 @@ import Testing
         }
     }
 
-    /// A case that resumes by timer is flagged until its owner acts. If the owner is absent, the
-    /// flag lets a colleague notice the case.
+    /// When a timer reopens a parked case, the case is flagged until its owner acts. If the owner
+    /// is absent, the flag lets a colleague notice the case.
     @Test func whatIsBackFromParkingWaitsForItsOwner() throws {
         var parked = Fixture.record(.parked)
         parked.dueAt = Fixture.now

@@ -307,7 +307,8 @@ import Testing
         }
     }
 
-    /// A mail's link grants limited rights, because mails are easily forwarded.
+    /// A customer who opens a case through the link in a mail gets only limited rights, because
+    /// mails are easily forwarded.
     @Test func aLinkOpensItsCaseForItsCustomerAlone() throws {
         let solved = Fixture.record(.resolved)
         let link = Fixture.Who.link
@@ -322,8 +323,8 @@ import Testing
         #expect(!CaseMachine.maySee(link.actor, bens))
     }
 
-    /// A contact sent to two queues waits in the first. Agents of the second queue may read the
-    /// case and take it into their queue.
+    /// A message addressed to two queues creates a case in the first queue. Agents of the second
+    /// queue may read the case and move it into their queue.
     @Test func anotherTeamTakesWhatWasSentToItAsWell() throws {
         var record = Fixture.record(.new)
         let other = Fixture.Who.otherTeam
@@ -411,8 +412,8 @@ import Testing
         #expect(elsewhere.refusal == .notFound)
     }
 
-    /// The awaited party is recognized only by its address, so a mail with a forged sender must not
-    /// change the status.
+    /// When a case waits for an external party, their reply is recognized only by its sender
+    /// address. A mail with a forged sender must therefore not change the status.
     @Test func aForgedAnswerOfTheAwaitedPartyMovesNothing() {
         var record = Fixture.record(.pending)
         record.pendingReason = .external(party: "help@c.example", reason: "r")
@@ -453,7 +454,8 @@ import Testing
         #expect(
             drafted.waitsSince == record.waitsSince && drafted.workedOnSince == record.workedOnSince
         )
-        // A command that expects the version before the draft is still accepted.
+        // Adding a draft causes no version conflict: a command that expects the earlier version is
+        // still accepted.
         var note = Fixture.command(.note("look"), by: .owner)
         note.expectedVersion = record.version
         let noted = try #require(

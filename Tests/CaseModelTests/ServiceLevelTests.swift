@@ -69,8 +69,8 @@ import Testing
             let version = record?.changeVersion
             try act(.serviceLevel(.answer), by: .system, after: 1)
             #expect(record?.clock(.answer)?.stage == (isLate ? .late : .near))
-            // Marking the case leaves `changeVersion` unchanged, so it does not make agents'
-            // commands stale.
+            // Marking a deadline as near or missed leaves `changeVersion` unchanged, so agents'
+            // commands get no version conflict.
             #expect(record?.changeVersion == version)
         }
         #expect(throws: CaseRefusal.self) {
@@ -78,7 +78,8 @@ import Testing
         }
     }
 
-    /// A `near` or `late` mark survives a pause of the clock and is never set twice.
+    /// A deadline that was marked `near` or `late` keeps that mark when its timer is paused. It
+    /// never gets the same mark twice.
     @Test mutating func aPauseForgivesNothing() throws {
         try act(.create(Fixture.newCase()), by: .requester)
         try act(.assignToMe, by: .owner)

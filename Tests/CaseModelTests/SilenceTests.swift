@@ -110,7 +110,8 @@ import Testing
         rule = SilenceRule(endsAfter: .seconds(7_200), solves: true)
         try ask(keepsOpen: true)
         try arrive()
-        // The two hours restart on Thursday at 16:00, when only one working hour is left that day.
+        // The agent's comment restarts the two-hour timeout on Thursday at 16:00. Only one working
+        // hour is left that day, so the timeout ends on Friday.
         try act(.comment(CaseMessage(text: "The red one?")), by: .owner, at: now + .seconds(3_600))
         try arrive()
         #expect(due(.silence) == Self.thursday + .seconds(18 * 3_600))

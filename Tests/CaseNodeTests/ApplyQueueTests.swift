@@ -51,8 +51,8 @@ import Testing
         #expect(queue.ticks == 1)
     }
 
-    /// A read that finds stale rows triggers the deferred entries to be applied, so that the next
-    /// read sees them.
+    /// When a read finds outdated rows, the deferred entries are applied, so that the next read
+    /// sees them.
     @Test func whatHasBeenPutOffForAWhileIsAppliedForReaders() {
         let old = ApplyQueue<Int>.staleTicksMax
         var gathering = ApplyQueue<Int>(isPatient: true)
@@ -73,7 +73,7 @@ import Testing
         for _ in 0..<old { leading.tick() }
         leading.applyPromptly(olderThan: old)
         #expect(leading.mustCommit(isCommitWanted: false))
-        // The request does not affect entries that are added later.
+        // `applyPromptly` does not affect entries that are added after the call.
         var later = ApplyQueue<Int>(isPatient: true)
         later.add(entries(1...2))
         later.applyPromptly(olderThan: 0)
@@ -122,8 +122,8 @@ import Testing
         #expect(!isSentAgain)
     }
 
-    /// A large backlog is applied in chunks, so that other shards can use the lane in between. All
-    /// chunks are committed together, even if a reader is waiting.
+    /// A large backlog is applied in chunks, so that other shards can use the thread in between.
+    /// All chunks are committed together, even if a reader is waiting.
     @Test(arguments: [false, true])
     func manyAreTakenInParts(isAwaited: Bool) {
         let part = ApplyQueue<Int>.takenMax

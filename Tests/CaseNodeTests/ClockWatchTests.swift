@@ -96,8 +96,8 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
         #expect(verdict([reading(2, ahead: -500)]) == sound(-500))
     }
 
-    /// Goal: with one node down, it is impossible to tell which of two disagreeing clocks is wrong.
-    /// Neither may stop or advance the time, so a node continues from its last known time.
+    /// Goal: if one node is down and the other two clocks disagree, a node cannot tell which clock
+    /// is wrong. It must follow neither, and keep counting from the last time that it trusted.
     @Test func ofTwoThatDisagreeNeitherIsFollowed() {
         func watched(_ ahead: [Int64], of count: Int) -> ClockVerdict {
             var course = Course()
@@ -164,8 +164,8 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
         #expect(course.verdict(three) == nothing, "what is not looked at says nothing of itself")
         course.look([5_000])
         #expect(course.verdict(three) == .unsettled(clocks: [zero, .seconds(5)]))
-        // A jump of the local clock also prevents a guess, both before and just after the next
-        // reading.
+        // The node also does not estimate the time after its own clock has jumped, either before or
+        // just after the next reading.
         course.ownGain = 300_000
         #expect(course.verdict(three) == nothing)
         course.look([5_000])
@@ -315,7 +315,7 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
     @Test func timeIsTheMedian() {
         let clock = SystemClock(floor: .zero)
         let start = clock.now()
-        // A clock that was wrong when the node started must not be kept for ever.
+        // If the clock was wrong at startup, the node must still be able to correct its time later.
         let behind = follow(clock, ahead: .seconds(-5))
         #expect(clock.now() >= behind && clock.now() < start)
         #expect(clock.alarm == zero)
@@ -352,7 +352,8 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
         #expect(SystemClock(floor: .zero).mayLead)
     }
 
-    /// An undecided verdict from one group does not override a group in which most clocks agree.
+    /// If most clocks in one Raft group agree, their time is used, even if the clocks in another
+    /// group disagree.
     @Test func whereSomeClocksAgreeTheyCount() {
         let unsettled = ClockVerdict.unsettled(clocks: [zero])
         let other = ClockVerdict.unsettled(clocks: [TimeSpan(milliseconds: 5)])

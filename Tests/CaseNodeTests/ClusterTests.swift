@@ -38,8 +38,8 @@ import Testing
         try await rig.stop()
     }
 
-    /// A client that follows leaders is redirected to the leader. Any other client is served, and
-    /// the response names the leader.
+    /// A client that asks for redirects is sent to the leader. Any other client gets its result
+    /// from the node that it called, along with the leader's address.
     @Test func leadersAreNamed() async throws {
         let rig = try await ClusterRig.start()
         let token = try rig.adminToken()

@@ -16,7 +16,7 @@ import Testing
         ])
     }
 
-    /// A value other than the default for each option; the test below fails for an option without one.
+    /// A non-default value for each option. The test below fails if an option is missing here.
     private static let others: [String: String] = [
         "data-directory": "/data", "listen-host": "10.0.0.1", "listen-port": "7401",
         "operations-listen-host": "10.0.0.2", "operations-listen-port": "off",
@@ -80,7 +80,8 @@ import Testing
         #expect(found.description.contains("node.yaml"))
     }
 
-    /// The option that is refused among these flags, if any.
+    /// Loads a configuration from the flags. Returns the name of the invalid option, or nil if all
+    /// are valid.
     private func option(_ flags: [String: String]...) -> String? {
         do {
             _ = try load(flags: flags.reduce([:]) { $0.merging($1) { $1 } })

@@ -50,7 +50,7 @@ struct WatchPlacesTests {
     }
 }
 
-/// Tests watches in the way that open desks use them.
+/// Tests watch streams as the agents' web UI uses them.
 @Suite(.timeLimit(.minutes(2))) struct DeskWatchTests {
 
     /// Batched changes include the case's previous state but no resume token. One heartbeat after

@@ -7,7 +7,7 @@ import Testing
 @testable import CaseStore
 @testable import ShardRuntime
 
-/// One shard's feed, and how often it was read.
+/// A fake change feed for one shard, which counts how often it is read.
 private final class Feed {
     private(set) var items: [FeedItem] = []
     private(set) var reads = 0

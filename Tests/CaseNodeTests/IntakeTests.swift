@@ -31,7 +31,8 @@ import Testing
         try await node.call("Cases/Get", PBGetRequest.with { $0.caseID = id }, token: token)
     }
 
-    /// Also the test of `Replay`, which shows the log's commands.
+    /// Counts the log commands needed to create a case. This also tests `Replay`, which lists the
+    /// commands in a log.
     @Test(arguments: [(2, 3), (3, 1)])
     func aNewCaseIsOneCommand(version: Int, commands: Int) async throws {
         let temporary = try TemporaryDirectory()
@@ -54,8 +55,8 @@ import Testing
         #expect(steps.last?.rows.contains { $0.hasPrefix("update claims:") } == true)
     }
 
-    /// With one shard, all idempotency keys and cases share that shard. An intake step must not
-    /// pick up another step's stored result.
+    /// Intake processes a message in several steps, each with an idempotency key. A step must not
+    /// get another step's stored result, even if all keys and cases are in one shard.
     @Test(arguments: [1, 8])
     func eachContactDoesItsThingOnce(shards: Int) async throws {
         let node = try await RunningNode.start(temporary.path + "/data") { $0.shardCount = shards }
@@ -118,8 +119,8 @@ import Testing
         _ = try await node.execute(id, .close(.with { $0.text = "done" }), token: token)
     }
 
-    /// A second reply to a closed case joins the follow-up created by the first. An automatic reply
-    /// creates no follow-up.
+    /// The first reply to a closed case creates a follow-up case, and a second reply is added to
+    /// that follow-up. An automatic reply creates no follow-up.
     @Test func aClosedCaseHasOneFollowUp() async throws {
         let node = try await RunningNode.start(temporary.path + "/data") { $0.shardCount = 4 }
         let channel = try await node.add("mailbox", .intake)
@@ -156,8 +157,8 @@ import Testing
         try await node.stop()
     }
 
-    /// A person's reply affects the case however it was delivered. A mail from the centre's own
-    /// address does not.
+    /// A reply written by a person affects the case, no matter how the mail was delivered. A mail
+    /// from the help desk's own address does not.
     @Test func whoWroteDecidesWhatItDoes() async throws {
         let node = try await RunningNode.start(temporary.path + "/data")
         let channel = try await node.add("mailbox", .intake)

@@ -59,7 +59,7 @@ import Testing
         }
         #expect(state.withLock { $0.most } == 1)
         #expect(state.withLock { $0.done } == 200)
-        // All holders have left, so entering succeeds immediately.
+        // No task holds the lock any more, so it is acquired immediately.
         await gate.enter("key-0")
         gate.leave("key-0")
     }

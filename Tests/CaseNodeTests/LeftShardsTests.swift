@@ -52,8 +52,9 @@ import Testing
         try await third.stop()
     }
 
-    /// Polls until the node holds all groups. A returning shard is opened in the background, and
-    /// until then its status comes from the shard map.
+    /// Polls until the node has a replica of every group. A shard that moves back to this node is
+    /// opened in the background. Until it is open, the reported status comes from the shard map
+    /// instead of the replica.
     private func statusHoldingAll(
         _ node: RunningNode,
         _ token: String

@@ -133,8 +133,8 @@ import Testing
         log.close()
     }
 
-    /// A group's pending write and its removal land in the same batch. The writes of other groups
-    /// still get their receipts.
+    /// A group is removed in the same batch as its pending write. The writes of other groups must
+    /// still be acknowledged.
     @Test func aGroupThatGoesWhileItsWriteWaitsGetsNoReceipt() async throws {
         let other = GroupID(shard: ShardID(1))
         try await withWriter { writer, watch in
@@ -153,8 +153,8 @@ import Testing
         }
     }
 
-    /// Goal: if an idle group's entries can't be moved out of an old segment, they pin the segment
-    /// only until the group's replica is notified.
+    /// Goal: an idle group cannot keep an old log segment in use forever. If its entries cannot be
+    /// moved out of the segment, its replica is asked to compact them.
     @Test func whoHoldsTheLogIsNamed() async throws {
         let quiet = GroupID(shard: ShardID(1))
         try await withWriter { writer, watch in

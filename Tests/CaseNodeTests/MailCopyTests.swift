@@ -4,7 +4,7 @@ import Testing
 
 @testable import CaseNode
 
-/// Goal: a reply goes to exactly the people that the customer copied. Only the delivery to the
+/// Goal: a reply has exactly the Cc recipients that the customer chose. Only the delivery to the
 /// customer affects the case.
 extension MailTests {
     private static let family = """
@@ -78,7 +78,7 @@ extension MailTests {
         }
     }
 
-    /// The relay refuses one copy, and a later delivery report says that the other copy bounced.
+    /// The relay refuses one Cc recipient. The mail to the other Cc recipient bounces later.
     @Test func aLostCopyIsToldAndMovesNothing() async throws {
         let refuses: ScriptedRelay.Script = { $0.contains("<ben@") ? "550 no such user" : nil }
         try await withNode(refuses) { scene in

@@ -131,8 +131,8 @@ extension MailTests {
         #expect(relay.commands.contains("RCPT TO:<ute@xn--bcher-kva.se>"))
     }
 
-    /// A refusal that would hit any mail, such as one before RCPT, counts as a relay outage and not
-    /// as a failure of this mail.
+    /// Some SMTP errors would affect every mail, such as an error before the RCPT command. They
+    /// count as a relay outage, not as a failure of this mail.
     @Test(arguments: [("MAIL", "530 sign in first"), ("DATA", "421 closing")])
     func whatSaysNothingOfTheMail(command: String, answer: String) async throws {
         let relay = try await ScriptedRelay.start { $0.hasPrefix(command) ? answer : nil }

@@ -7,11 +7,11 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
-/// Goal: a third party's mail changes a case's status only if its sender received an outgoing mail.
-/// Autoresponder loops stop.
+/// Goal: a third party can change a case's status by mail only if they received one of the case's
+/// outgoing mails. Also, mail loops between autoresponders come to an end.
 extension MailTests {
-    /// Case IDs are not secret and reports are easy to forge. A report needs the genuine
-    /// Message-ID, which only a recipient knows.
+    /// Case IDs are not secret, and bounce reports are easy to forge. A bounce therefore counts
+    /// only if it has the original Message-ID, which only a recipient knows.
     @Test func aForgedReportMovesNothing() async throws {
         try await withNode { scene in
             let (id, mail) = try await solved(scene)

@@ -197,8 +197,8 @@ import Testing
         }
     }
 
-    /// A report that names only the recipient becomes a note on the case that wrote to that
-    /// address. Without such a case it is refused.
+    /// A bounce that identifies the recipient but not the mail is added as a note to the case that
+    /// sent mail to that recipient. If there is no such case, the bounce is refused.
     @Test func aReportThatNamesNoMailMovesNothing() async throws {
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")

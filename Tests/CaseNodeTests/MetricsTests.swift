@@ -58,7 +58,8 @@ import Testing
             )
         }
         #expect(created.reduce(0) { $0 + $1.value } == 12)
-        // The load metrics for `casectl cluster top` agree, and only admins may read them.
+        // The load metrics for `casectl cluster top` reflect the same activity. Only admins may
+        // read them.
         let loads: [PBLoadResponse] = try await rig.nodes.asyncMap {
             try await $0.call(ClusterMethods.load, token: token)
         }

@@ -146,7 +146,8 @@ struct PeerRig: Sendable {
         links.send([message], group: .system)
     }
 
-    /// Sends a file to node 2 as a snapshot; returns the message if node 2 took it.
+    /// Sends a file to node 2 as a snapshot. Returns the Raft message if node 2 accepted the
+    /// snapshot, otherwise nil.
     func sendSnapshot(_ path: String) async -> Message? {
         let (from, to) = (NodeID(identity.node), NodeID(2))
         let id = SnapshotID(index: LogIndex(5), term: Term(1))
@@ -192,7 +193,7 @@ struct PeerAuthority {
 }
 
 extension CertificateAuthority {
-    /// A certificate that names a node of a cluster.
+    /// Issues a certificate that identifies `node` as a member of `cluster`.
     func issue(peer node: UInt64, in cluster: String) throws -> IssuedCertificate {
         let names = [PeerName.of(NodeID(node), in: cluster)]
         return try issue(.init(commonName: "casenode", dnsNames: names, usage: .both, days: 1))

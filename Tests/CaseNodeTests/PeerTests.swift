@@ -229,7 +229,8 @@ import Testing
         for rig in [one, two] { await rig.stop() }
     }
 
-    /// Goal: a cluster member outside a group can't overwrite that group's store with a snapshot.
+    /// Goal: a node that belongs to the cluster but not to a Raft group can't overwrite that
+    /// group's store with a snapshot.
     @Test func aReplicaListensToItsGroupAlone() async throws {
         let temporary = try TemporaryDirectory()
         let source = temporary.path + "/source"

@@ -251,7 +251,8 @@ final class ReplicaGroup {
 
     func node(_ id: NodeID) throws -> GroupNode { try #require(nodes[id]) }
 
-    /// Proposes a claim on the current leader, retrying across leader changes. Gives up after 20 s.
+    /// Proposes a `claim` command as a test write, and retries if the leader changes. Gives up
+    /// after 20 s.
     func claim(size: Int = 20) async throws -> LogIndex {
         claims += 1
         let key = "\(claims)-" + String(repeating: "x", count: size)
@@ -317,7 +318,8 @@ final class ReplicaGroup {
 }
 
 extension ShardCommand {
-    /// A small command that needs no case: the claim of a mail's key.
+    /// Returns a command that reserves a mail's key. It is a convenient test write, because it is
+    /// small and needs no existing case.
     static func claim(_ key: String) -> ShardCommand {
         let hash = SHA256Digest(hashing: Array(key.utf8))
         return .claim(key: key, channel: PrincipalID("channel:mail"), contentHash: hash)

@@ -202,8 +202,8 @@ import Testing
         }
     }
 
-    /// The follower still receives heartbeats, but must not treat the leader's commit index as
-    /// applied locally.
+    /// A follower with a stalled disk must report that its data is stale, even though it still
+    /// receives the leader's commit index in heartbeats.
     @Test func aFollowerWhoseDiskHangsSaysHowOldItIs() async throws {
         let faults = [1, 2, 3].map { (NodeID($0), FileFaults()) }
         let options = GroupNode.Options(faults: Dictionary(uniqueKeysWithValues: faults))
@@ -211,12 +211,12 @@ import Testing
         _ = try await group.claim()
         let follower = try await self.follower(of: group)
         let host = try group.node(follower).host
-        // A store reports no age until it has caught up once.
+        // A store's staleness is unknown until it has caught up with the leader once.
         let hasAge = try await self.write(to: group) { host.ageMilliseconds != nil }
         #expect(hasAge)
         let stall = StalledSyncs()
         options.faults[follower]?.set { $0.stall = stall }
-        // This is longer than a healthy store defers applying entries.
+        // A healthy store never delays applying entries for this many milliseconds.
         let old: Int64 = 2_500
         let isOld = try await self.write(to: group) { host.ageMilliseconds ?? 0 >= old }
         #expect(isOld, "says \(host.ageMilliseconds ?? -1) ms")

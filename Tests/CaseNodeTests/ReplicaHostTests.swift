@@ -180,7 +180,7 @@ private final class EchoMachine: StateMachine {
 
     init() throws { temporary = try TemporaryDirectory() }
 
-    /// A replica that leads, and has applied one proposal at index 2.
+    /// Starts a replica and returns once it is the leader and has applied one proposal, at index 2.
     private func started() async throws -> Rig {
         let rig = try Rig(temporary.path)
         rig.host.start()
@@ -259,8 +259,8 @@ private final class EchoMachine: StateMachine {
         rig.close()
     }
 
-    /// Goal: retiring a replica whose store is full clears the node's disk-full state, so that the
-    /// node can lead other groups again.
+    /// Goal: when a replica that ran out of disk space is removed, the node no longer reports a
+    /// full disk, so it can lead other groups again.
     @Test func whoIsRetiredNeedsNoRoom() async throws {
         let rig = try await started()
         rig.machine.set(.diskFull)

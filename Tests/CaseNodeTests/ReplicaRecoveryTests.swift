@@ -91,7 +91,7 @@ import Testing
         try machine.close()
     }
 
-    /// A leader's snapshot of entries 1 to `count`, and its rows' checksum.
+    /// Creates a leader's snapshot of entries 1 to `count`. Also returns the checksum of its rows.
     private func leadersSnapshot(_ count: UInt64) throws -> (StoreLocation, Snapshot, SHA256Digest)
     {
         let directory = temporary.path + "/leader"
@@ -166,8 +166,8 @@ import Testing
         try installer.swap(info)
     }
 
-    /// A large write reaches the log in parts. This simulates a power failure after the entries but
-    /// before their hard state.
+    /// A large write reaches the log in parts. This test simulates a power failure after the
+    /// entries were written but before the Raft hard state was.
     @Test func aTermBehindItsEntriesIsRaised() throws {
         try prepare(entries: 12, applied: 7)
         let entry = Entry(term: Term(5), index: LogIndex(13))

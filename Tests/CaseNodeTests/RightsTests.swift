@@ -93,7 +93,8 @@ import Testing
         try await node.stop()
     }
 
-    /// Goal: a channel's token, which is stored on a mail server, allows only submitting contacts.
+    /// Goal: an intake channel's token can only submit incoming mails, chats and calls. This
+    /// matters because the token is stored on a mail server.
     /// Method: call every other method in the protocol files. Each must refuse the token before
     /// reading the request.
     @Test func aChannelHandsInAndNothingElse() async throws {
@@ -164,7 +165,8 @@ import Testing
             }
             let begin = clock.now
             #expect(await stream.endAfterHeartbeats()?.code == .unauthenticated)
-            // The limit is the guaranteed time, doubled to allow for a busy machine.
+            // Allow twice the time within which the watch is guaranteed to end, because the machine
+            // may be busy.
             #expect(clock.now - begin < .seconds(isRevoked ? 2 : 4))
         }
         try await node.stop()

@@ -16,14 +16,13 @@ import Testing
 /// A complete in-process node, with a client that uses only the wire protocol.
 final class RunningNode: Sendable {
     let node: Node
-    /// The data directory, if this node made one for itself.
+    /// The temporary data directory, or nil if the test supplied its own path.
     private let temporary: TemporaryDirectory?
     private let client: RPCClient
     private let services: ServiceGroup
     private let serving: Task<Void, any Error>
 
-    /// Starts a node in the given directory. By default it uses plain text, a free port and two
-    /// shards.
+    /// Starts a node in the given directory. By default it uses a free port, two shards and no TLS.
     static func start(
         _ path: String? = nil,
         files: any LogFileSystem = POSIXFileSystem(),
@@ -75,7 +74,7 @@ final class RunningNode: Sendable {
         return try Response(serializedBytes: reply.message)
     }
 
-    /// The same by the protocol's table of methods; without a token, as the first admin.
+    /// Calls a typed protocol method. If `token` is nil, uses the first admin's token.
     @discardableResult
     func call<Request, Response>(
         _ method: ProtocolMethod<Request, Response>,
@@ -129,7 +128,7 @@ struct Refused: Error {
     }
 }
 
-/// The refusal of a call, or nil if it succeeds.
+/// Runs `call` and returns the node's error, or nil if the call succeeds.
 func refusal<Value>(of call: () async throws -> Value) async -> Refused? {
     await thrown(Refused.self, by: call)
 }

@@ -9,8 +9,8 @@ import Testing
 /// Method: search on a real node with one user per role.
 @Suite(.timeLimit(.minutes(2))) struct SearchTests {
 
-    /// A centre with two teams. Ann has a live case with the first team and an ended case with the
-    /// second. Ben has a case with the second.
+    /// A contact centre with two teams and two customers. Ann has an active case in the first team
+    /// and an ended case in the second. Ben has a case in the second team.
     private struct Centre {
         let node: RunningNode
         let boss: String

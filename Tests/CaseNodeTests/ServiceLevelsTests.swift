@@ -51,14 +51,14 @@ import Testing
         let list = try await node.call(CasesMethods.list, token: boss) { $0.order = .due }
         let times = list.cases.map { $0.answerDue == 0 ? $0.solutionDue : $0.answerDue }
         #expect(times.count > 0 && times == times.sorted())
-        // The owner's reply ends the call for help.
+        // The owner's reply clears the alert to supervisors.
         _ = try await node.execute(id, .comment(.with { $0.text = "We look." }), token: eva)
         #expect(try await needHelp(node, boss).isEmpty)
         try await node.stop()
     }
 
-    /// If the queue names no helpers, all supervisors of its team are called. An agent can still
-    /// take the case.
+    /// An urgent case alerts all supervisors of the queue's team if the queue has no `helpers`
+    /// list. An agent can still take the case.
     @Test func anUrgentCaseCallsForHelpAtOnce() async throws {
         let node = try await RunningNode.start()
         let boss = try await node.add("sanna", .supervisor, teams: ["default"])

@@ -80,8 +80,9 @@ import Testing
 
     private struct Unexpected: Error { let answer: ShardResult }
 
-    /// Installing a snapshot applies no entries. A local coordinator must still be notified of the
-    /// snapshot's due times, without having to poll.
+    /// After a snapshot is installed, a coordinator on the same node must be notified of the
+    /// snapshot's timers without polling. This needs its own test, because installing a snapshot
+    /// applies no log entries.
     @Test func aSnapshotSaysWhatIsDue() throws {
         let temporary = try TemporaryDirectory()
         let leader = try machine(temporary.path + "/leader")
@@ -107,8 +108,8 @@ import Testing
         try leader.close()
     }
 
-    /// Reading a corrupt SQLite file throws to the reader and reports the error to the node. After
-    /// the machine is closed, errors are no longer reported to the node.
+    /// Reading a corrupt SQLite file throws an error, and also reports that error to the node.
+    /// After the state machine is closed, errors are no longer reported to the node.
     @Test func whoReadsADamagedFileReportsIt() throws {
         let temporary = try TemporaryDirectory()
         let whole = try machine(temporary.path)

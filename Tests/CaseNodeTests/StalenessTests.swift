@@ -37,8 +37,8 @@ import Testing
         #expect(store.age.milliseconds(at: 310) == 10)
     }
 
-    /// A lagging store's age is measured from the time it heard the newest commit index that it has
-    /// applied.
+    /// A lagging store's age depends on the newest commit index that it has applied. The age is the
+    /// time since the leader reported that index.
     @Test func aStoreThatIsBehindAgesUntilItCatchesUp() {
         var store = Store(shows: 5)
         store.hears(5, at: 0)
@@ -90,8 +90,8 @@ import Testing
         #expect(store.age.milliseconds(at: 300) == 200)
     }
 
-    /// A lower commit index does not prove the store up to date, even if the store has applied that
-    /// index.
+    /// A commit index below one reported earlier does not prove that the store is up to date, even
+    /// if the store has applied it.
     @Test func aLowerIndexThatIsShownSaysNothing() {
         var store = Store(shows: 5)
         store.hears(5, at: 0)

@@ -73,7 +73,8 @@ import Testing
         for _ in 0..<1_000 {
             #expect(keeper.now(wall: at(day), monotonicMilliseconds: 1) == at(1))
         }
-        // If the jump disappears and then returns, its confirmation starts over.
+        // If the clock returns to normal and then jumps again, the waiting period for accepting the
+        // jump restarts.
         #expect(keeper.now(wall: at(1_000), monotonicMilliseconds: 1_000) == at(1_000))
         #expect(keeper.now(wall: at(day), monotonicMilliseconds: 2_500) == at(2_500))
         #expect(keeper.now(wall: at(day + 1_500), monotonicMilliseconds: 4_000) == at(4_000))
@@ -119,7 +120,8 @@ import Testing
         keeper.judge(isRight: false, wall: at(7_212_000 + step))
         #expect(run(&keeper, from: 7_212_000) { _ in step } == at(7_224_000))
         #expect(keeper.step?.isRefused == true)
-        // Once corrected, the clock is followed again. A later jump needs a new decision.
+        // Once the wall clock is corrected, the node uses it again. A later jump needs a new
+        // decision by an admin.
         #expect(run(&keeper, from: 7_224_000) { _ in 5 } == at(7_236_005))
         #expect(keeper.step == nil)
         #expect(run(&keeper, from: 7_236_000) { _ in step } == at(7_248_005))
@@ -146,8 +148,8 @@ import Testing
         #expect(time <= at(3_000_000 + Self.day) && fast.step != nil)
     }
 
-    /// A gap of up to 30 days is accepted if the node was not running (off, stopped or suspended).
-    /// If an earlier jump is still unresolved, the limit is one day.
+    /// A forward clock jump of up to 30 days is accepted if the node was not running (off, stopped
+    /// or suspended). If an earlier jump still awaits an admin's decision, the limit is one day.
     @Test func aStartBelievesMore() {
         func start(_ days: Int64, _ limit: Int64) -> TimeKeeper {
             TimeKeeper(

@@ -57,8 +57,8 @@ import Testing
         }
     }
 
-    /// A corrupt token yields a typed error that names the field, or a different position. It never
-    /// traps.
+    /// Decoding a corrupt token never crashes. It either throws a typed error that names the field,
+    /// or returns a different feed position.
     @Test(arguments: UInt64(1)...64)
     func damagedTokensAreTyped(seed: UInt64) {
         var random = SeededGenerator(seed: seed)

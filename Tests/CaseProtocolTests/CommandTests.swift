@@ -5,7 +5,7 @@ import Testing
 
 @Suite struct CommandTests {
 
-    /// The action of a request that is written in protobuf's text format.
+    /// Parses a request in protobuf text format and returns its action.
     private func action(_ text: String) throws -> CaseAction {
         try PBExecuteRequest(textFormatString: text).caseAction(directory: TestDirectory())
     }

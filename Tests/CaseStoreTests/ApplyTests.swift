@@ -74,7 +74,8 @@ import Testing
         #expect(throws: StoreError.gap(expected: LogIndex(2), got: LogIndex(3))) {
             try fixture.store.apply([entry])
         }
-        // A gap is fatal. The store then refuses all entries, even the correct next one.
+        // A gap in the log indexes is fatal. The store then refuses all entries, even the correct
+        // next one.
         let next = Entry(term: Term(1), index: LogIndex(2), payload: [])
         #expect(throws: StoreError.stopped) { try fixture.store.apply([next]) }
     }
@@ -130,7 +131,7 @@ import Testing
         #expect(try fixture.store.extend([entries[2]]).count == 1)
         #expect(fixture.store.state == before)
         #expect(try fixture.record(made.id).version == 1)
-        // An entry that leaves a gap rolls back the whole transaction.
+        // An entry that skips log indexes rolls back the whole transaction.
         let gap = Entry(term: Term(1), index: LogIndex(99), payload: entries[3].payload)
         #expect(throws: StoreError.self) { try fixture.store.extend([gap]) }
         #expect(try fixture.record(made.id).version == 1)

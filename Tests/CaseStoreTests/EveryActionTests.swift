@@ -32,7 +32,8 @@ import Testing
             .closeByTimer, .archive, .release, .serviceLevel, .followQueue, .remind,
             .noAnswer,
         ]
-        // A split returns a different case, so `SplitTests` covers it.
+        // The split action returns a different case than it acts on, so it is tested in
+        // `SplitTests` instead.
         #expect(seen.union(byCoordinator).union([.split, .forward]) == Set(ActionName.allCases))
         for id in ids {
             #expect(try fixture.verifiedVersions(of: id) != nil, "\(id)")

@@ -135,8 +135,8 @@ import Testing
         #expect(try fixture.record(other.id).title == "kept")
     }
 
-    /// The feed keeps the customer's name just long enough to notify them of the erasure. After
-    /// that the name is nowhere in the file.
+    /// After a case is erased, the customer's name stays in the change feed just long enough to
+    /// notify the customer. After that, the name must be nowhere in the database file.
     @Test(arguments: [false, true])
     func tenSecondsAfterAnErasureNothingNamesItsCustomer(isArchived: Bool) throws {
         let name = "mailto:q.zweifel@clinic.example"

@@ -4,8 +4,8 @@ import Testing
 
 @testable import CaseStore
 
-/// Tests exactly-once execution: idempotency keys, their expiry by replicated time, and the keys
-/// and claims of contacts.
+/// Tests that commands run exactly once. Covers idempotency keys, their expiry by the shard's
+/// replicated time, and the deduplication of incoming mails, chats and calls.
 @Suite struct KeyTests {
     @Test func aRepeatedKeyAnswersAsAtFirstAndDoesNothing() throws {
         let fixture = try ShardFixture()

@@ -137,7 +137,7 @@ import Testing
         }
     }
 
-    /// Checks the counts of several queues in one request, as a desk requests them.
+    /// Checks counting the cases of several queues in one request, as the web UI does.
     private func checkCounts(
         of query: CaseQuery,
         _ store: ShardStore,
@@ -215,7 +215,7 @@ import Testing
         }
     }
 
-    /// The queries that run all the time use their index: no scan of the table, no sorting.
+    /// Frequent queries must use their indexes, without scanning the table or sorting.
     @Test func frequentQueriesUseTheirIndexes() throws {
         let fixture = try ShardFixture()
         func plan(_ sql: String) throws -> String {
@@ -253,7 +253,8 @@ import Testing
             )
             .contains("cases_owned")
         )
-        // Every desk runs this query on every change, so it must not scan a long queue.
+        // Each agent's web UI triggers this query on every change, so the query must not scan a
+        // long queue.
         var waiting = CaseQuery(scope: People.anna)
         waiting.sort = .queue
         #expect(waiting.isTallied)

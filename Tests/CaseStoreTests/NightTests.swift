@@ -4,8 +4,8 @@ import Testing
 
 @testable import CaseStore
 
-/// Tests nightly runs and the archive's compact rows. A run archives each case closed before its
-/// boundary exactly once.
+/// Tests nightly runs and the archive's compact rows. Each case that closed before a run's cutoff
+/// time (`boundary`) is archived exactly once.
 @Suite struct NightTests {
     private let fixture: ShardFixture
 
@@ -42,7 +42,7 @@ import Testing
         let boundary = noon + .seconds(30)
         #expect(try begin(1, boundary) == .swept(count: 0, more: true, nextDueAt: nil))
         #expect(fixture.store.shardTime == boundary)
-        // The leader's clock is still before the boundary; the shard's time is not.
+        // The shard's time has already reached `boundary`, although the leader's clock has not.
         let late = try close()
         #expect(try fixture.record(late).closedAt == boundary)
         #expect(try archive(1, boundary) == .swept(count: 1, more: false, nextDueAt: nil))

@@ -5,7 +5,7 @@ import Testing
 
 @testable import CaseStore
 
-/// Tests searching live and ended cases by words.
+/// Tests the word search over active and ended cases.
 @Suite struct SearchTests {
     @Test(arguments: [
         ("lamp", true), ("LAMP kitchen", true), ("kitchen tchen", true), ("lamp cellar", false),
@@ -87,8 +87,8 @@ import Testing
             try fixture.applyPending()
         }
         let clock = ContinuousClock()
-        // For an agent who may see none of the cases, the search reads every matching case but no
-        // others.
+        // Sven may see none of the cases. His search must therefore read every case that matches
+        // the words, but no other cases.
         for (words, actor, hits) in [
             ("rare", People.anna, 1), ("lamp", People.anna, 50), ("lamp", People.sven, 0),
         ] {

@@ -171,24 +171,26 @@ final class ShardFixture {
         return try #require(record)
     }
 
-    /// Reads in one transaction. Unlike the store's own, the closure needs no typed `throws`.
+    /// Runs `body` in one read transaction. Unlike `ShardStore.read`, this method accepts a closure
+    /// that throws any error.
     func read<Value>(_ body: (ShardReader) throws -> Value) throws -> Value {
         try store.read { reader throws(StoreError) in Result { try body(reader) } }.get()
     }
 
-    /// The feed's items; any other kind of page fails the test.
+    /// Returns the feed's items after `position`. Throws if that position is not available.
     func feedItems(after position: UInt64 = 0) throws -> [FeedItem] {
         let page = try read { try $0.feed(after: position, limit: 1_000) }
         guard case .items(let items) = page else { throw FixtureError.noAnswer }
         return items
     }
 
-    /// The number of versions whose contents the audit chain proves; nil if the chain is broken.
+    /// Verifies the case's audit chain and returns the number of versions whose contents were
+    /// verified. Returns nil if the chain is broken.
     func verifiedVersions(of id: CaseID) throws -> Int? {
         if case .intact(_, let count) = try read({ try $0.verify(id) }) { count } else { nil }
     }
 
-    /// Runs the first night, which archives the cases that closed before `boundary`.
+    /// Runs the first nightly job, which archives the cases that were closed before `boundary`.
     func archive(before boundary: Timestamp) throws {
         try apply(.beginNight(epoch: firstEpoch, night: 1, boundary: boundary))
         try apply(.archivePage(epoch: firstEpoch, night: 1, boundary: boundary, limit: 10))

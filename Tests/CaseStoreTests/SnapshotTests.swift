@@ -64,8 +64,8 @@ import Testing
         let old = try ShardStore(at: location, shard: shardUnderTest)
         _ = try old.apply(Array(entries.prefix(30)))
         let oldSum = try old.replicaChecksum()
-        // Save and restore the files as a crash would leave them. Closing merges the write-ahead
-        // log into the database file.
+        // Closing the store merges the write-ahead log into the database file. To simulate a crash
+        // instead, save both files before closing and restore them afterwards.
         let wal = try Data(contentsOf: URL(fileURLWithPath: location.walPath))
         let file = try Data(contentsOf: URL(fileURLWithPath: location.path))
         try old.close()

@@ -69,8 +69,8 @@ import Testing
         #expect(try fixture.record(silent).status == .closed)
     }
 
-    /// A longer service level also applies to cases that are already waiting, but a late case stays
-    /// late.
+    /// Extending a service-level time limit also extends the deadlines of waiting cases. A case
+    /// that has already missed its deadline stays late.
     @Test func whatIsPromisedNowDecides() throws {
         func promise(_ hours: Int64, version: UInt64) throws {
             let levels = [ServiceLevel(.solution, within: .seconds(hours * 3_600))]
@@ -149,7 +149,8 @@ import Testing
         }
         #expect(try fixture.record(id).status == .resolved)
         #expect(fixture.store.state.epoch == newer)
-        // A restore from a backup begins a new incarnation, whatever its term.
+        // A restore from a backup increases the incarnation. Its epoch is therefore newer, even
+        // though its term is lower.
         let restored = Epoch(incarnation: 2, term: Term(1))
         #expect(try sweep(asOf: now, epoch: restored) != .refused(.staleEpoch))
         try fixture.reopen()
@@ -232,8 +233,8 @@ import Testing
                 "\(action.name)"
             )
         }
-        // A resolved case keeps its removed owner until it is reopened. It then returns to the
-        // queue.
+        // A resolved case keeps its owner even after that agent is removed. If the case is
+        // reopened, it returns to the queue.
         try fixture.reopen()
         try fixture.succeed(People.kim, .rejectSolution(reason: "no"), on: resolved)
         #expect(try fixture.record(resolved).status == .new)

@@ -5,7 +5,8 @@ import Testing
 
 @testable import CaseStore
 
-/// Goal: rules and schema change at the log entry that raises the version, and an older program stops there.
+/// Goal: the rules and the schema change at the log entry that raises the cluster version. A
+/// program that does not support the new version stops at that entry.
 @Suite struct VersionTests {
     private func hasNewIndex(_ store: ShardStore) throws -> Bool {
         try store.read { reader throws(StoreError) in
@@ -16,8 +17,8 @@ import Testing
         }
     }
 
-    /// Resolves an urgent case that has called for help. Returns whether the customer's reply makes
-    /// the case call for help again.
+    /// Resolves an urgent case after supervisors were alerted about it. Returns whether the
+    /// customer's reply triggers a new alert.
     private func callsAgain(after answer: CaseAction, _ fixture: ShardFixture) throws -> Bool {
         let id = try fixture.succeed(People.anna, newCase(priority: .urgent, asOwner: true)).id
         try fixture.succeed(People.system, .callForHelp(.urgent), on: id)

@@ -45,8 +45,8 @@ struct PlanTests {
         for kind in FaultKind.allCases { #expect(counts[kind, default: 0] >= 10, "\(kind)") }
     }
 
-    /// A disk is set to lose unsynced data if and only if the next fault that stops the process is
-    /// a power cut.
+    /// A disk must be set to lose unsynced data before every power cut, but not before other faults
+    /// that stop the process.
     @Test(arguments: UInt64(1)...10)
     func aDiskForgetsBeforeAPowerCut(seed: UInt64) {
         let plan = plan(seed)

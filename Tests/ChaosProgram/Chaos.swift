@@ -202,8 +202,8 @@ extension ChaosHosts: ExpressibleByArgument {}
 
 /// Cancels the current run on the first termination signal. A second signal terminates the program.
 ///
-/// The program uses a single instance, because signal sources that were recreated for each run
-/// received no signals after the first run.
+/// All runs share one instance. When each run created its own signal sources, only the first run
+/// received signals.
 private final class Interruption: Sendable {
     private struct State {
         var isInterrupted = false

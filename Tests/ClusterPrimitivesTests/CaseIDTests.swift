@@ -48,8 +48,8 @@ import Testing
         }
     }
 
-    /// Checks the swap of every pair of different adjacent characters, not only the pairs that
-    /// occur in random IDs.
+    /// Swapping two different adjacent characters of an ID must be detected. Tests every possible
+    /// pair, because random IDs could miss some.
     @Test func everyPairOfNeighboursIsToldApart() {
         for first in UInt64(0)..<32 {
             for second in UInt64(0)..<32 where first != second {
@@ -108,8 +108,8 @@ import Testing
         }
         let spilled = CaseID.next(after: last, at: time, in: shard)
         #expect(spilled.tick == 124 && spilled.sequence == 0)
-        // If the clock is earlier than the last ID or the epoch, numbering continues from the last
-        // ID.
+        // IDs keep increasing even if the clock shows a time before the last ID was issued, or
+        // before the ID epoch.
         #expect(CaseID.next(after: spilled, at: time, in: shard).tick == 124)
         #expect(CaseID.next(after: spilled, at: .zero, in: shard) > spilled)
         #expect(CaseID.next(after: nil, at: .zero, in: shard).tick == 0)

@@ -8,7 +8,8 @@ import Foundation
 import Logging
 import ServiceLifecycle
 
-/// Syncs work while the node starts, so that acknowledged writes are lost and not the log itself.
+/// Syncing stays enabled during startup. The test should lose acknowledged writes, not the whole
+/// log file.
 let faults = FileFaults()
 
 var configuration = NodeConfiguration()

@@ -80,7 +80,8 @@ struct CoordinatorSimulation {
 
     // MARK: Shards
 
-    /// Adds a resolved case, and notifies the coordinator if the shard is now due earlier.
+    /// Adds a resolved case. Notifies the coordinator if the case is due earlier than all other
+    /// cases in the shard.
     mutating func addCase(to position: Int, dueAt: Timestamp) {
         let known = shards[position].firstDue
         shards[position].cases.append(SimulatedShard.Case(dueAt: dueAt))
@@ -108,7 +109,7 @@ struct CoordinatorSimulation {
         }
     }
 
-    /// Reports an agent's desk activity to the coordinator.
+    /// Reports to the coordinator that an agent is active in the web UI.
     mutating func act(_ id: PrincipalID) {
         guard let present = coordinators.last else { return }
         let sign = PresenceSign(id: id, idle: .seconds(0), closed: nil, typing: [])
@@ -166,7 +167,7 @@ struct CoordinatorSimulation {
             // later.
             switch delivery {
             case .tell: ticks = Self.tellTicksMax
-            // Deliver the claim long after its reservation has expired.
+            // Deliver the agent's request to take the case long after its reservation has expired.
             case .take: ticks = 70
             default: ticks = 40
             }

@@ -35,13 +35,13 @@ import Testing
                 let late = TestCluster.start.rawValue + closedAt - known.dueAt.rawValue
                 #expect((0...1_000).contains(late), "SIM_SEED=\(seed) late by \(late) ms")
             }
-            // Each shard is polled at the start and once a minute. A notification that races with a
-            // response may add a few sweeps.
+            // The allowed empty sweeps are one at the start, one per minute, and a few for
+            // notifications that race with a sweep's response.
             #expect(shard.emptySweeps <= 1 + 2 + 3, "SIM_SEED=\(seed)")
         }
     }
 
-    /// Goal: a shard with many pages does not delay the first page of other shards.
+    /// Goal: a shard with many batches of due cases does not delay the first batch of other shards.
     @Test func pagesShareTheSlots() {
         var world = CoordinatorSimulation(seed: 1, shardCount: 64)
         world.pageMax = 1
@@ -72,7 +72,8 @@ import Testing
         #expect(world.shards.allSatisfy { $0.firstDue == nil })
     }
 
-    /// Goal: a lost notification delays a case by only a minute.
+    /// Goal: if the coordinator misses the notification of a due time, the case is handled at most
+    /// a minute late.
     @Test func lostAnnouncementsAreFound() {
         var world = CoordinatorSimulation(seed: 1, shardCount: 2)
         world.elect()
@@ -227,7 +228,8 @@ import Testing
         }
         #expect(first != second)
         let more = ShardAnswer.page(count: 1, more: true, nextDueAt: nil)
-        // Only the first response to the second attempt makes the next tick request another page.
+        // Deliver a stale response, the current response and a duplicate. Only the current response
+        // makes the next tick request another page.
         for (answered, pages) in [(first, 0), (second, 1), (second, 0)] {
             #expect(coordinator.step(.shardAnswered(answered, more)) == [])
             #expect(coordinator.step(tick).count == pages)
@@ -235,7 +237,8 @@ import Testing
     }
 
     /// Goal: a node that becomes coordinator again ignores responses to requests from its earlier
-    /// epoch. An old refusal must not stop it, and an old page must not match a new attempt.
+    /// epoch. An old refusal must not stop the new coordinator, and an old result must not be
+    /// mistaken for the response to a new request.
     @Test func answersToAPredecessorArePassedOver() {
         let cluster = TestCluster.founded(shards: 1)
         let tick = CoordinatorEvent.tick(now: cluster.now, state: cluster.state, zone: .utc)
@@ -410,8 +413,8 @@ import Testing
         #expect(world.shards.allSatisfy { $0.faults == [] })
     }
 
-    /// Goal: a new schedule starts from the last boundary, so no completed period is processed
-    /// again.
+    /// Goal: after a schedule change, the nightly job continues from its last cutoff time, so no
+    /// period is processed twice.
     @Test func aChangedScheduleRunsNothingTwice() throws {
         var world = CoordinatorSimulation(seed: 1, shardCount: 1, schedule: "every 5s")
         world.elect()

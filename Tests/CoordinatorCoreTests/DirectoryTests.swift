@@ -46,8 +46,8 @@ import Testing
         )
     }
 
-    /// Every command carries this list, so it must have the same order on all nodes and reflect
-    /// each change.
+    /// Every command carries the list of queues with `commentPends`. The list must therefore be up
+    /// to date and in the same order on all nodes.
     @Test func queuesWhereACommentPendsAreKeptSorted() {
         var cluster = TestCluster.founded()
         cluster.must(.putTeam(Team(id: TeamID("a"))))
@@ -275,7 +275,7 @@ import Testing
         #expect(cluster.apply(.putPrincipal(demoted)).refusal == .lastAdmin)
         let second = PrincipalID("root2")
         cluster.must(.putPrincipal(DirectoryEntry(id: second, role: .admin)))
-        // A second admin without a token does not count.
+        // The first admin still counts as the last admin, because the second has no token yet.
         #expect(cluster.apply(.putPrincipal(demoted)).refusal == .lastAdmin)
         #expect(cluster.apply(.removePrincipal(root)).refusal == .lastAdmin)
         let token = NewToken(id: "t-2", secretHash: TestCluster.hash("2"), principal: second)
@@ -378,7 +378,8 @@ import Testing
         cluster.must(.putPrincipal(.agent("anna")))
         let back = try #require(cluster.state.pendingNotices.first)
         #expect(back.kind == .back && back.generation > gone.generation)
-        cluster.must(done(gone, 0, cluster))  // Ignored: refers to the previous notice.
+        // Ignored, because it confirms the superseded `gone` notice.
+        cluster.must(done(gone, 0, cluster))
         #expect(cluster.state.pendingNotices == [back])
         for shard in 0..<UInt16(3) { cluster.must(done(back, shard, cluster)) }
         #expect(cluster.state.notices.isEmpty)

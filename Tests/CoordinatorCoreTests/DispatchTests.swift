@@ -4,7 +4,7 @@ import Testing
 
 @testable import CoordinatorCore
 
-/// Goal: no agent exceeds their maximum, and free agents get waiting cases in order.
+/// Goal: no agent exceeds their case limit, and free agents get waiting cases in order.
 /// Method: simulate a coordinator, shards and agents on one clock. Messages get lost, deposed
 /// coordinators keep running for a while, and agents claim cases concurrently.
 @Suite struct DispatchTests {
@@ -199,8 +199,8 @@ import Testing
         #expect(centre.waiting == 0 && centre.world.board?.lanes.isEmpty == true)
     }
 
-    /// An agent who is marked available but has left gets no cases until they are active again.
-    /// Activity does not make an away agent available.
+    /// An agent whose status is "available" but who is inactive gets no cases until they are active
+    /// again. An agent whose status is "away" gets no cases even when active.
     @Test func onlyWhoIsThereGetsCases() throws {
         var centre = Centre(seed: 8)
         centre.world.presence.quiet = .seconds(10)

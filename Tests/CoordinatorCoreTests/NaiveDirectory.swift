@@ -16,7 +16,8 @@ struct NaiveDirectory {
         "t-root": ("root", "root", .admin, true)
     ]
     var presence: [String: Presence] = [:]
-    /// For each principal: whether they left or returned, and which shards have been notified.
+    /// For each principal: whether they were removed or added again, and which shards have been
+    /// notified of that.
     var notices: [String: (isGone: Bool, told: Set<Int>)] = [:]
     /// The names of removed principals.
     var former: Set<String> = []

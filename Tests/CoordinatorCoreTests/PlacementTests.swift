@@ -45,7 +45,8 @@ import Testing
         #expect(cluster.state.learnersWanted(of: first) == ids([2]))
         #expect(cluster.state.belongs(NodeID(2), to: first))
         #expect(Placement.systemVoters(cluster.state, voting: ids([1])) == ids([1]))
-        // The second node's role as a learner must not block placement on the third node.
+        // The second node is already a learner. This must not prevent placing replicas on the third
+        // node.
         for shard in UInt16(0)..<4 {
             cluster.must(
                 .reportShard(

@@ -87,8 +87,8 @@ import Testing
         #expect(absences.last.map { centre.now - $0.since } == .seconds(5))
     }
 
-    /// An agent counts as absent a minute after closing their last desk. The delay allows for page
-    /// reloads, which close the desk briefly.
+    /// An agent counts as absent a minute after closing their last window of the web UI. The delay
+    /// allows for page reloads, which disconnect briefly.
     @Test func aMinuteAfterTheLastDesk() {
         var centre = Centre(nodes: 2)
         centre.logs[0].opened(Centre.eva)
@@ -108,7 +108,7 @@ import Testing
         centre.logs[1].closed(Centre.eva, at: centre.now)
         centre.wait(70)
         #expect(!centre.isThere())
-        // The agent still keeps the case on which they typed for ten minutes.
+        // After typing on a case, the agent keeps it for ten minutes, even while absent.
         #expect(centre.isTyping)
         centre.wait(540)
         #expect(!centre.isTyping)
@@ -129,7 +129,7 @@ import Testing
     }
 
     /// A new coordinator has no presence history, so it initially treats agents as present unless
-    /// they have closed their desk.
+    /// they have closed the web UI.
     @Test func aNewCoordinatorCountsEverybody() {
         var centre = Centre()
         centre.wait(1_200)

@@ -51,7 +51,8 @@ import Testing
         func some(_ values: [String]) -> [String] {
             values.filter { _ in Int.random(in: 0..<3, using: &random) == 0 }
         }
-        // A removed user is replaced under a new name. Occasionally try the old name as well.
+        // A removed user's name cannot be reused, so pick an unused name. Occasionally try the old
+        // name anyway.
         let name = pick(people)
         let names = [name] + (2..<100).map { "\(name)\($0)" }
         let free = names.first { state.formerNames[TextKey($0)] == nil } ?? name

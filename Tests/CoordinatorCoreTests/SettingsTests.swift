@@ -110,8 +110,8 @@ import Testing
 }
 
 @Suite struct NameTests {
-    /// Shards compare owners as Swift strings, by Unicode canonical equivalence, so no two valid
-    /// IDs may be equivalent.
+    /// Two different valid IDs must never be canonically equivalent in Unicode. Shards compare
+    /// owner IDs as Swift strings, which would treat them as equal.
     @Test func noTwoAllowedScalarsAreEquivalent() {
         var seen: Set<String> = []
         var count = 0

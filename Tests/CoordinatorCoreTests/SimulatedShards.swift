@@ -9,7 +9,7 @@ struct SimulatedShard {
     struct Case {
         var dueAt: Timestamp
         var closedAt: Timestamp?
-        /// The boundary of the nightly job that archived the case.
+        /// The cutoff time of the nightly job that archived the case.
         var archivedBefore: Timestamp?
         /// The time at which the case was closed, by the simulation's true clock.
         var closedAtTrueTime: Int64?

@@ -128,8 +128,8 @@ import Testing
         #expect(cluster.apply(.revokeToken("t-root")).refusal == .lastAdmin)
         let bo = PrincipalID("bo")
         cluster.must(.putPrincipal(DirectoryEntry(id: bo, role: .admin)))
-        // Sessions and tokens that expire before the next morning do not count as lasting admin
-        // access.
+        // The last admin token stays protected if the only alternatives are sessions, or tokens
+        // that expire before the next morning.
         let brief = cluster.now + .seconds(3_600)
         for new in [
             NewToken(
@@ -151,8 +151,8 @@ import Testing
         #expect(cluster.apply(.revokeToken("own")).refusal == .lastAdmin)
     }
 
-    /// An operator with access to a node's disk can get a token even if lost tokens have used up
-    /// the limit.
+    /// An operator with access to a node's disk can get a new admin token, even if the admin
+    /// already has the maximum number of tokens.
     @Test func aNodesTokenFindsRoom() {
         var cluster = cluster()
         func new(_ id: String, _ kind: TokenKind) -> NewToken {

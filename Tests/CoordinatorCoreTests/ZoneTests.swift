@@ -156,7 +156,8 @@ func utc(
             #expect(night?.rawValue == spring * 1_000)  // 02:30 is skipped.
             let autumnDay = CivilDay(year: year, month: 10, day: october)
             let twice = zone.instant(of: autumnDay, minute: 150)
-            #expect(twice?.rawValue == (autumn - 1_800) * 1_000)  // The first 02:30.
+            // 02:30 occurs twice; use the first.
+            #expect(twice?.rawValue == (autumn - 1_800) * 1_000)
             #expect(zone.instant(of: autumnDay, minute: 180)?.rawValue == (autumn + 3_600) * 1_000)
         }
     }
@@ -243,8 +244,8 @@ func utc(
         #expect(zone.instant(of: day, minute: 30)?.rawValue == gap * 1_000)
         #expect(zone.instant(of: day, minute: 60)?.rawValue == gap * 1_000)
         #expect(zone.instant(of: day, minute: 90)?.rawValue == (gap + 1_800) * 1_000)
-        // A gap can also move the job to the next day: 23:45 on the 9th is skipped, so the job
-        // starts on the 10th.
+        // A clock change can also move the job to the next day: 23:45 on the 9th is skipped, so the
+        // job starts on the 10th.
         let late = try #require(
             ZoneRules(initialOffset: 0, changes: [.init(at: gap - 1_800, offset: 3_600)])
         )
@@ -406,7 +407,7 @@ func utc(
         let zone = try ZoneFiles.rules("Australia/Lord_Howe")
         #expect(zone.offset(at: utc(2026, 1, 1)) == 39_600)
         #expect(zone.offset(at: utc(2026, 7, 1)) == 37_800)
-        // 2026-10-04 02:00 becomes 02:30.
+        // On 2026-10-04, the clocks jump from 02:00 to 02:30.
         let day = CivilDay(year: 2026, month: 10, day: 4)
         #expect(zone.instant(of: day, minute: 135) == zone.instant(of: day, minute: 150))
     }

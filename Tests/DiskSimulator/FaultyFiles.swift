@@ -5,9 +5,9 @@ import Synchronization
 /// The faults that a test injects into the log's files.
 package final class FileFaults: Sendable {
     package struct State {
-        /// No room for another file.
+        /// If true, the disk has no space for another file.
         package var isFull = false
-        /// The next sync fails for good.
+        /// If true, the next sync fails with an unrecoverable error.
         package var failsSync = false
         /// If set, syncs block until the stall ends.
         package var stall: StalledSyncs?
@@ -53,7 +53,7 @@ package final class StalledSyncs: Sendable {
     package func end() { isOver.signal() }
 }
 
-/// Real files with faults.
+/// Wraps the real file system and injects the configured faults.
 package struct FaultyFileSystem: LogFileSystem {
     let faults: FileFaults
     private let base = POSIXFileSystem()

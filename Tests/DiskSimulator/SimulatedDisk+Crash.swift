@@ -30,8 +30,8 @@ extension SimulatedDisk {
         for change in pendingNames.prefix(kept) { Self.apply(change, to: &names) }
         pendingNames = []
         durableNames = names
-        // Sometimes lose all writes together, because a uniform outcome exposes bugs that a random
-        // mixture can hide.
+        // Sometimes lose all unsynced writes instead of a random subset, because some bugs appear
+        // only when all of them are lost.
         let mood = Int.random(in: 0..<4, using: &random)
         for inode in survivors {
             for change in inode.pending { settle(change, of: inode, mood: mood, &random) }

@@ -120,8 +120,8 @@ import Testing
             #expect(server.resetSent(.cancel, now: Self.start))
             #expect(client.resetSent(.protocolError, now: Self.start))
         }
-        // Refused streams do not count: a legitimate client whose calls all timed out can cause
-        // hundreds in a burst.
+        // Refused streams do not count toward the limit on resets. A legitimate client whose calls
+        // all timed out can cause hundreds of them in a burst.
         for _ in 0..<10 { #expect(server.resetSent(.refusedStream, now: Self.start)) }
         #expect(server.resetSent(.protocolError, now: Self.start))
         #expect(server.resetSent(.protocolError, now: Self.start))

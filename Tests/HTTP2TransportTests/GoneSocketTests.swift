@@ -55,8 +55,8 @@ import Testing
         func closed(_ end: HTTP2StreamEnd, on stream: HTTP2Stream) { ends += 1 }
     }
 
-    /// The connection's streams end with the socket. The session still points to them, so it must
-    /// not be asked for more frames.
+    /// Closing the socket ends all streams. The HTTP/2 session still has pointers to them, so the
+    /// handler must not ask it for more frames.
     @Test func nothingIsLaidOutForStreamsThatAreOver() throws {
         let channel = EmbeddedChannel()
         let socket = GoneOnWrite()

@@ -26,7 +26,7 @@ struct PEMFolder {
 }
 
 extension CertificateAuthority {
-    /// A certificate for one day and one name.
+    /// Issues a certificate for `name` that is valid for one day.
     func issue(_ name: String) throws -> IssuedCertificate {
         try issue(CertificateRequest(commonName: name, dnsNames: [name], usage: .both, days: 1))
     }

@@ -15,7 +15,7 @@ package enum CaseInput: Sendable {
     case reminded
     /// The wait for a reply times out.
     case noAnswer
-    /// The system calls for help because the case is urgent.
+    /// The system alerts supervisors because the case is urgent.
     case calledForHelp
     /// The coordinator archives the case.
     case archive
@@ -84,7 +84,7 @@ package struct CaseView: Hashable, Sendable {
 /// specification. This model checks that replication preserves those rules. It ignores time: a
 /// timer may fire whenever the case's status allows it. Other checks detect early timers.
 package struct CaseHistoryModel: SequentialModel {
-    /// A case and its shard's list of removed owners.
+    /// A case, and its shard's list of the agents who were removed from the directory.
     package struct State: Hashable, Sendable {
         /// Nil until the case is created.
         var record: CaseRecord?
@@ -191,8 +191,9 @@ package struct CaseHistoryModel: SequentialModel {
             assignment: AssignmentFacts(offerTime: .seconds(1))
         )
         let facts = facts(of: state, command)
-        // Run timers in the distant future so that they are always due. Run delivery reports at
-        // `now`, because they set deadlines that must be later.
+        // Run timers in the distant future, so that they are always due. Run delivery reports at
+        // `now` instead: they compute new deadlines from the current time, and no deadline can be
+        // later than the distant future.
         let isReport = [.delivered, .deliveryFailed].contains(action.name)
         let at = isReport ? Self.now : .distantFuture
         switch CaseMachine.step(record, command, at: at, facts: facts) {
@@ -213,17 +214,18 @@ package struct CaseHistoryModel: SequentialModel {
             ownerIsGone: owner.map { state.gone.contains($0) } ?? false,
             candidateIsGone: state.gone.contains(command.candidate),
             service: service,
-            // The first version is enough: later versions only fire timers less often, and the
-            // model treats timers as optional.
+            // Use the rules of the first cluster version. Later versions differ only in firing
+            // fewer timers, and the model never requires a timer to fire.
             version: .first
         )
     }
 
     private func step(_ state: State, _ command: CaseCommand, _ output: CaseOutput?) -> State? {
-        // Always allow this time-dependent refusal: the time that the client specified had already
-        // passed.
+        // The server refused the command because its `until` time had already passed. The model
+        // ignores time, so it always allows this refusal.
         if case .refused(.invalid("until", _)) = output { return state }
-        // This refusal also depends on time: the ten minutes for undoing a move had passed.
+        // A move to another queue can be undone for only ten minutes. The model ignores time, so it
+        // always allows this refusal.
         if case .refused(.notOwner(.takeBack)) = output { return state }
         let facts = facts(of: state, command)
         switch CaseMachine.step(state.record, command, at: Self.now, facts: facts, newID: id) {

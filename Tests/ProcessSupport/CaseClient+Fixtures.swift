@@ -21,7 +21,7 @@ extension CaseClient {
         return try await issueToken(for: name).secret
     }
 
-    /// Stops automatic offers in the default queue.
+    /// Stops the coordinator from automatically offering the default queue's cases to agents.
     package func assignByHand() async throws {
         var queue = QueueEntry()
         queue.name = "default"
@@ -51,7 +51,7 @@ extension CaseDraft {
 }
 
 extension CaseFilter {
-    /// Cases of every status, in the largest pages.
+    /// A filter that matches cases of every status and uses the maximum page size.
     package static let everything = CaseFilter.with {
         $0.statuses = CaseState.allCases.filter { $0 != .unspecified }
         $0.pageSize = 500

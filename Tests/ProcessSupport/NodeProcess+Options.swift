@@ -5,10 +5,11 @@ extension NodeProcess {
         package var program = "casenode"
         /// A command and its arguments that launch the program. Empty to run the program directly.
         package var wrapper: [String] = []
-        /// Holds the data directory, and is removed with the last copy of these options.
+        /// The temporary parent of the data directory. It is deleted when the last copy of these
+        /// options is released.
         package let directory: TemporaryDirectory
         package var dataDirectory: String
-        /// The host that clients connect to.
+        /// The port that clients connect to.
         package var port = freePort()
         package var arguments: [String] = []
         /// Variables added to this process's environment.

@@ -3,8 +3,8 @@ import Foundation
 import ProcessSupport
 import Testing
 
-/// Runs `caseagent` against a real node. The agent suggests replies that it knows and escalates
-/// other cases.
+/// Runs the AI agent `caseagent` against a real node. It suggests a reply if it knows the answer,
+/// and otherwise escalates the case.
 @Suite(.serialized, .timeLimit(.minutes(2)))
 struct AIAgentTests {
     private let directory: TemporaryDirectory
@@ -69,7 +69,8 @@ struct AIAgentTests {
         #expect(await cast.node.stop() == 0)
     }
 
-    /// A draft is shown only to staff who reply. It does not change the case's status or owner.
+    /// An AI agent's draft reply is visible only to staff who answer cases. It does not change the
+    /// case's status or owner.
     @Test func writesDraftsThatPeopleSend() async throws {
         try await withAgent { scene in
             let (kim, anna) = (scene.cast.kim, scene.cast.anna)
@@ -80,7 +81,8 @@ struct AIAgentTests {
             #expect(drafted.firstResponseAt == 0 && drafted.lastMessage.customers)
             #expect(try await !kim.get(known).hasDraft)
             for try await entry in kim.entries(of: known) { #expect(entry.kind == .created) }
-            // A draft does not make an earlier expected version stale. A reply removes the draft.
+            // The draft causes no version conflict for a command that expects the earlier version.
+            // Sending a reply removes the draft.
             try await anna.execute(.assignToMe, on: known, expecting: 1)
             try await anna.execute(.comment("Is the router's light on?"), on: known)
             #expect(try await !anna.get(known).hasDraft)

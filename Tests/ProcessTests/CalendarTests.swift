@@ -10,12 +10,12 @@ import Testing
 /// event.
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct CalendarTests {
-    /// The longest clock jump. The default skips all irrelevant nights. A value of 12 runs every
-    /// nightly job.
+    /// The maximum size of one clock jump, in hours. The default skips the nights that the test
+    /// does not check. With a value of 12, every nightly job runs.
     static let stepHours = Int64(TestSize.number("CASECLUSTER_CLOCK_STEP_HOURS", else: 24 * 7))
     static let casesOfABatch = 16
-    /// How long before an expected event a jump lands. Nodes accept a jump after two seconds, and
-    /// the test then needs time to check that nothing happened early.
+    /// The test moves the clocks to this long before an expected event. Nodes need two seconds to
+    /// accept the jump. The remaining time is for checking that the event did not happen early.
     static let lead = TimeSpan(milliseconds: 6_000)
     /// How late an event may be. Work starts within 1 s of the due time. The rest is tolerance for
     /// a busy machine.

@@ -3,7 +3,7 @@ import ProcessSupport
 
 /// Test users of every role, each with their own client.
 struct Cast: Sendable {
-    /// The node that they all talk to.
+    /// The node that all clients connect to.
     private(set) var node: NodeProcess
     let admin: CaseClient
     /// Agents of the default team, both available.
@@ -20,7 +20,7 @@ struct Cast: Sendable {
 
     static let queue = "default"
 
-    /// Starts a node that is alone, and enrols everybody.
+    /// Starts a single-node cluster and creates all test users.
     init(_ options: NodeProcess.Options) async throws {
         node = try await NodeProcess.start(options)
         admin = try node.admin()
@@ -36,7 +36,7 @@ struct Cast: Sendable {
         for agent in [anna, bert] { try await agent.setPresence(.available) }
     }
 
-    /// `kill -9`, and a start on the same directory and port.
+    /// Kills the node with SIGKILL, then restarts it with the same directory and port.
     mutating func restartNode() async throws {
         await node.kill()
         node = try await NodeProcess.start(node.options)

@@ -43,8 +43,8 @@ struct ClockStepTests {
         }
     }
 
-    /// Goal: the desk asks an admin to confirm the jump, even if all certificates have expired
-    /// according to the wrong clock.
+    /// Goal: the web UI asks an admin to confirm a clock jump, even if the wrong clock makes all
+    /// certificates appear expired.
     @Test func theDeskAsksAnAdmin() async throws {
         var options = options
         let desk = freePort()

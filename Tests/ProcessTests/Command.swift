@@ -45,7 +45,8 @@ enum Command {
 }
 
 extension NodeProcess.Options {
-    /// Runs casectl against this node as its first admin, optionally without one of its variables.
+    /// Runs casectl against this node as the first admin. `variable` names an environment variable
+    /// to leave unset.
     func casectl(
         _ arguments: [String],
         without variable: String = ""

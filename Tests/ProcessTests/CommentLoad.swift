@@ -5,10 +5,11 @@ import Testing
 
 @testable import casebench
 
-/// Workers that each append numbered comments to a case of their own, one in flight each, and repeat
-/// a comment under its key until it is acknowledged, whatever happens to the node meanwhile.
+/// Generates write load. Each worker adds numbered comments to its own case, one at a time. It
+/// retries a comment with the same idempotency key until it is acknowledged, even if the node fails
+/// in between.
 ///
-/// The texts, the journal and the audit are casebench's.
+/// The comment texts, the journal and the final verification reuse code from casebench.
 final class CommentLoad: Sendable {
     struct Worker: Sendable {
         let number: Int
@@ -39,7 +40,8 @@ final class CommentLoad: Sendable {
         var isStopping = false
         var lastAt: [Int: ContinuousClock.Instant] = [:]
         var silences: [Int: Duration] = [:]
-        /// The workers that have received no acknowledgement since `mark`.
+        /// The workers that have received no acknowledgement since `silences(during:)` last reset
+        /// this set.
         var missing: Set<Int> = []
     }
 
@@ -51,8 +53,8 @@ final class CommentLoad: Sendable {
     private let textBytes: Int
     private let state = Locked(State())
 
-    /// Makes a case for each worker, and starts the workers. `client` is an agent's.
-    /// With the cluster's number of `shards`, the cases are spread evenly over them.
+    /// Creates a case for each worker and starts the workers. `client` must have an agent's token.
+    /// Pass the cluster's shard count as `shards` to spread the cases evenly over the shards.
     init(
         _ client: CaseClient,
         workers count: Int,
@@ -93,10 +95,12 @@ final class CommentLoad: Sendable {
         await state.wait { $0.counts.acknowledged >= target }
     }
 
-    /// Each shard's longest time between two acknowledgements, from the start of `fault` until it has
-    /// returned and every worker was acknowledged again.
+    /// Runs `fault` and returns each shard's longest gap between two acknowledgements. The
+    /// measurement ends when `fault` has returned and every worker has received a new
+    /// acknowledgement.
     ///
-    /// Why the longest and not the first: what a killed node answered just before its end arrives after it.
+    /// The time to the first acknowledgement would be misleading, because a node's last responses
+    /// can arrive after it was killed.
     func silences(during fault: () async throws -> Void) async rethrows -> [Duration] {
         state.withLock { state in
             state.silences = [:]
@@ -143,7 +147,7 @@ final class CommentLoad: Sendable {
         }
     }
 
-    /// Stops the workers, and expects a clean audit.
+    /// Stops the workers and checks that the stored comments match the acknowledged ones.
     func expectIntact(_ place: String = "") async throws {
         let audit = try await audit()
         #expect(audit.isClean, "\(place) \(audit)")
@@ -193,12 +197,13 @@ final class CommentLoad: Sendable {
 }
 
 extension LocalCluster {
-    /// Starts a load through all nodes.
+    /// Starts workers that continuously add comments, using a client that knows all nodes.
     func load(workers: Int, shards: Int) async throws -> CommentLoad {
         try await CommentLoad(enrol("load", .agent), workers: workers, shards: shards)
     }
 
-    /// Ends a test under load: every comment is there once, replicas agree, and all nodes stop cleanly.
+    /// Stops the load. Checks that every comment was stored exactly once, that the replicas are
+    /// equal, and that all nodes stop cleanly.
     func finish(_ load: CommentLoad) async throws {
         try await load.expectIntact()
         try await expectEqualReplicas()

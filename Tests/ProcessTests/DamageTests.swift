@@ -10,7 +10,7 @@ import Testing
 /// The log's own tests cover every offset, while these tests cover the whole process.
 @Suite(.serialized, .timeLimit(.minutes(3)))
 struct DamageTests {
-    /// The number of truncation points tried in the last writes.
+    /// The number of positions at which the test truncates the log's last writes.
     static let tailCuts = 24
     /// The number of positions damaged in the durable part of the log.
     static let damagedPlaces = 12
@@ -35,8 +35,8 @@ struct DamageTests {
         }
     }
 
-    /// Starts a node, writes comments, and creates a case for one more comment. The node is left
-    /// running.
+    /// Starts a node and writes comments. Also creates a separate case, to which a test can add a
+    /// comment later. The node is left running.
     private func prepare(
         _ arguments: [String] = arguments,
         comments: Int
@@ -57,8 +57,8 @@ struct DamageTests {
     ///
     /// To simulate this, kill a node, restart it, add one comment and kill it again. Then append
     /// only part of the new log bytes to the log from the first kill. The result looks like an
-    /// interrupted, unacknowledged write. `log.meta` also comes from the first kill, so its mark
-    /// covers only durable data.
+    /// interrupted, unacknowledged write. `log.meta` also comes from the first kill, so it does not
+    /// mark the appended bytes as durable.
     @Test(arguments: [UInt64(1)])
     func aCutWriteLosesNothing(seed: UInt64) async throws {
         let (scene, first) = try await prepare(comments: 60)
@@ -90,8 +90,9 @@ struct DamageTests {
             var segment = short
             segment.replaceSubrange(start..<start + cut, with: tail[..<cut])
             if number % 4 == 3, let end = batches.first(where: { $0 > cut }) {
-                // Pages reach the disk in any order, so the rest of this batch may follow after a
-                // gap. A later batch cannot, because it is written only after this one is durable.
+                // Pages reach the disk in any order, so a crash can leave a hole in the middle of
+                // this batch. No later batch can be on disk, because it is written only after this
+                // one is durable.
                 let rest = cut + Int.random(in: 8...64, using: &random)
                 if rest < end {
                     segment.replaceSubrange(start + rest..<start + end, with: tail[rest..<end])
@@ -129,7 +130,7 @@ struct DamageTests {
         let mark = try whole.mark()
         let name = LogOnDisk.segmentName(mark.generation)
         let bytes = try whole.bytes(name)
-        // A clean shutdown sets the mark to the end of the log, so all data counts as durable.
+        // A clean shutdown marks the whole log as durable, so `mark` must be at the end of the log.
         try #require(mark.offset > 8_192 && mark.offset == LogOnDisk.end(of: bytes))
         var random = SeededGenerator(seed: seed)
         for number in 0..<Self.damagedPlaces {

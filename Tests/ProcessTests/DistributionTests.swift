@@ -129,7 +129,7 @@ struct DistributionTests {
     }
 
     /// When two agents claim a case concurrently, one gets it and the other gets the reason for the
-    /// refusal. Neither loses capacity.
+    /// refusal. Afterwards, both can still take their maximum number of cases.
     @Test func oneCaseHasOneTaker() async throws {
         let nodes = try await LocalCluster(["--shards", "4"])
         let (one, other) = (try await agent(1, nodes), try await agent(2, nodes))
@@ -144,7 +144,7 @@ struct DistributionTests {
             let holder = owner == "agent-1" ? one : other
             try await holder.execute(.close(notes: "Helped."), on: made.caseID)
         }
-        // Both agents can still take exactly their maximum.
+        // Both agents can still take exactly their maximum number of cases.
         for client in [one, other] {
             for number in 0..<Self.maximum {
                 try await client.execute(

@@ -8,9 +8,10 @@ import Testing
 struct EdgeTests {
     /// Goal: idle and slow connections do not lock users out, break the node's log or crash the
     /// node.
-    /// Method: limit the node's file descriptors. Open several times that many idle connections and
-    /// unfinished form posts from an agent's own address. Meanwhile check her pages, her calls and
-    /// the health probes.
+    /// Method: limit the node's file descriptors, then open several times more connections than
+    /// that limit. The connections stay idle or send incomplete forms, and they come from the same
+    /// IP address as an agent. Meanwhile, check that the agent's pages and API calls and the health
+    /// probes still work.
     @Test func idleAndSlowConnectionsKeepNobodyOut() async throws {
         // Allow the descriptors that the node needs itself, plus a few connections per listener.
         let descriptors = 330 + 6 * ProcessInfo.processInfo.processorCount
@@ -54,8 +55,8 @@ struct EdgeTests {
         #expect(await cast.node.stop() == 0)
     }
 
-    /// Browsers get the renewed certificate without a restart. The desk can still reach its own
-    /// node, which also presents a new certificate.
+    /// Browsers get a renewed certificate without a restart. The web server can still connect to
+    /// its own node, whose certificate was also renewed.
     @Test func theDeskTakesARenewedCertificate() async throws {
         let (open, local) = (freePort(), freePort())
         func start(_ host: String, _ desk: Int) async throws -> NodeProcess {

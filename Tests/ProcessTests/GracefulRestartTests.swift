@@ -23,8 +23,9 @@ struct GracefulRestartTests {
         var random = SeededGenerator(seed: seed)
         let nodes = try await LocalCluster(["--shards", "\(Self.shards)"])
         let client = try nodes.client(token: await nodes.admin().add("load", .agent)) {
-            // Three attempts last longer than `gapMax`. Without that limit the machine may be busy,
-            // so use the default policy.
+            // Restrict retries only if `gapMax` is set. Three attempts are then enough, because
+            // they span more than `gapMax`. Otherwise the machine may be busy, so keep the default
+            // retry policy.
             guard Self.gapMax != nil else { return }
             $0.deadline = .seconds(2)
             $0.retry.attemptsMax = 3

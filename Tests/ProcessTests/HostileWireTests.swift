@@ -217,7 +217,8 @@ struct HostileWireTests {
 
     // MARK: How it is asked
 
-    /// Malformed frames and heads never reach a node's services: see RPC's `HostileClientTests`.
+    /// Tests unknown method paths and invalid message bytes. Malformed frames and headers never
+    /// reach a node's services, so the RPC module's `HostileClientTests` covers them.
     @Test func wrongPathsAndBytes() async throws {
         try await withNode { scene in
             let good = try scene.get(scene.caseID, token: scene.cast.kim.token)

@@ -3,7 +3,8 @@ import Foundation
 import ProcessSupport
 import Testing
 
-/// Goal: following the help text grows a node with default options into a three-node cluster.
+/// Goal: by following the help text, an admin can grow a single node with default options into a
+/// three-node cluster.
 @Suite(.serialized, .timeLimit(.minutes(2)))
 struct JoinCommandTests {
     private struct Entry: Decodable {

@@ -3,7 +3,7 @@ import ClusterPrimitives
 import ProcessSupport
 import Testing
 
-/// Moves three nodes through several days by making their clock jump.
+/// Simulates several days on a three-node cluster by moving the nodes' clock forward in jumps.
 final class Journey {
     let agent: CaseClient
     let reader: CaseClient
@@ -35,7 +35,8 @@ final class Journey {
         """
     }
 
-    /// Runs every nightly job before `end`. Does nothing if clock jumps are a day or longer.
+    /// Advances the clock through every nightly job before `end`. Does nothing if the test advances
+    /// the clock by a day or more per step.
     func nights(before end: Timestamp) async throws {
         guard CalendarTests.stepHours < 24 else { return }
         for night in CalendarTests.nights where night > clock.now && night < end {

@@ -5,19 +5,21 @@ import ProcessSupport
 import Testing
 
 /// Goal: every acknowledged write survives `kill -9`, exactly once and in order.
-/// Method: 64 workers each keep one comment in flight. The node is killed repeatedly, and its phase
-/// counters are used to hit specific phases. Finally, every case is read and compared.
+/// Method: 64 workers each keep one comment in flight while the node is killed repeatedly. The
+/// node's phase counters let the test kill it during a specific operation, such as a sync. Finally,
+/// every case is read and compared with the acknowledged writes.
 @Suite(.serialized)
 struct KillTests {
-    /// Uses limits so small that segment rolls, segment retirements and checkpoints happen
-    /// constantly.
+    /// Sets very small limits, so that the node constantly starts new log segments, discards old
+    /// ones and writes checkpoints.
     static let smallArguments = [
         "--log-segment-bytes", "262144", "--checkpoint-entries", "64", "--shards", "16",
     ]
     static let workers = 64
     /// The number of kills. The test that discards unsynced data uses half as many.
     static let kills = TestSize.number("CASECLUSTER_KILLS_ALONE", else: 20)
-    /// The phases that kills are aimed at: those that change files.
+    /// The phases during which the test tries to kill the node. These are the phases that change
+    /// files.
     static let targets = ["sync", "roll", "retire", "checkpoint", "store checkpoint"]
         .compactMap { PhaseFile.names.firstIndex(of: $0) }
     /// The maximum number of extra kills used to hit phases that the planned kills missed.
@@ -67,7 +69,7 @@ struct KillTests {
         #expect(outcome.lost > 0 || !outcome.refusals.isEmpty)
     }
 
-    /// Runs the load and the kills.
+    /// Writes comments to a node while killing it repeatedly.
     static func run(
         kills: Int,
         seed: UInt64,

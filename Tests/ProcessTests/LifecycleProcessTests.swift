@@ -207,8 +207,8 @@ struct LifecycleProcessTests {
             }
             let open = try await anna.get(id)
             #expect(open.status == .open && open.dueAt == 0 && open.resolvedAt == 0)
-            // A customer's comment may be just a thank-you, so it counts as a reopening only after
-            // the next reply.
+            // A customer's comment may be just a thank-you, so the case counts as reopened only
+            // after staff reply to the comment.
             let counted = round % 3 == 1 ? round : round + 1
             #expect(open.owner == "anna" && open.reopenCount == UInt32(counted))
         }

@@ -3,7 +3,8 @@ import Foundation
 import ProcessSupport
 import Testing
 
-/// Real nodes of one cluster on loopback, in plain text, by their ids.
+/// A cluster of real node processes on the loopback interface, without TLS. Tests refer to the
+/// nodes by ID.
 final class LocalCluster: Sendable {
     /// Returns extra environment variables for starting the node with this data directory.
     typealias Environment = @Sendable (_ dataDirectory: String) throws -> [String: String]
@@ -15,7 +16,8 @@ final class LocalCluster: Sendable {
     private let running = Locked<[UInt64: NodeProcess]>([:])
     private let clients = Locked<[CaseClient]>([])
 
-    /// Founds a cluster. Several founders start together, since none listens without a quorum.
+    /// Bootstraps a cluster. The initial nodes start concurrently, because none accepts clients
+    /// until there is a quorum.
     init(
         of count: UInt64 = 3,
         _ arguments: [String] = [],
@@ -99,7 +101,7 @@ final class LocalCluster: Sendable {
         }
     }
 
-    /// Starts all nodes that are down, together.
+    /// Concurrently starts all nodes that are not running.
     func startAll() async throws {
         try await withThrowingTaskGroup(of: Void.self) { group in
             for id in ids where running.value[id] == nil {
@@ -115,7 +117,7 @@ final class LocalCluster: Sendable {
         return try await node(id).exit()
     }
 
-    /// `kill -9` of these nodes at once.
+    /// Kills the given nodes simultaneously with SIGKILL and waits for them to exit.
     func kill(_ ids: UInt64...) async throws {
         for id in ids { try node(id).signal(SIGKILL) }
         for id in ids { _ = try await exit(id) }
@@ -169,7 +171,7 @@ final class LocalCluster: Sendable {
 
     // MARK: Queries
 
-    /// The status as one node reports it, or as any node does.
+    /// Returns the cluster status from the given node, or from any node if `id` is nil.
     func status(at id: UInt64? = nil) async throws -> ClusterStatus {
         let admin = try admin(id.map { [$0] } ?? [])
         let status = try await admin.clusterStatus()
@@ -177,13 +179,15 @@ final class LocalCluster: Sendable {
         return status
     }
 
-    /// The nodes with special roles, as one node knows them.
+    /// Asks node `id` which node leads the most groups, which leads the fewest, and which is the
+    /// coordinator.
     func parts(
         at id: UInt64
     ) async throws -> (leaderOfMost: UInt64, leaderOfFewest: UInt64, coordinator: UInt64) {
         let status = try await status(at: id)
         let coordinator = max(1, status.coordinator)
-        // On a tie, choose a node other than the coordinator as the follower.
+        // If nodes lead equally many groups, rank the coordinator higher, so that another node
+        // becomes `leaderOfFewest`.
         func rank(_ id: UInt64) -> (Int, Int) {
             (status.groups.count { $0.leader == id }, id == coordinator ? 1 : 0)
         }
@@ -200,7 +204,8 @@ final class LocalCluster: Sendable {
         }
     }
 
-    /// Waits until the running nodes have applied the same; expects three equal replicas of each shard.
+    /// Waits until the running nodes have applied the same entries, then checks that each shard has
+    /// three identical replicas.
     func expectEqualReplicas() async throws {
         let admins = try running.value.keys.map { try admin([$0]) }
         var shards: [UInt32: [ShardChecksum]]

@@ -28,7 +28,7 @@ struct LogOnDisk {
         try Data(bytes).write(to: URL(filePath: path(name)))
     }
 
-    /// The mark in the slot that was written last.
+    /// Returns the durable log position from the most recently written slot of `log.meta`.
     func mark() throws -> Mark {
         let bytes = try bytes("log.meta")
         func number(_ offset: Int) -> UInt64 {

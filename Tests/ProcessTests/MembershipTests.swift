@@ -66,8 +66,8 @@ struct MembershipTests {
         let after = try cluster.client(token: before.token)
         #expect(try await after.get(made.caseID).version == 1)
         _ = try await after.execute(.comment("read after it"), on: made.caseID)
-        // Wait until the cluster has recorded the new addresses, which a node needs to find its
-        // peers after a restart with its original options.
+        // Wait until the cluster has recorded the new addresses. A node that restarts with its
+        // original options needs them to find its peers.
         var addresses: Set<String> = []
         while addresses.count < 5 {
             addresses = Set(try await cluster.status().nodes.filter(\.alive).map(\.address))
@@ -140,7 +140,8 @@ struct MembershipTests {
         try await cluster.stopAll()
     }
 
-    /// Five nodes, three replicas of each shard: every call is answered by every node.
+    /// With five nodes and three replicas per shard, every node handles every call, even for shards
+    /// that it does not hold.
     @Test func fiveNodesHoldThreeReplicasAndAnswerForAll() async throws {
         let cluster = try await LocalCluster(
             of: 5,

@@ -10,14 +10,15 @@ import Testing
 /// Goal: pausing a leader for ten seconds disrupts service for at most two seconds and never breaks
 /// consistency.
 /// Method: under load, send SIGSTOP to the node that leads the most shards, and let the others take
-/// over. Queue one read per case at the paused node, so that after SIGCONT it sees them before
-/// learning of the new term. Finally, read everything back.
+/// over. Send one read per case to the paused node. After SIGCONT, the node handles these reads
+/// before it learns of the new term. Finally, read everything back.
 @Suite(.serialized, .timeLimit(.minutes(5)))
 struct PausedLeaderTests {
     static let shards = 16
     static let workers = 80
     static let pause = Duration.seconds(10)
-    /// How long before the node resumes the reads are sent, so that it processes them first.
+    /// The test sends its reads this long before resuming the paused node, so that the node
+    /// processes them first.
     static let askedBefore = Duration.seconds(1)
     static let rounds = TestSize.number("CASECLUSTER_PAUSES", else: 1)
     /// The maximum time a shard may be unavailable. Set it only for a release build on an idle
@@ -84,7 +85,7 @@ struct PausedLeaderTests {
                 #expect(found.version >= worker.versions.last ?? 1, "a stale read of \(found.id)")
                 return
             } catch is RPCStatus where ContinuousClock.now < deadline {
-                // Retry, because a node that has just resumed authorizes no caller until it hears
+                // Retry, because a node that has just resumed rejects all callers until it hears
                 // from the system group's leader.
             }
         }

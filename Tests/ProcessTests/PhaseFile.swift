@@ -4,8 +4,8 @@ import ReplicationLog
 
 /// A node's phase counters, memory-mapped from a file that outlives the process.
 final class PhaseFile: @unchecked Sendable {
-    // @unchecked: this class only reads counters that another process writes. At worst, a torn read
-    // mistimes a kill.
+    // `@unchecked` is safe, because this class only reads counters that another process writes. At
+    // worst, an inconsistent read makes a test kill the node at the wrong moment.
     static let names = LogPhase.allCases.map(\.rawValue) + ["store checkpoint"]
     private let words: UnsafePointer<UInt64>
     private let bytes: Int

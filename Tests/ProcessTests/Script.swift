@@ -8,7 +8,7 @@ import Testing
 final class Script {
 
     private var repeats: [() async throws -> Void] = []
-    /// The kinds of actions done so far, by their names in the protocol.
+    /// The protocol names of the actions performed so far.
     private(set) var kinds: Set<String> = []
 
     var count: Int { repeats.count }

@@ -10,8 +10,8 @@ final class SnapshotAim: Sendable {
         case swap = "when the old store's log had been removed"
         case installed = "when it was in the store's place"
 
-        /// Part of the name of a leftover file that proves the kill was in time. Nil if the next
-        /// step may follow immediately.
+        /// A kill during this step leaves a file whose name contains this text. Nil if the step may
+        /// end too quickly to check that.
         var leaves: String? {
             switch self {
             case .transfer: ".incoming."

@@ -23,8 +23,8 @@ struct SnapshotCrashTests {
     /// The number of comments written before the first pause. They put a few megabytes in each
     /// store.
     static let commentsBefore = 600
-    /// How many entries the other nodes' checkpoints must be ahead. This is several times the log
-    /// retained for a follower.
+    /// How many entries the other nodes' checkpoints must be ahead of the follower. This is several
+    /// times more than they retain for lagging followers.
     static let entriesAhead: UInt64 = 64
     /// The maximum number of snapshot chunks received before the kill. A full snapshot has more.
     static let piecesMax = 6
@@ -114,7 +114,8 @@ private final class Scene {
         try await noteKill(.transfer)
     }
 
-    /// Starts the dead follower when it needs a snapshot, and kills it at a step of the installation.
+    /// Waits until the stopped follower is so far behind that it needs a snapshot. Then starts it
+    /// and kills it at the given step of the installation.
     func killAtStart(_ step: SnapshotAim.Step) async throws {
         try await leaveItBehind()
         losesUnsynced.withLock { $0 = true }
@@ -143,8 +144,8 @@ private final class Scene {
         let there = try await shards(others[0]).map(\.appliedIndex)
         while !zip(try await shards(follower).map(\.appliedIndex), there).allSatisfy({ $0 >= $1 }) {
         }
-        // The directory watch counts on its own thread. If no snapshot is installed, the suite's
-        // time limit ends this loop.
+        // Wait, because another thread updates `aim.installed`. If no snapshot is installed, the
+        // suite's time limit ends this loop.
         while aim.installed <= before { await Task.yield() }
     }
 

@@ -149,8 +149,8 @@ struct StartTests {
 
     // MARK: Configuration
 
-    /// A non-loopback host is rejected with an error that names it. This shows which source took
-    /// precedence without running a node.
+    /// Flags override environment variables, which override the configuration file. Each source
+    /// sets a different invalid host, so the start-up error shows which source was used.
     @Test func flagsWinOverTheEnvironmentOverTheFile() async throws {
         let directory = try TemporaryDirectory()
         let yaml = directory.path + "/node.yaml"

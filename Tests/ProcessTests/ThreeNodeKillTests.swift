@@ -11,13 +11,15 @@ import Testing
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct ThreeNodeKillTests {
     static let shards = 16
-    /// More than 64 workers keep 64 requests in flight, even when some have just completed.
+    /// The number of workers. It exceeds 64 so that at least 64 requests are in flight even while
+    /// some workers are between requests.
     static let workers = 80
     static let inFlightMin = 64
     static let arguments = [
         "--log-segment-bytes", "1048576", "--checkpoint-entries", "256", "--shards", "\(shards)",
     ]
-    /// The number of kills of a single node and, below, of all three nodes together.
+    /// How many times a single node is killed. `killsOfAll` is how many times all three nodes are
+    /// killed together.
     static let kills = TestSize.number("CASECLUSTER_KILLS", else: 5)
     static let killsOfAll = TestSize.number("CASECLUSTER_KILLS_OF_ALL", else: 2)
     /// The maximum time a shard may be unavailable. Set it only for a release build on an idle
@@ -104,7 +106,7 @@ struct SilenceReport {
     private var byShard: [Duration]
     private var byRole: [(role: ThreeNodeKillTests.Role, silences: [Duration])] = []
     private(set) var inFlightLeast = Int.max
-    /// The number of nodes killed during startup that had not begun to listen.
+    /// The number of nodes that were killed during startup, before they began to listen.
     var diedBeforeListening = 0
 
     init(shards: Int) { byShard = Array(repeating: .zero, count: shards) }

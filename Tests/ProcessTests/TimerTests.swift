@@ -15,10 +15,10 @@ struct TimerTests {
     /// 2026-03-08 20:00 UTC.
     private static let begin = Timestamp(millisecondsSince1970: 1_773_000_000_000)
 
-    /// Goal: many cases that become due together are each closed exactly once and not early,
-    /// although the coordinator is killed when 10% to 90% are closed. The reopen window is the
-    /// default of seven days.
-    /// Method: keep all three nodes down until the last case is due.
+    /// Goal: when many cases become due together, each is closed exactly once and never early. This
+    /// holds even if the coordinator is killed after closing 10% to 90% of them.
+    /// Method: use the default reopen window of seven days, and keep all three nodes down until the
+    /// last case is due.
     @Test func aKilledCoordinatorClosesEachOnce() async throws {
         for _ in 0..<Self.attemptsMax where try await killsInTime() { return }
         Issue.record("each kill came too late to prove anything")

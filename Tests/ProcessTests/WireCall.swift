@@ -4,7 +4,7 @@ import NIOPosix
 import RPC
 import SwiftProtobuf
 
-/// One call below the client library: no validation, no retry, no redirect.
+/// A raw RPC that bypasses the client library, so it is not validated, retried or redirected.
 struct WireCall: Sendable {
     var path: String
     var message: [UInt8]
@@ -20,7 +20,7 @@ struct WireCall: Sendable {
     /// Makes the call on a new connection.
     func run(port: Int) async throws(RPCStatus) -> [UInt8] {
         var configuration = RPCClient.Configuration(targets: [.init(host: "127.0.0.1", port: port)])
-        // The limit under test is the node's.
+        // Raise the client's size limits, so that the test reaches the node's limit instead.
         configuration.rpc.messageBytesMax += message.count
         configuration.rpc.writerQueueBytesMax += message.count
         let client = RPCClient(configuration, group: NIOSingletons.posixEventLoopGroup)

@@ -13,7 +13,7 @@ enum Security: CaseIterable, Sendable {
     case mutualTLS
 }
 
-/// One authority for all tests, with a server's and a client's certificate.
+/// A certificate authority for the tests, with one server certificate and one client certificate.
 struct Certificates {
     let authority: CertificateAuthority
     let server: IssuedCertificate
@@ -149,8 +149,9 @@ final class Echo: Sendable {
     static let push = "/test.Echo/Push"
     static let sum = "/test.Echo/Sum"
     static let stuck = "/test.Echo/Stuck"
-    /// Requires authorization. The metadata `who: anna` is accepted immediately, and `who: later`
-    /// asynchronously. Messages are limited to `gatedBytesMax`.
+    /// A method that requires authorization. A call with the metadata `who: anna` is authorized
+    /// immediately, and a call with `who: later` is authorized asynchronously. Messages are limited
+    /// to `gatedBytesMax`.
     static let gated = "/test.Echo/Gated"
     static let gatedBytesMax = 100
     /// Fails with an error message longer than clients accept.

@@ -153,8 +153,8 @@ struct HostileClientTests {
         }
     }
 
-    /// Rapid reset attack: the limit on abandoned handlers bounds the work started by streams that
-    /// are opened and immediately reset.
+    /// In a rapid reset attack, the client opens streams and resets them immediately.
+    /// `abandonedHandlersMax` must limit how many handlers these streams leave running.
     @Test func rapidReset() async throws {
         try await run(server: { $0.http2.abandonedHandlersMax = 50 }) { peer, harness in
             var bytes = RawPeer.hello()
@@ -199,8 +199,9 @@ struct HostileClientTests {
         }
     }
 
-    /// A client whose calls all time out can retry them. Their stream slots are freed immediately,
-    /// and streams refused above the limit do not count as abuse.
+    /// A client whose calls all time out can retry them. The timed-out streams immediately stop
+    /// counting toward the stream limit. If the server refuses streams above that limit, it does
+    /// not treat them as abuse.
     @Test func timeoutsCutNoConnection() async throws {
         try await run(server: { $0.http2.concurrentStreamsMax = 100 }) { peer, harness in
             peer.send(RawPeer.hello())
@@ -375,8 +376,8 @@ struct HostileClientTests {
                 peer.send(RawPeer.request(1, Echo.unary))
                 peer.send(RawPeer.frame(RawFrame.data, stream: 1, [0, 0, 0x3F, 0, 0]))
                 for _ in 0..<15 { peer.send(RawPeer.frame(RawFrame.data, stream: 1, piece)) }
-                // Ping twice. A PING acknowledgement can overtake other responses, but not
-                // responses to frames sent before the previous PING.
+                // Ping twice to be sure that all responses have arrived. The first PING
+                // acknowledgement can overtake responses to earlier frames, but the second cannot.
                 for _ in 0..<2 {
                     peer.send(RawPeer.frame(RawFrame.ping, [UInt8](repeating: 1, count: 8)))
                     _ = await peer.next { $0.kind == RawFrame.ping && $0.flags == 1 }
@@ -417,8 +418,8 @@ struct HostileClientTests {
         }
     }
 
-    /// Messages that a handler has not read return no stream credit, so the sender stops when the
-    /// window is full.
+    /// The server grants no flow-control credit for messages that the handler has not read, so the
+    /// sender stops when the stream's window is full.
     @Test func untakenMessagesGiveNoCredit() async throws {
         try await run(server: { $0.http2.streamWindowBytes = 65_535 }) { peer, _ in
             peer.send(RawPeer.hello() + RawPeer.request(1, Echo.stuck))
@@ -508,8 +509,8 @@ struct HostileClientTests {
         try await run { peer, harness in
             peer.send(
                 RawPeer.hello()
-                    // Use a handler that starts on the headers, because the deadline may pass
-                    // before the message arrives.
+                    // Use a handler that starts as soon as the headers arrive, because the deadline
+                    // may pass before the message arrives.
                     + RawPeer.request(1, Echo.stuck, adding: [("grpc-timeout", "50m")])
                     + RawPeer.message(1, [1])
             )

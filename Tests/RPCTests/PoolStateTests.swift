@@ -150,7 +150,7 @@ import Testing
         world.perform(
             world.state.retired(link.slot, link.id, error: nil, now: world.now, jitter: 1)
         )
-        // Streams of a retired link end later and must have no effect.
+        // A stream may end after its connection has left the pool. The pool must ignore this event.
         world.perform(world.state.streamEnded(link.slot, link.id))
     }
 

@@ -1,6 +1,7 @@
 /// Python implementations of the echo client and server, for interoperability tests.
 enum PythonScripts {
-    /// Arguments: address, then CA file, key file and certificate file, or nothing for plain text.
+    /// The client script. Its arguments are the server address and, for TLS only, the CA file, key
+    /// file and certificate file.
     static let client = #"""
         import sys, threading, grpc
 
@@ -67,7 +68,7 @@ enum PythonScripts {
         print("all well")
         """#
 
-    /// Prints its port, then serves until its input ends.
+    /// The server script. It prints its port, then serves until its standard input is closed.
     static let server = #"""
         import sys, grpc
         from concurrent import futures

@@ -10,7 +10,7 @@ struct DrivenReplica {
     var sent: [Message] = []
     var reads: [ReadState] = []
     var toApply: [Entry] = []
-    /// The receipts for pending writes, oldest first.
+    /// The confirmations that the disk will return for the pending writes, oldest first.
     var receipts: [StorageReceipt] = []
 
     /// Creates node 1 of a new group.

@@ -84,8 +84,8 @@ struct DurabilityTests {
         #expect(replica.core.role == .leader)
     }
 
-    /// The receipt for a write from an older term does not make the entries that replaced it
-    /// durable.
+    /// Entries from a newer term replace entries that are still being written. When the older write
+    /// completes, the newer entries must not count as durable.
     @Test func receiptOfAnOlderTermConfirmsNothing() throws {
         var replica = try DrivenReplica(voters: [1, 2, 3, 4, 5])
         replica.receive(.append, from: 2, term: 1) { $0.entries = [Entry(1, 1, [1])] }
@@ -100,8 +100,8 @@ struct DurabilityTests {
         #expect(replica.core.storage.term(at: LogIndex(1)) == Term(2))
     }
 
-    /// A term change followed by a vote in that term produces two identical receipts. Only the
-    /// second may release the vote.
+    /// A replica writes a new term, then its vote in that term. The disk confirms both writes with
+    /// identical receipts. The replica may send the vote only after the second receipt.
     @Test func receiptsThatLookAlikeReleaseOneAfterTheOther() throws {
         var replica = try DrivenReplica()
         replica.receive(.voteResponse, from: 3, term: 4) { $0.reject = true }

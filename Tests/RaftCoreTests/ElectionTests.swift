@@ -45,7 +45,8 @@ struct ElectionTests {
         #expect(replica.core.vote == NodeID(3))
     }
 
-    /// A held-back replica votes and follows, but never campaigns, even on request.
+    /// After `holdBack(true)`, a replica still votes and follows a leader, but never starts an
+    /// election, even on request.
     @Test func whoIsHeldBackDoesNotStand() throws {
         var replica = try DrivenReplica { $0.preVote = true }
         replica.run(.holdBack(true))
@@ -64,8 +65,9 @@ struct ElectionTests {
         #expect(replica.core.role == .preCandidate)
     }
 
-    /// A held-back replica must eventually stop rejecting candidates when its leader is silent,
-    /// even if its election timeout is as short as the leader's lease.
+    /// A replica that may not campaign (`holdBack`) must still vote for other candidates once its
+    /// leader is silent. This must hold even if its election timeout is as short as the leader's
+    /// lease.
     @Test(arguments: UInt64(1)...20)
     func whoIsHeldBackProtectsNoSilentLeader(seed: UInt64) throws {
         var replica = try DrivenReplica {
@@ -121,8 +123,8 @@ struct ElectionTests {
         #expect(replica.takeSent(.voteResponse).map(\.reject) == [false, true, false])
     }
 
-    /// Leaders that share a tick number send heartbeats on the same ticks, regardless of when they
-    /// were elected. Otherwise each counts its own ticks.
+    /// Leaders that get a shared tick counter send heartbeats on the same ticks, regardless of when
+    /// they were elected. Without that counter, each leader counts ticks from its own election.
     @Test(arguments: [true, false])
     func heartbeatsFallTogether(isTold: Bool) throws {
         var spoke: [Set<Int>] = []
@@ -249,9 +251,10 @@ struct ElectionTests {
         #expect(replica.core.status.commit == .zero)
     }
 
-    /// Two removed replicas have longer logs than the candidate. Their responses show that their
-    /// removal is committed, so the candidate no longer needs their votes. This also works with
-    /// responses from an older term, because removed replicas miss later elections.
+    /// Two removed replicas have longer logs than the candidate, so they refuse to vote for it.
+    /// Their responses show that their removal is committed, so the candidate can win without them.
+    /// This must also work for responses from an older term, because removed replicas miss later
+    /// elections.
     @Test(arguments: [UInt64(1), 2])
     func whoStayedLeadsWithoutThoseWhoLeft(term: UInt64) throws {
         let joint = Configuration(

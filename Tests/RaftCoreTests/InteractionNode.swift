@@ -5,8 +5,8 @@ import ClusterPrimitives
 /// A replica in a scripted cluster. Its storage and state machine advance only on the script's
 /// command.
 ///
-/// Scripts use two modes. In synchronous mode, one round writes, applies and sends. In asynchronous
-/// mode, storage responds through the script's message list.
+/// In synchronous mode, the replica writes entries, applies them and sends messages in one step. In
+/// asynchronous mode, the storage's responses are messages that the script must deliver.
 struct InteractionNode {
     var core: RaftCore
     let isAsynchronous: Bool
@@ -72,8 +72,8 @@ struct InteractionNode {
         var held: [Message] = []
         if effects.needsReceipt, let last = core.writes.indices.last {
             let own = id
-            // Synchronous mode writes everything before sending, so held messages can be sent in
-            // this round.
+            // In synchronous mode, all writes complete before anything is sent. Messages that wait
+            // for a write can therefore be sent now.
             held = core.writes[last].held.filter { $0.to != own }
             core.writes[last].held.removeAll { $0.to != own }
         }

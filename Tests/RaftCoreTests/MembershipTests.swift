@@ -16,8 +16,8 @@ struct MembershipTests {
         if case .unfitChange = refusal { true } else { false }
     }
 
-    /// Guards against the known bug in single-server changes: a leader must not propose one before
-    /// it has committed an entry in its term.
+    /// A leader must commit an entry in its term before it proposes a membership change. This
+    /// avoids a known bug in Raft's single-server membership changes.
     @Test func noChangeBeforeTheFirstCommitOfATerm() throws {
         var replica = try DrivenReplica()
         replica.lead()
@@ -57,8 +57,9 @@ struct MembershipTests {
         )
     }
 
-    /// Removed members may be needed until a quorum of the remaining members durably knows that the
-    /// joint configuration has ended. An extra entry after the leave-joint entry tells them.
+    /// Removed members may still be needed until a quorum of the remaining members has durably
+    /// recorded that the joint configuration has ended. To inform the remaining members, the leader
+    /// appends an extra entry after the leave-joint entry.
     @Test func whoLeftMayGoOnceThoseWhoStayKnow() throws {
         var replica = try DrivenReplica()
         replica.lead()
@@ -100,8 +101,8 @@ struct MembershipTests {
         #expect(replica.core.status.isMembershipSettled)
     }
 
-    /// A leader that would lose its vote transfers leadership before leaving the joint
-    /// configuration.
+    /// A leader that is being demoted to a learner transfers leadership before the group leaves the
+    /// joint configuration.
     @Test func leaderThatIsDemotedHandsOverFirst() throws {
         var replica = try DrivenReplica()
         replica.lead()
@@ -150,8 +151,8 @@ struct MembershipTests {
         #expect(zip(asked, asked.dropFirst()).allSatisfy { $0 != $1 }, "\(asked)")
     }
 
-    /// The leave-joint entry is empty, so that no size limit can trap a group in a joint
-    /// configuration.
+    /// The entry that ends a joint configuration is empty. A size limit can therefore never reject
+    /// it and leave the group stuck in that configuration.
     @Test func leavingTakesNoBytes() throws {
         #expect(ConfigurationChange.leaveJoint.encodedBytes.isEmpty)
         let change = ConfigurationChange(

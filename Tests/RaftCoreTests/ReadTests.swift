@@ -14,7 +14,8 @@ struct ReadTests {
         replica.settle()
     }
 
-    /// A leader that has not committed in its term does not know what its predecessor acknowledged.
+    /// A new leader serves no reads until it has committed an entry in its term. Before that, it
+    /// does not know which writes the previous leader acknowledged.
     @Test func freshLeaderGrantsNothing() throws {
         var replica = try DrivenReplica()
         replica.lead()

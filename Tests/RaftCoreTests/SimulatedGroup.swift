@@ -270,9 +270,9 @@ struct SimulatedGroup {
 
     /// Checks that a quorum has an entry on disk when the first replica applies it.
     ///
-    /// A configuration change takes effect when the leader applies it, and at most one can be
-    /// committed but unapplied. So the quorum may come from either of the last two configurations
-    /// before the entry.
+    /// The quorum may belong to either of the last two configurations before the entry. The reason
+    /// is that a configuration change takes effect only when the leader applies it, and the leader
+    /// can be at most one committed change behind.
     private mutating func judgeCommit(_ entry: Entry) {
         let holders = replicas.filter { replica in
             replica.disk.log.term(at: entry.index) == entry.term

@@ -193,8 +193,8 @@ struct SimulatedReplica {
         }
     }
 
-    /// Simulates a crash that loses unsynced writes and all state since the last checkpoint. Some
-    /// writes may survive although no receipt was issued.
+    /// Simulates a crash that loses unsynced writes and all state since the last checkpoint. The
+    /// first `survivingWrites` writes reach the disk, although they were never confirmed.
     mutating func crash(survivingWrites: Int, seed: UInt64) throws(RaftError) {
         for write in writes.prefix(survivingWrites) { persist(write) }
         writes = []

@@ -165,7 +165,8 @@ import Testing
         #expect(replica.outcome(1).count == 1 && replica.outcome(2).count == 1)
     }
 
-    /// A stalled store blocks only the reads of its own replica.
+    /// Reads that wait for a stalled store fail when the replica loses leadership, so that callers
+    /// can retry on the new leader.
     @Test func lostLeadershipEndsReadsThatWaitForTheStore() throws {
         var replica = try DrivenDriver(voters: [1, 2, 3])
         replica.leadThree()

@@ -5,11 +5,11 @@ import Testing
 
 @Suite struct GroupTests {
     /// Goal: a group of drivers keeps Raft's guarantees through crashes, message loss, compactions,
-    /// snapshots and membership changes. Each term has one leader, and each index has one entry and
-    /// one state. Nothing is acknowledged before it is durable, reads see all acknowledged writes,
-    /// and each ticket completes once.
-    /// Method: run random steps, and after each step compare with naive tables of the observed
-    /// history.
+    /// snapshots and membership changes. Each term has one leader. All replicas have the same entry
+    /// and state at each index. Nothing is acknowledged before it is durable, reads see all
+    /// acknowledged writes, and each request completes once.
+    /// Method: run random steps, and check each step against a simple record of everything observed
+    /// so far.
     @Test(arguments: UInt64(1)...40)
     func everyScheduleKeepsThePromises(seed: UInt64) throws {
         let group = try SimulatedGroup(seed: seed)

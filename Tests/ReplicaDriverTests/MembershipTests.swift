@@ -73,8 +73,8 @@ import Testing
         #expect(newcomer.driver.status.lastIndex == .zero)
     }
 
-    /// Returns the leader of three voters with a compacted log. It knows that node 3 has no
-    /// entries.
+    /// Returns the leader of a group of three voters. The leader has compacted its log and knows
+    /// that node 3 has no entries.
     private func leaderWithSomebodyBehind(
         _ change: (inout DriverLimits) -> Void = { _ in }
     ) throws -> DrivenDriver {
@@ -217,9 +217,11 @@ import Testing
         #expect(Set(asked) == [NodeID(2), NodeID(3)], "\(asked)")
     }
 
-    /// `handOver` returns false if no follower is known to be active yet. A leader that retried
-    /// only right after each quorum check would never find a target. That once kept a node with a
-    /// full disk as leader.
+    /// `handOver` returns false if no follower is known to be active yet, so that the caller can
+    /// retry soon. This is the state right after each quorum check.
+    ///
+    /// Regression test: a leader with a full disk once tried to transfer leadership only at those
+    /// moments, and so never succeeded.
     @Test func aHandOverSaysThatNobodyIsThereYet() throws {
         var replica = try DrivenDriver(voters: [1, 2, 3], checksQuorum: true)
         replica.leadThree()

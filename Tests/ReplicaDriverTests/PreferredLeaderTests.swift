@@ -48,8 +48,8 @@ import Testing
         var returns = returns()
         let waits = (1...4).map { _ in ticks(&returns) }
         #expect(waits == [3, 6, 12, 12])
-        // A brief failure near the end of the backoff restarts only the `fitTicks` wait, not the
-        // backoff.
+        // If the preferred leader is briefly unhealthy near the end of the backoff, it must be
+        // healthy for `fitTicks` again. The backoff itself does not restart.
         let early = (1...11).map { _ in returns.tick(.fit) } + [returns.tick(.unfit)]
         #expect(!early.contains(true))
         let next = ticks(&returns)

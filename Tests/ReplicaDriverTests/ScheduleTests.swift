@@ -4,10 +4,10 @@ import ReplicaDriver
 import Testing
 
 @Suite struct ScheduleTests {
-    /// Goal: in any order of log and store completions, each ticket completes once and acknowledged
-    /// writes are durable. A read sees every write committed before it arrived, and therefore every
-    /// acknowledged write.
-    /// Method: run random steps. A naive model records the commit index at the arrival of each
+    /// Goal: regardless of the order in which log and store operations finish, each request
+    /// completes once and acknowledged writes are durable. A read sees every write committed before
+    /// it arrived, and therefore every acknowledged write.
+    /// Method: run random steps. A simple model records the commit index at the arrival of each
     /// read.
     @Test(arguments: UInt64(1)...64)
     func everyScheduleIsLinearizable(seed: UInt64) throws {

@@ -2,16 +2,16 @@ import ClusterPrimitives
 @_spi(StableStorage) import RaftCore
 import ReplicaDriver
 
-/// Ports that record the driver's requests. The log and store complete them only when the test says
-/// so.
+/// A fake log, store and network that record the driver's requests. The log and store complete
+/// requests only when the test says so.
 final class ScriptedPorts: ReplicaPorts {
-    /// How a ticket ended.
+    /// The outcome of a proposal or read.
     enum Outcome: Equatable {
         /// The proposal was applied at this index.
         case applied(LogIndex)
         /// The store may be read.
         case readable
-        /// Any store that has applied this index may be read.
+        /// A read index was granted. Any store that has applied this index can serve the read.
         case index(LogIndex)
         case failed(ReplicaFailure)
     }
@@ -74,7 +74,7 @@ final class ScriptedPorts: ReplicaPorts {
         return StorageReceipt(group: write.group, last: durable, term: durableTerm)
     }
 
-    /// Applies the oldest batch and completes its tickets.
+    /// Applies the oldest batch and completes the requests that wait for it.
     func applyOldest() -> (through: LogIndex, tickets: Int)? {
         guard !deliveries.isEmpty else { return nil }
         let batch = deliveries.removeFirst()
@@ -92,7 +92,7 @@ final class ScriptedPorts: ReplicaPorts {
     }
 }
 
-/// A driver on scripted ports.
+/// A `ReplicaDriver` whose log, store and network are controlled by the test.
 struct DrivenDriver {
     let ports = ScriptedPorts()
     var driver: ReplicaDriver<ScriptedPorts>
@@ -187,6 +187,6 @@ struct DrivenDriver {
 }
 
 extension Entry {
-    /// The decoded `configuration`; a test that expects one fails on nil.
+    /// The decoded `configuration`, or nil if it is missing or invalid.
     var membership: Configuration? { configuration.flatMap { try? Configuration(decoding: $0) } }
 }

@@ -75,8 +75,8 @@ extension SimulatedGroup {
         use(number) { $0.snapshotMade(copy.applied, configuration: configuration) }
     }
 
-    /// Crashes a running node, or restarts a crashed one. A crash loses unsynced writes, except for
-    /// a random prefix that was never confirmed.
+    /// Crashes a running node, or restarts a crashed one. In a crash, a random number of the oldest
+    /// unsynced writes reach the disk without being confirmed. The other unsynced writes are lost.
     func crash(_ number: Int) throws {
         let ports = nodes[number].ports
         if nodes[number].isUp {

@@ -85,7 +85,8 @@ struct SimulatedDisk {
     }
 }
 
-/// The ports of one node. They queue all work until the simulation runs it.
+/// The simulated disk, network and store interfaces of one node. They queue all work until the
+/// simulation runs it.
 final class SimulatedPorts: ReplicaPorts {
     /// An event that the ports report to the simulation.
     enum Notice {

@@ -30,7 +30,8 @@ import Testing
         return try LogModel(log, recovered)
     }
 
-    /// Writes synced batches across two segments and records the durable mark at the end.
+    /// Writes and syncs enough batches to span two segments. Then calls `mark()`, which records on
+    /// disk how much of the log is durable.
     private func marked() throws -> (SimulatedDisk, LogModel, LogPosition) {
         let disk = SimulatedDisk()
         let (log, _) = try open(disk)
@@ -180,8 +181,8 @@ import Testing
         )
     }
 
-    /// Truncates the last, unmarked batch at every byte. Earlier data must survive, and the
-    /// leftover bytes must never combine with later writes.
+    /// Truncates the last, unsynced batch at every possible byte offset. Earlier data must survive,
+    /// and the leftover bytes must never be read as part of a later write.
     @Test func everyCutOfAnUnsyncedTail() throws {
         let disk = SimulatedDisk()
         let (log, _) = try open(disk)
@@ -219,8 +220,8 @@ import Testing
         }
     }
 
-    /// Even without a mark, a damaged batch is not treated as a torn tail if a later batch records
-    /// it as durable.
+    /// If a later batch records that a damaged batch was durable, recovery must report corruption
+    /// instead of assuming an interrupted write. This holds even if `mark()` was never called.
     @Test func aLaterBatchBearsWitness() throws {
         let disk = SimulatedDisk()
         let (log, _) = try open(disk)
@@ -240,8 +241,8 @@ import Testing
             if offset < starts[3] {
                 requireRefusal(copy, path, offset, "byte \(offset)")
             } else {
-                // No later batch proves the last batch durable, so it is treated as torn. Only a
-                // mark would prevent this.
+                // Nothing records that the last batch was durable, because `mark()` was not called.
+                // Recovery therefore treats its damage as an interrupted write.
                 let (_, recovered) = try open(copy)
                 #expect(recovered[Self.group]?.last.index == LogIndex(3))
                 #expect(recovered.report.tornTail?.offset == UInt64(starts[3]))
@@ -249,8 +250,8 @@ import Testing
         }
     }
 
-    /// With batches of equal size, an intact old batch starts exactly at the log's end in a reused
-    /// segment. Recovery must reject it as stale.
+    /// Recovery must reject old batches left in a reused segment file. All batches here have the
+    /// same size, so an intact old batch directly follows the last new one.
     @Test func staleBatchesOfAReusedSegmentDoNotCheck() throws {
         let disk = SimulatedDisk()
         let (log, _) = try open(disk)

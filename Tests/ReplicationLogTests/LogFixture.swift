@@ -3,8 +3,8 @@ import DiskSimulator
 import RaftCore
 import ReplicationLog
 
-/// A log on a simulated disk. Its limits are so small that a few hundred calls roll and retire
-/// segments.
+/// A log on a simulated disk. Its limits are so small that a few hundred calls make it start new
+/// segments and retire old ones.
 enum LogFixture {
     static let directory = "log"
     static let identity = LogIdentity(cluster: Array(1...16), node: NodeID(3))

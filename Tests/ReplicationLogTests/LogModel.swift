@@ -81,8 +81,8 @@ struct LogModel: Equatable {
 struct LogWorkload {
     var random: SeededGenerator
     var model = LogModel()
-    /// The last group is rarely written, so the log must move its records forward to retire old
-    /// segments.
+    /// The number of groups. The last group is rarely written, so the log must copy its records to
+    /// a newer segment before it can retire an old one.
     var groupCount: UInt32 = 5
     var payloadBytesMax = 120
 

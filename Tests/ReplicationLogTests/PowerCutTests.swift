@@ -4,8 +4,8 @@ import RaftCore
 import ReplicationLog
 import Testing
 
-/// Cuts the power at every disk operation of a workload that rolls and retires segments, truncates
-/// and compacts.
+/// Cuts the power at every disk operation of a workload. The workload covers segment creation,
+/// segment retirement, truncation and compaction.
 @Suite struct PowerCutTests {
     /// The outcome of a run, including the states that recovery may produce.
     private struct Run {
@@ -117,8 +117,8 @@ import Testing
         }
     }
 
-    /// Kills the process after it writes a metadata slot but before it syncs. Then cuts the power
-    /// while the next process recovers from that slot.
+    /// Kills the process after it writes the log's metadata but before it syncs. Then cuts the
+    /// power while the next process is recovering from that unsynced metadata.
     @Test(arguments: seeds)
     func everyOperationOfARecoveryFromThePageCache(seed: UInt64) throws {
         let whole = SimulatedDisk()

@@ -130,7 +130,8 @@ import Testing
         #expect(tidied > 10, "there was something to tidy")
     }
 
-    /// An idle log requests compaction earlier and immediately retires every segment that it can.
+    /// An idle log requests compaction sooner than a busy log, and immediately retires every
+    /// segment that it no longer needs.
     @Test func anIdleLogBecomesSmall() throws {
         let disk = SimulatedDisk()
         let (log, _) = try LogFixture.open(disk)
@@ -163,9 +164,10 @@ import Testing
         #expect(again.lastIndex(quiet) == LogIndex(1), "the id starts afresh")
     }
 
-    /// A compaction record is in a later segment than the entries it keeps. Those entries are then
-    /// moved, so they are stored after newer entries. Recovery must reassemble the group from
-    /// records that are out of order.
+    /// Recovery must rebuild a group's log from records that are out of order.
+    ///
+    /// Here a compaction keeps some entries in an old segment. When that segment is retired, those
+    /// entries are copied to the end of the log, after newer entries.
     @Test func aGroupThatStartsInARetiredSegmentIsPutTogether() throws {
         let disk = SimulatedDisk()
         let (log, _) = try LogFixture.open(disk)

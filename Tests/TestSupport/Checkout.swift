@@ -1,8 +1,9 @@
 import Foundation
 
-/// The source tree that the tests were built from, and their tools.
+/// Locates files in the source tree that the tests were built from, and tools that the tests need.
 package enum Checkout {
-    /// A Python with the packages that `Deploy/test` installs, if the environment names one.
+    /// The path of a Python interpreter that has the packages from `Deploy/test`. Nil if
+    /// `CASECLUSTER_PYTHON` is not set.
     package static let python = ProcessInfo.processInfo.environment["CASECLUSTER_PYTHON"]
 
     /// The absolute path of a file in the tree.

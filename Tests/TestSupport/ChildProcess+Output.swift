@@ -34,9 +34,9 @@ extension ChildProcess {
     }
 }
 
-/// Blocking reads, each on a thread of its own.
+/// Async read helpers. Each runs its blocking read on a separate thread.
 extension FileHandle {
-    /// Empty at the end of the file.
+    /// Reads the next line. Returns an empty string at the end of the file.
     package func nextLine() async -> String {
         await awaitCallback { done in
             Thread.detachNewThread {

@@ -3,11 +3,12 @@ import Glibc
 
 /// A child process started with `posix_spawn`.
 ///
-/// Foundation's `Process` is unsuitable. On each start it scans all open descriptors and reads past
-/// the end of a `/proc/self/fd` entry, which crashes a harness that starts hundreds of nodes. It
-/// also detects exit through a socket that concurrently started children inherit.
+/// Foundation's `Process` has two problems. First, it reads past the end of a `/proc/self/fd` entry
+/// when it scans the open descriptors, which crashes a harness that starts hundreds of nodes.
+/// Second, it detects a child's exit through a socket, which other children inherit if they start
+/// at the same time.
 package final class ChildProcess: Sendable {
-    /// What is to be started.
+    /// The program to start, with its arguments, environment and standard streams.
     package struct Options: Sendable {
         /// A path, or a program name to look up in `PATH`.
         package var program: String
@@ -33,7 +34,7 @@ package final class ChildProcess: Sendable {
         }
     }
 
-    /// The system would not start it.
+    /// The operating system could not start the program.
     package struct NotStarted: Error, CustomStringConvertible {
         let program: String
         let code: Int32
@@ -106,7 +107,7 @@ package final class ChildProcess: Sendable {
         return child
     }
 
-    /// On a thread of its own.
+    /// Blocks until the child exits, then records its status. Runs on a dedicated thread.
     private func awaitEnd() {
         var information = siginfo_t()
         // Wait without reaping, so that the PID cannot be reused while `signal` may still send to
@@ -132,7 +133,7 @@ package final class ChildProcess: Sendable {
         status.withLock { if $0 == nil { Glibc.kill(pid, number) } }
     }
 
-    /// Waits for the node to exit. Returns the exit code, or the negated signal number.
+    /// Waits for the child to exit. Returns the exit code, or the negated signal number.
     package func end() async -> Int32 { await status.first { $0 } }
 
     /// Runs a program and blocks the calling thread until it exits.

@@ -2,7 +2,8 @@ import Synchronization
 
 /// Wraps a `Mutex` in a class, because nested tasks cannot capture a `Mutex` directly.
 package final class Locked<Value: Sendable>: Sendable {
-    /// Resumes its task and returns true once the value is as that task wants it.
+    /// Checks a waiting task's condition against the value. If the condition holds, resumes the
+    /// task and returns true.
     private typealias Waiter = @Sendable (Value) -> Bool
 
     private let cell: Mutex<(value: Value, waiters: [Waiter])>
@@ -24,7 +25,8 @@ package final class Locked<Value: Sendable>: Sendable {
         _ = await first { holds($0) ? true : nil }
     }
 
-    /// Waits in the same way for the first result that is not nil.
+    /// Waits until `find` returns a non-nil result, and returns that result. `find` runs under the
+    /// lock, now and after each change.
     package func first<Found: Sendable>(
         _ find: @escaping @Sendable (Value) -> Found?
     ) async -> Found {

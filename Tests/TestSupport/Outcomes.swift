@@ -12,14 +12,16 @@ package func thrown<Failure: Error, Value>(
     }
 }
 
-/// Waits for the value that `start` passes to its callback, exactly once.
+/// Calls `start` and returns the value that it passes to its callback. `start` must call the
+/// callback exactly once.
 package func awaitCallback<Value: Sendable>(
     _ start: (@escaping @Sendable (Value) -> Void) -> Void
 ) async -> Value {
     await withCheckedContinuation { continuation in start { continuation.resume(returning: $0) } }
 }
 
-/// Polls a condition for which there is no event. The suite's time limit ends the wait.
+/// Polls until the condition holds. Use this when there is no event to wait for. The only timeout
+/// is the test suite's time limit.
 package func eventually(_ holds: () async throws -> Bool) async throws {
     while try await !holds() { try await Task.sleep(for: .milliseconds(50)) }
 }

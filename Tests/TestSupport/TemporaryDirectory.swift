@@ -2,10 +2,9 @@ import Foundation
 
 /// A unique temporary directory that is deleted when this object is released.
 package final class TemporaryDirectory: Sendable {
-    /// Where it is.
     package let path: String
 
-    /// Makes it.
+    /// Creates the directory on disk.
     package init() throws {
         let url = FileManager.default.temporaryDirectory
             .appending(path: "casecluster-\(UUID().uuidString.prefix(13))")

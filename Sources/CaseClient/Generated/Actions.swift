@@ -5,8 +5,8 @@ import CaseProtocol
 extension CaseOperation {
     /// Write a comment that the customer reads.
     ///
-    /// Answering a waiting case takes it, even above the agent's maximum. The mail also goes to
-    /// everyone whom the customer had in copy.
+    /// If the case waits in a queue, you become its owner, even above your case limit. The mail also
+    /// goes to everyone on the customer's CC list.
     public static func comment(_ text: String) -> CaseOperation {
         CaseOperation(.comment(.with {
             $0.text = text
@@ -91,9 +91,9 @@ extension CaseOperation {
         }))
     }
 
-    /// Move a case to another queue, where it is new.
+    /// Move a case to another queue, with the status new.
     ///
-    /// `take-back` undoes this for ten minutes, unless work on the case has begun.
+    /// `take-back` can undo the move within ten minutes, unless work on the case has begun.
     public static func transfer(toQueue queue: String, reason: String = "") -> CaseOperation {
         CaseOperation(.transferToQueue(.with {
             $0.queue = queue
@@ -109,7 +109,7 @@ extension CaseOperation {
         }))
     }
 
-    /// As a supervisor, give a case to any agent, even above their maximum.
+    /// As a supervisor, give a case to any agent, even above their case limit.
     public static func reassign(to agent: String, reason: String = "") -> CaseOperation {
         CaseOperation(.reassign(.with {
             $0.agent = agent
@@ -123,7 +123,7 @@ extension CaseOperation {
     /// begun.
     public static let takeBack = CaseOperation(.takeBack(.init()))
 
-    /// As a supervisor, end a case's call for help.
+    /// As a supervisor, clear the alert that a case needs help.
     public static let helped = CaseOperation(.helped(.init()))
 
     /// Put a case on hold for an internal reason.
@@ -171,11 +171,12 @@ extension CaseOperation {
 
     /// Treat the customer's last message as a thank-you.
     ///
-    /// A solved case is solved again and keeps the rest of its reopen window, at least a day. A
-    /// follow-up case that began with the thank-you closes.
+    /// If the case was solved before the message, it is marked solved again. The customer can still
+    /// reopen it for the remaining time, at least a day. If the message created a follow-up case,
+    /// that case closes.
     public static let thanks = CaseOperation(.thanks(.init()))
 
-    /// Mark the comment that came with the customer's "It works" as read.
+    /// Mark the customer's comment on an accepted solution as read.
     public static let markRead = CaseOperation(.markRead(.init()))
 
     /// Reopen a resolved case.
@@ -197,8 +198,9 @@ extension CaseOperation {
 
     /// Put a case into the bin.
     ///
-    /// Only supervisors see it there, and can restore it for 30 days; then it is erased. Agents may
-    /// delete their own cases and those on which work has not begun, supervisors any case.
+    /// Only supervisors see the bin. They can restore the case for 30 days, after which it is
+    /// erased. Agents may delete their own cases and cases on which work has not begun. Supervisors
+    /// may delete any case.
     public static func delete(reason: String) -> CaseOperation {
         CaseOperation(.delete(.with {
             $0.reason = reason
@@ -210,11 +212,11 @@ extension CaseOperation {
     /// If its owner has left meanwhile, the case waits in its queue.
     public static let restore = CaseOperation(.restore(.init()))
 
-    /// As a supervisor, permanently erase a case's contents and its customer.
+    /// As a supervisor, permanently erase a case's contents and customer data.
     ///
-    /// The audit trail and the statistics stay. After a minute no running node has the contents; a
-    /// node that is down erases them when it returns. A message that was split off exists in both
-    /// cases: erase both.
+    /// The audit trail and the statistics are kept. Running nodes erase the contents within a
+    /// minute; a node that is down does so when it returns. If a message was split off into another
+    /// case, erase that case too.
     public static func erase(reason: String) -> CaseOperation {
         CaseOperation(.erase(.with {
             $0.reason = reason
@@ -245,9 +247,10 @@ extension CaseOperation {
 
     /// Set the role of another sender in a case.
     ///
-    /// Mail from a `customer` (the customer at another address) or a `participant` moves the case,
-    /// and participants get answers in copy. Mail from a `machine` is kept as notes. `other` removes
-    /// the mark. A mark holds for the case and its follow-ups, and gives no access.
+    /// Mail from a `customer` (the customer at another address) or a `participant` can change the
+    /// case's status. Participants also get a copy of each reply. Mail from a `machine` is stored as
+    /// notes. `other` clears the role. The role applies to the case and its follow-ups, and gives no
+    /// access.
     public static func markSender(_ address: String, as kind: PBSenderKind) -> CaseOperation {
         CaseOperation(.markSender(.with {
             $0.address = address
@@ -255,16 +258,16 @@ extension CaseOperation {
         }))
     }
 
-    /// Make a new, linked case of one incoming message.
+    /// Create a new, linked case from one incoming message.
     ///
-    /// The message's sender is the new case's customer. The receipt is the new case's.
+    /// The message's sender becomes the new case's customer. The result refers to the new case.
     public static func split(entry: UInt64) -> CaseOperation {
         CaseOperation(.split(.with {
             $0.entry = entry
         }))
     }
 
-    /// As a reviewer, leave a mark and remarks. The customer sees neither.
+    /// As a reviewer, grade a case and add remarks. The customer sees neither.
     public static func review(mark: UInt32, remarks: String = "") -> CaseOperation {
         CaseOperation(.review(.with {
             $0.mark = mark

@@ -1,5 +1,6 @@
-// Alerts the user to cases that arrive while the desk is hidden: with a dot and a count in the tab title, a
-// notification and a sound. The browser stores an on/off setting per user for each alert.
+// Alerts the user to cases that arrive while the browser tab is hidden. There are three kinds of alert: a dot and a
+// count in the tab title, a notification, and a sound. Each user can turn each kind on or off; the browser stores these
+// settings.
 const { reader } = document.documentElement.dataset;
 const place = `alerts ${reader}`;
 const wishes = { title: true, notification: false, sound: false, ...JSON.parse(localStorage.getItem(place)) };

@@ -55,7 +55,8 @@ const database = new Promise((done, fail) => {
   request.onsuccess = () => done(request.result);
   request.onerror = () => fail(request.error);
 });
-// IndexedDB may be unavailable in a private window. Ignore the error here, because every use of it fails again.
+// IndexedDB may be unavailable in a private window. The error can be ignored here, because all code that awaits
+// `database` gets the same error.
 database.catch(() => {});
 
 async function inStore(mode, work) {
@@ -77,7 +78,8 @@ const unstored = new Map();
 let isStoring = false;
 async function store(name, text) {
   unstored.set(name, text);
-  // An empty value records a pending deletion of the persistent copy, in case the user leaves the page first.
+  // An empty string marks the draft as deleted. If the user leaves before the IndexedDB copy is deleted, the next page
+  // finishes the deletion.
   sessionStorage.setItem(windowName(name), text ?? "");
   if (!secret || isStoring) return;
   isStoring = true;
@@ -244,7 +246,8 @@ function pass(form, next) {
   if (isBegun(form)) fill(next, { seen: form.dataset.seen, values: valuesOf(form), version: form.elements.version?.value });
 }
 
-// The reply text lives in one field at a time: in the solution form while that is open, otherwise in the composer.
+// The reply text is in only one form at a time. It is in the solution form while that form is open, and otherwise in
+// the main reply box (the composer).
 export const composer = () => document.querySelector("#composer");
 const isReply = () => composer()?.elements.kind?.value === "reply" && !("underWay" in composer().dataset);
 
@@ -253,7 +256,7 @@ function move(from, to, source, target) {
   target.value = source.value;
   source.value = source.defaultValue;
   keep(from);
-  // The text keeps its original case version when it moves to another form.
+  // When text moves to another form, also copy the case version at which the user began typing it.
   if (!isBegun(to)) {
     to.elements.version.value = version;
     Object.assign(to.dataset, { begun: "", seen });

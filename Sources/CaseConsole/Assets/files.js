@@ -1,10 +1,12 @@
-// Files and formatting: choosing, pasting and dropping; the viewer beside the conversation; folded quotations.
+// Handles attachments (selecting, pasting and dropping files), the file viewer beside the conversation, text formatting
+// and collapsed quotations.
 import { opened, say } from "./regions.js";
 
 const filesMax = 20, bytesMax = 25 << 20;
 const make = (tag, properties) => Object.assign(document.createElement(tag), properties);
 
-// Chosen files by case, so that they outlive a form that the server replaces. They are uploaded with their text.
+// The files that the user has selected, keyed by case. They are kept outside the form because a page update can replace
+// the form. They are uploaded when the message is sent.
 const chosen = new Map();
 
 // "Solve" takes over the files of a reply, as it does the text, but never those of a note or a forward.
@@ -52,12 +54,13 @@ addEventListener("change", event => {
   add(event, event.target.files);
   event.target.value = "";
 });
-// Office programs put a picture of the copied text on the clipboard too.
+// If the clipboard has text, ignore its files. Office programs add an image of the copied text, which must not become
+// an attachment.
 addEventListener("paste", event => event.clipboardData.getData("text") || add(event, event.clipboardData.files));
 addEventListener("reset", ({ target }) => drop(filesOf(target), filesOf(target)));
 addEventListener("dragover", event => event.dataTransfer.types.includes("Files") && event.preventDefault());
 addEventListener("drop", event => add(event, event.dataTransfer.files));
-// Drafts keep texts, not files.
+// Warn before leaving the page if files are selected, because drafts save only text.
 addEventListener("beforeunload", event => { if ([...chosen.values()].flat().length) event.preventDefault(); });
 
 addEventListener("click", event => {

@@ -41,7 +41,7 @@ document.addEventListener("keydown", event => {
   target.parentElement.querySelector("input:not([type=hidden]), textarea, select")?.focus();
 });
 
-// Insert the selected text at the cursor, without overwriting anything that the user typed.
+// Insert the clicked reply's text at the cursor, without overwriting anything that the user typed.
 document.addEventListener("click", event => {
   const reply = event.target.closest("[data-text]");
   if (!reply) return;

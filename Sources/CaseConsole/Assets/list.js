@@ -10,8 +10,8 @@ const openedCase = () => document.querySelector("#moves")?.dataset.case;
 // The rows of newly arrived cases that are not shown yet, keyed by ID.
 const waiting = new Map();
 
-// Applies a row from the server, parsed in a separate document. An empty row means that the user can no longer see the
-// case.
+// Updates the list with a row that the server sent. The row element belongs to a separately parsed document. An empty
+// row means that the user can no longer see the case.
 export function take(row) {
   enter(row);
   const section = list();
@@ -152,7 +152,8 @@ export function showCount(count) {
   document.getElementById("count-waiting").textContent = queues.reduce((sum, queue) => sum + Number(queue.textContent), 0);
 }
 
-// Saves and restores the list's scroll position across page loads, as the offsets of all elements around its rows.
+// Saves and restores the list's scroll position across page loads. The position consists of the scroll offsets of all
+// elements that contain the rows.
 const name = () => `${list().dataset.view} ${new URLSearchParams(location.search).get("from") ?? ""}`;
 function scrollers() {
   const parts = [rowsOf(list())];

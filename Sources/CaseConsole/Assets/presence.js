@@ -11,7 +11,7 @@ async function tell() {
   try {
     await fetch("/here", { method: "POST", body });
   } catch {
-    return;  // The user counts as present while no node responds.
+    return;  // Ignore the error. The user is not marked absent while the cluster is unreachable.
   }
   if (document.querySelector("#gone")) refresh();
 }

@@ -20,7 +20,8 @@ const work = [
   "textarea:focus:not(:placeholder-shown)",
 ].join();
 const isBusy = region => region.querySelector(work) !== null;
-// True if a busy region was skipped. It is refreshed when the focus moves.
+// True if a region was not updated because the user was interacting with it. The region is refreshed when the focus
+// moves.
 let isBehind = false;
 document.addEventListener("focusout", () => {
   if (isBehind) refresh("case");
@@ -84,7 +85,8 @@ function follow(form, before, now, isSeen) {
   else if (isSeen && form.dataset.seen === before) form.dataset.seen = now;
 }
 
-// Never replace a composer that has text. Replace an empty one only if the available message kinds have changed.
+// Never replace the reply box while it contains text. Replace an empty one only if the available kinds of message
+// (reply, note) have changed.
 function exchangeComposer(next) {
   const form = composer(), kinds = root => root.querySelectorAll("[name=kind]").length;
   if (!form) return next && document.querySelector("main").append(next);

@@ -29,13 +29,14 @@ async function send(form, button) {
   await whileUnderWay(() => deliver(sent, buttons));
 }
 
-// Uploads the files that have no token yet, then sends the form. A refused upload is the form's answer.
+// Uploads the files that have no upload token yet, then sends the form. If the server refuses an upload, returns that
+// response and does not send the form.
 async function post({ target, body, files }) {
   const tokens = body.get("files")?.split(" ") ?? [];
   for (const file of files.slice(tokens.length)) {
     say(`↑ ${file.name}`);
     const query = `case=${target.split("/")[2] ?? ""}&key=${body.get("key")}&name=${encodeURIComponent(file.name)}`;
-    // A file that was moved since it was chosen must not look like a node that is down.
+    // Read the file before uploading it. If the user has moved the file, `fetch` would fail as if the node were down.
     const bytes = await file.arrayBuffer().catch(() => null);
     if (!bytes) return new Response("<h1>The file can't be read. Choose it again.</h1>", { status: 400 });
     const answer = await fetch(`/files?${query}`, { method: "POST", body: bytes });
@@ -114,7 +115,8 @@ function refused({ form }, answer, page) {
   if (isHere(page)) show(page);
   // The user has opened another case and assumes that the text was sent, so link back to the original case.
   if (!form.isConnected) words.unshift(link(form, page));
-  // The notice shows the user all changes up to this version, so the next submission may use it.
+  // The notice shows the user all changes up to this case version, so the form can be submitted again with this
+  // version.
   if (version && form.elements.version) form.elements.version.value = form.dataset.seen = version;
   keep(form);
   say(...words);

@@ -1,6 +1,7 @@
-// Receives server-sent events. All tabs share one stream, because a browser allows only six connections per host. The
-// newest page takes over the stream, so that the stream covers the time of that page's load, and forwards events to the
-// other tabs.
+// Receives server-sent events. All tabs share one stream, because a browser allows only six connections per host.
+//
+// The most recently loaded tab opens the stream and forwards events to the other tabs. Its new stream includes the
+// events that occurred while that tab was loading.
 import { tell as alertOf, writeTitle } from "./alerts.js";
 import { showCount, take as takeRow } from "./list.js";
 import { isUnderWay, parse, refresh, whenOver } from "./regions.js";

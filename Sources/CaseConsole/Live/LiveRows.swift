@@ -2,11 +2,12 @@ import CaseClient
 import NIOCore
 import Synchronization
 
-/// Caches the rows of changed cases, so that each row is read and rendered once for all viewers.
+/// Caches the list rows of changed cases, so that each row is read and rendered once for all
+/// viewers.
 ///
-/// A user gets a row only if their own watch reported exactly that case version, which proves that
-/// they may see it. A user whose event is older gets another event for the newer version, if they
-/// may see that.
+/// A user gets a cached row only if their own watch reported exactly that version of the case. This
+/// proves that they may see it. If the cached version is newer, the user gets the row later, when
+/// their watch reports that version.
 final class LiveRows: Sendable {
     /// The maximum number of cached cases. The cache is cleared when it would exceed this.
     static let casesMax = 4_096
@@ -20,8 +21,8 @@ final class LiveRows: Sendable {
 
     private struct Known {
         let version: UInt64
-        /// Nil if the user who read the case could no longer see it, which implies a newer version
-        /// than the requested one.
+        /// The case, or nil if the user had lost access to it by the time of the read. Nil implies
+        /// that the case changed after the requested version.
         let record: CaseDetails?
         var rows: [Readers: ByteBuffer] = [:]
     }

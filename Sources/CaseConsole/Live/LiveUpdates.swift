@@ -124,9 +124,11 @@ struct LiveUpdates: Sendable {
         return text
     }
 
-    /// Returns alert texts by case ID. A user is alerted when a case is assigned to them, needs
-    /// their help or gets a customer reply. Users who pick cases manually are also alerted to
-    /// waiting cases: agents to new ones, supervisors to escalated ones.
+    /// Returns alert texts, keyed by case ID.
+    ///
+    /// A user is alerted when a case is assigned to them, needs their help or gets a customer
+    /// reply. Agents who pick cases manually are also alerted to new cases. Supervisors who pick
+    /// cases manually are also alerted to escalated cases.
     private func alerts(_ news: [WatchEvent], _ session: Session) -> [String: String] {
         let (me, phrases) = (session.me, session.phrases)
         var found: [String: String] = [:]

@@ -1,12 +1,14 @@
 import Synchronization
 
-/// The watch resume tokens of the last minute.
+/// Stores the resume tokens that watches received in the last minute.
 ///
-/// A new browser stream starts a few seconds in the past. It then includes changes made while the
-/// page was loading, which saves a second page request. Resume tokens can be shared between users,
-/// because each watch is authorized by its own user's access token.
+/// With these tokens, a browser's new event stream can start a few seconds in the past. The stream
+/// then includes changes made while the page was loading, so the page need not be requested again.
+/// Users can safely share resume tokens, because each watch is authorized by its own user's access
+/// token.
 final class RecentPlaces: Sendable {
-    /// The longest page load time that a new stream compensates for.
+    /// How far in the past a new event stream starts. A page that loads within this time misses no
+    /// changes.
     static let wayMax = Duration.seconds(3)
     /// The maximum age of a token. Replaying more changes would cost more than reloading the page.
     static let ageMax = Duration.seconds(60)

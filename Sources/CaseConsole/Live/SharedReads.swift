@@ -1,9 +1,9 @@
 import Synchronization
 
-/// Coalesces nearly simultaneous reads of the same key into one read.
+/// Combines nearly simultaneous reads of the same key into one read.
 ///
-/// Invariant: a read starts only after all of its callers have requested it, so no caller gets
-/// older data than its own read would return.
+/// Invariant: a caller never joins a read that has already started. The result is therefore at
+/// least as fresh as that of a separate read.
 final class SharedReads<Key: Hashable & Sendable, Value: Sendable>: Sendable {
     private let pause: Duration
     private let waiting = Mutex<[Key: Task<Value, any Error>]>([:])

@@ -8,7 +8,7 @@ struct CaseRow {
     let phrases: Phrases
     /// True if the signed-in user owns the case.
     let isOwners: Bool
-    /// True if the case has a help call for the signed-in user.
+    /// True if the signed-in user has been alerted to help with this case.
     var callsReader = false
     /// The node's current time, used to decide whether a deadline has passed.
     let now: Date
@@ -21,8 +21,9 @@ struct CaseRow {
     func html(in view: DeskView = .mine, isOpen: Bool = false) -> HTML {
         guard !record.isOutline else { return outline }
         let last = record.lastMessage
-        // `from` is a bare address for third-party mail, and the chat name for staff in a chat. For
-        // customers it is a URI such as `mailto:ann@example.com`, or their name in the directory.
+        // The format of `from` depends on the author. A third party has a plain mail address. A
+        // staff member in a chat has their chat name. A customer has their directory name or a URI
+        // such as `mailto:ann@example.com`.
         let isNamed = last.from != record.requester.principal && !last.from.contains(":")
         let isOthers = isNamed && last.from.contains("@")
         let isCustomer = last.customers && !isNamed
@@ -120,7 +121,7 @@ struct CaseRow {
         switch order {
         case .latest: return Self.digits(-record.updatedAt)
         case .turn:
-            // Matches the order in which queues are served.
+            // Sort in the order in which waiting cases are assigned to agents.
             guard record.status == .new || record.status == .escalated else { return nil }
             return
                 "\(9 - record.priority.rawValue)\(9 - record.turn)\(Self.digits(record.queuedAt))"

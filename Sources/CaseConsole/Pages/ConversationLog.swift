@@ -108,8 +108,8 @@ struct ConversationLog {
             """
     }
 
-    /// Returns the side that an entry belongs to. Call records and incoming copies of our own mail
-    /// count as ours, because staff wrote them.
+    /// Returns the side of the conversation that an entry belongs to. Records of phone calls and
+    /// incoming copies of our own mail are `.ours`, because staff wrote them.
     private func side(of entry: CaseEntry) -> Side {
         let facts = entry.interaction
         if facts.contains(where: { $0.name == "automatic" }) { return .machine }

@@ -95,8 +95,8 @@ struct CustomerDesk: Sendable {
         // The first message is the customer's if it arrived through a channel, but not if staff
         // created the case.
         let isMine = entry.role == .requester || (entry.kind == .created && !entry.isByStaff)
-        // The message was written through a mail link, and the mail's recipient may not be the
-        // current user.
+        // True if the author signed in through the link in a mail. That mail's recipient may be a
+        // different person from the current user.
         let isLinks = !entry.linkSentTo.isEmpty && session.me.onlyCase.isEmpty
         let author =
             isMine

@@ -109,8 +109,8 @@ struct DeskPage {
             let place = markup.firstIndex { $0.rank >= CaseRow.endedRank } ?? markup.endIndex
             markup.insert((CaseRow.endedRank, CaseRow.ended(phrases)), at: place)
         }
-        // These sort key bounds keep rows of other pages off this page. A page of search results
-        // can be empty and still have a next page.
+        // The range of sort keys on this page. Live updates must not insert rows outside this
+        // range. A page of search results can be empty and still have a next page.
         let first =
             content.isFirstPage || isByStage ? nil : rows.first?.rank(in: view.order) ?? "~"
         let last =

@@ -20,8 +20,9 @@ enum Frame {
         """
     }
 
-    /// Attributes that name the owner of the browser's drafts and give the key that encrypts them.
-    /// A session opened by a mail link has separate drafts.
+    /// Returns the HTML attributes for storing drafts in the browser: the user's name and the
+    /// encryption key. A user who signed in through the link in a mail gets a separate set of
+    /// drafts.
     private static func keeper(of reader: Principal) -> HTML {
         let name = reader.onlyCase.isEmpty ? reader.name : "\(reader.name) \(reader.onlyCase)"
         return

@@ -11,7 +11,8 @@ struct MailboxPage: Sendable {
     private var options: CaseCallOptions { CaseCallOptions(token: session.token) }
     private var phrases: Phrases { session.phrases }
 
-    /// Carries out a form, and returns the provider's address if the admin has to sign in there.
+    /// Connects the mailbox described in the form. Returns the OAuth provider's URL if the admin
+    /// must sign in there.
     func connect(_ form: FormValues) async throws -> String? {
         let mailbox = MailboxEntry.with {
             ($0.address, $0.queue, $0.user) = (form["address"], form["queue"], form["user"])
@@ -30,7 +31,8 @@ struct MailboxPage: Sendable {
         return try await client.authorizationURL(for: mailbox, redirect: redirect, options: options)
     }
 
-    /// `typed` refills the form that failed with `problem`, without its secrets.
+    /// Renders the page. After a failed submission, shows `problem` and refills the form from
+    /// `typed`, except for secrets.
     func html(
         _ typed: FormValues = FormValues(),
         problem: String = "",
@@ -74,7 +76,8 @@ struct MailboxPage: Sendable {
         let steps = test?.steps.map { step -> HTML in
             #"<li class="row">\#(Icon.check.html())\#(phrases(step.words.english, step.words.swedish)) <small>\#(String(Double(step.milliseconds / 100) / 10)) s</small></li>"#
         }
-        // While a test runs, files.js sends its form again to get the next steps.
+        // While a mailbox test is running, files.js polls for progress by resubmitting the test
+        // form.
         let isRunning = test?.done == false
         return """
             <section><h2>\(mailbox.address)</h2><p class="soft">\(mailbox.provider.isEmpty ? mailbox.imap : mailbox.provider.capitalized) · \(phrases.queue) \(mailbox.queue) ·
@@ -87,7 +90,8 @@ struct MailboxPage: Sendable {
             """
     }
 
-    /// The form for a known provider, for a new one (an empty entry), or for a password (nil).
+    /// Renders the form for connecting a mailbox. `provider` is an existing OAuth provider, an
+    /// empty entry to add a provider, or nil to sign in with a password.
     private func form(_ provider: MailProviderEntry?, _ queues: [HTML], _ typed: FormValues) -> HTML
     {
         let title =

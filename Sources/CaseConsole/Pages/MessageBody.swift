@@ -1,12 +1,14 @@
 import CaseClient
 import Foundation
 
-/// An entry's text with its formatting, its folded quotation and its files.
+/// Renders the body of a message: its formatted text, its collapsed quoted text and its
+/// attachments.
 struct MessageBody {
     private static let pictureTypes = [
         "image/png", "image/jpeg", "image/jpg", "image/gif", "image/webp",
     ]
-    /// Pictures that one entry shows; further ones are listed as files. Each costs the node a read of the mail.
+    /// The maximum number of images shown in one message. Further images are listed as files,
+    /// because the node must read the mail once per displayed image.
     private static let picturesMax = 12
 
     let phrases: Phrases
@@ -37,7 +39,8 @@ struct MessageBody {
         #"<details class="quoted" id="text-\#(entry.number)" data-source="\#(path)/text"><summary>\#(title)</summary><p></p></details>"#
     }
 
-    /// The node cleaned this markup, and escaped each `<` of the mail's own text: only its tags can match.
+    /// Returns the mail's HTML for display. The string replacements below match only real tags,
+    /// because the node has sanitized the HTML and escaped every `<` in its text.
     func formatted(loadsPictures: Bool = false) -> HTML {
         var text = entry.html.replacingOccurrences(
             of: "<img data-file=\"",
@@ -75,7 +78,8 @@ struct MessageBody {
         return #"<ul class="files">\#(items)</ul>"#
     }
 
-    /// The buttons with which a form takes files; files.js lists the chosen ones beside them.
+    /// Renders the buttons for attaching files to a form. files.js lists the chosen files next to
+    /// the buttons.
     static func filePicker(
         _ phrases: Phrases,
         formats: Bool = false,

@@ -6,7 +6,7 @@ import Foundation
 struct MoveForms {
     /// The number of buttons shown directly. The rest are in the "More" menu.
     private static let shown = 4
-    /// The latest incoming messages among which "Forward" lets the agent choose.
+    /// The maximum number of recent incoming messages that the "Forward" form offers.
     private static let forwardChoicesMax = 10
 
     let phrases: Phrases
@@ -41,10 +41,10 @@ struct MoveForms {
         return owner.role == .aiAgent || owner.presence == .offline
     }
 
-    /// The hidden fields of every form. The idempotency key makes resubmitting safe.
+    /// Renders the hidden fields of every form. The idempotency key makes resubmitting safe.
     ///
-    /// Forms with a message include the case version, to detect concurrent changes. Property edits
-    /// omit it and apply regardless.
+    /// A form with a message includes the case version, to detect concurrent changes. A form that
+    /// edits a property omits the version, so it succeeds even if the case has changed.
     static func frame(
         _ record: CaseDetails,
         _ view: DeskView,

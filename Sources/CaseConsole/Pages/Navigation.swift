@@ -140,8 +140,8 @@ struct Navigation {
         takesCases ? phrases.word(for: session.me.presence) : phrases.word(for: role)
     }
 
-    /// Explains why the user receives no cases, unless they chose that themselves. Includes a
-    /// button to resume.
+    /// A notice that explains why no cases are being assigned to the user, with a button to resume.
+    /// It is not shown if the user turned assignment off themselves.
     private var notice: HTML {
         guard takesCases else { return .nothing }
         let me = session.me

@@ -61,8 +61,8 @@ struct PeopleDesk: Sendable {
         return try await page(given)
     }
 
-    /// Revokes an admin token that a node generated. An admin who signed in through a single-use
-    /// link first gets a token of their own, to keep access.
+    /// Revokes an admin token that a node generated. If the current admin has no permanent token,
+    /// first issues one so that they are not locked out.
     private func endToken(_ id: String) async throws -> [Access] {
         let name = session.me.name
         let hasOwn = try await client.tokens(options: options).contains {

@@ -9,13 +9,15 @@ struct Recipients {
     /// The values of a rejected form, so that added and removed recipients are preserved.
     var typed: FormValues?
 
-    /// Field name prefixes for removing a Cc recipient and for adding one. The address follows the
-    /// prefix, so a draft still excludes the same people if the Cc list has grown since.
+    /// The name prefixes of the form fields that remove or add a Cc recipient. Each field name ends
+    /// with the recipient's address. A saved draft therefore still refers to the same people after
+    /// the Cc list has grown.
     static let without = "without-"
     static let copy = "cc-"
 
-    /// Renders the customer and the Cc recipients. A click toggles a Cc recipient. An unchecked box
-    /// means the default, so a draft stores only the agent's changes.
+    /// Renders the customer and the Cc recipients. A click includes or excludes a Cc recipient. A
+    /// checkbox is checked only if the agent changed the default, so a draft stores only those
+    /// changes.
     func html(id: HTML) -> HTML {
         guard !record.answersTo.isEmpty else {
             return

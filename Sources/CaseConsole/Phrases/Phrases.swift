@@ -63,7 +63,7 @@ struct Phrases: Sendable {
     let find: String, phone: String, matter: String, cancel: String
     let withdraw: String, toRead: String
     let closedNow: String, newCase: String, subject: String, howWasIt: String, thanks: String
-    // Distribution
+    // Assigning cases to agents
     let available: String, away: String, offline: String, presence: String, takeCases: String
     let countsAsGone: String, letItRing: String, switchedYouOff: String, amHere: String
     let staff: String, board: String, stuck: String, inHand: String, maximum: String, since: String
@@ -90,7 +90,8 @@ struct Phrases: Sendable {
         return first == "sv" ? .swedish : .english
     }
 
-    /// Chooses between the two versions of a text that only one page uses.
+    /// Returns the English or the Swedish text, depending on the user's language. Meant for texts
+    /// that only one page uses.
     func callAsFunction(_ english: String, _ swedish: String) -> String {
         isSwedish ? swedish : english
     }

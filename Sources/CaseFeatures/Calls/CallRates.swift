@@ -17,8 +17,9 @@ final class CallRates: Sendable {
     /// The maximum number of tracked principals. When the table is full, idle principals are
     /// evicted.
     static let principalsMax = 16_384
-    /// The cost of an expensive call: a query to all shards, or a sign-in. A sign-in is a command
-    /// to the system group, which has no other limit.
+    /// The number of ordinary calls that one expensive call counts as. Queries to all shards and
+    /// sign-ins are expensive. Each sign-in writes to the system group, and no other limit
+    /// restricts these writes.
     static let dearCost: Int64 = 10
 
     /// For each principal, the monotonic time in nanoseconds at which its allowance is fully

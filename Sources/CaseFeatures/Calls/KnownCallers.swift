@@ -6,12 +6,12 @@ import Synchronization
 /// Caches authenticated callers by `authorization` header, until the token expires or the directory
 /// changes.
 ///
-/// Hashing and looking up the token took a tenth of a call's time before the proposal. Any
-/// directory change invalidates the whole cache, so revoked rights take effect. The cache holds
-/// tokens in memory as plain text, as calls in flight also do.
+/// Without the cache, authentication took 10% of the time from receiving a call to proposing its
+/// command. Any directory change clears the cache, so that a revocation takes effect. The cache
+/// holds tokens in memory as plain text, as calls in flight also do.
 final class KnownCallers: Sendable {
-    /// The maximum number of cached headers, enough for a node with thousands of open desks. The
-    /// cache is cleared when it overflows.
+    /// The maximum number of cached headers, enough for thousands of web UI sessions on one node.
+    /// The cache is cleared when it overflows.
     static let callersMax = 8_192
 
     /// A header compared by bytes, because strings that are equivalent in Unicode can be different
@@ -33,8 +33,8 @@ final class KnownCallers: Sendable {
     }
 
     private struct Table {
-        /// The directory version that the entries belong to. It is retained so that another version
-        /// cannot reuse its object identity.
+        /// The directory version that the cached entries belong to. Versions are compared with
+        /// `===`, so this reference keeps the object alive to prevent reuse of its address.
         var version: SystemMachine.Version?
         var callers: [Header: Known] = [:]
     }

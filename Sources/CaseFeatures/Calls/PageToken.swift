@@ -78,14 +78,15 @@ final class TokenSeal: Sendable {
     }
 }
 
-/// A consumer's position in the feeds of all shards.
+/// A consumer's position in the change feed of every shard.
 ///
-/// Its token is encrypted and has a fixed length, because the numbers would reveal how busy the
-/// help desk is.
+/// Clients receive it as an encrypted token of fixed length, because the positions would reveal how
+/// busy the help desk is.
 struct FeedPosition: Equatable, BinaryCodable {
     private static let formatVersion: UInt8 = 2
 
-    /// The cluster's incarnation. After a restore, old positions would refer to different changes.
+    /// Increases with each restore from backup. Positions from before a restore are invalid,
+    /// because they would refer to different changes.
     var incarnation: UInt64
     /// The last delivered position, indexed by shard.
     var positions: [UInt64]

@@ -47,7 +47,8 @@ extension ServiceContext {
         guard let actor = found, let token = version.state.token(ofHash: hash) else {
             throw .unauthenticated
         }
-        // Do not cache sign-in tokens: a cache hit would make them valid for other calls.
+        // Do not cache sign-in tokens. They are valid only for signing in, and a cache hit would
+        // skip that check.
         if token.kind != .signIn {
             callers.remember(header, version, actor, until: token.expiresAt)
         }

@@ -42,7 +42,8 @@ extension ServiceContext {
         }
     }
 
-    /// Authenticates the caller. Brings the directory up to date before rejecting one.
+    /// Authenticates the caller. If that fails, brings the local directory up to date and tries
+    /// again.
     func authenticated(_ call: RPCContext) async throws -> Actor {
         try await withCheckedThrowingContinuation { continuation in
             attempt(call) { actor in

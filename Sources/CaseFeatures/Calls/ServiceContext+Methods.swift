@@ -35,7 +35,7 @@ extension ServiceContext {
         }
     }
 
-    /// A method whose handler runs as a task, for the authenticated caller.
+    /// Registers a method that authenticates the caller and then runs `handler` in a task.
     func serve<Request, Response>(
         _ router: inout RPCRouter,
         _ method: ProtocolMethod<Request, Response>,

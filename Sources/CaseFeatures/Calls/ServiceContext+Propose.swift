@@ -70,9 +70,10 @@ extension ServiceContext {
 }
 
 extension ShardCommand {
-    /// This command with any customer address or Message-ID replaced by its digest. These commands
-    /// are sharded by that value instead of by case, so erasing the case would not remove it from
-    /// their shard's log.
+    /// A copy of this command with any customer address or Message-ID replaced by its hash.
+    ///
+    /// Such a command may be stored on a different shard than its case. Erasing the case would then
+    /// leave the plain value in that shard's log.
     fileprivate var withoutNames: ShardCommand {
         switch self {
         case .claim(let key, let channel, let hash):

@@ -88,8 +88,8 @@ package final class ServiceContext: Sendable {
         _ request: some KeyedRequest,
         on id: CaseID? = nil
     ) throws(WireError) -> IdempotencyScope {
-        // Any write marks the caller as present, which is how programs stay online. Presence
-        // changes are excluded, because the caller may be leaving.
+        // Any write marks the caller as present, so API clients stay online without a separate
+        // call. SetPresence is the exception, because the caller may be going offline.
         if !(request is PBSetPresenceRequest) { presence.acted(actor, on: id) }
         let key = request.idempotencyKey
         var plain = request

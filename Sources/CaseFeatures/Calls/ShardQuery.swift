@@ -89,6 +89,7 @@ extension ShardQuery {
 struct ForeignQuery: Sendable {
     let query: any ShardQuery
 
+    /// Decodes a query.
     /// - Throws: a `DecodingFault` that names the unknown query or field.
     init(_ question: [UInt8]) throws(DecodingFault) {
         query = try ProtoReader.read(question, unknownFields: .refuse) {

@@ -18,8 +18,8 @@ extension PBEntry {
             text = whole
             interaction.removeAll { $0.name == "folded" }
         } catch {
-            // Another version stored a mail that this version cannot parse. Keep the shortened
-            // text, still marked as folded.
+            // This software version cannot parse the mail, which another version stored. Keep the
+            // shortened text and its `folded` marker.
         }
     }
 

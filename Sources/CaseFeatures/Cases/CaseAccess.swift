@@ -22,8 +22,9 @@ struct CaseAccess: BinaryCodable {
     let sentTo: PrincipalID
     var expiresAt: Timestamp
 
-    /// Creates the access for a mail to the customer. Returns nil if the case has no mail address,
-    /// or if Reply-To redirected replies to another address, whose owner may not be the customer.
+    /// Creates the access for the link in a mail to the customer. Returns nil if the case has no
+    /// mail address. Also returns nil if replies go to a different Reply-To address, because that
+    /// address may not belong to the customer.
     init?(to record: CaseRecord, from now: Timestamp) {
         guard record.mailAddress == record.requester.address,
             let address = ContactURI.mail(record.requester.address)
@@ -54,8 +55,9 @@ struct CaseAccess: BinaryCodable {
         Self.prefix + PageToken.encode(seal.seal(encodedBytes))
     }
 
-    /// The link's holder, identified by mail address instead of by a directory entry. The mail may
-    /// have been forwarded, or the address may belong to a staff member who wrote in as a customer.
+    /// The actor for a caller who uses the link. The actor is identified by mail address and is not
+    /// looked up in the directory. This is because the mail may have been forwarded, or the address
+    /// may belong to a staff member who wrote in as a customer.
     var actor: Actor {
         let aliases = requester == sentTo ? [] : [requester]
         var actor = Actor(id: sentTo, role: .requester, aliases: aliases)

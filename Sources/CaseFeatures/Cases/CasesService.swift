@@ -87,7 +87,8 @@ struct CasesService: Sendable {
         }
     }
 
-    /// Checks a marked sender against the directory, which shards don't have.
+    /// Validates the sender in a `mark_sender` request against the directory. Shards cannot do
+    /// this, because they do not have the directory.
     private func check(_ sender: Sender) throws(WireError) {
         let state = context.system.machine.state
         guard sender.kind == .other || !state.isOwn(address: sender.address) else {

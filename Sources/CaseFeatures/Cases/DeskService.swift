@@ -3,12 +3,14 @@ import CaseProtocol
 import ClusterPrimitives
 import RPC
 
-/// `casecluster.v1.Cases/Desk`: one page of a desk in one call. It runs the handlers of the single calls concurrently, so the
-/// rights are theirs.
+/// Implements `casecluster.v1.Cases/Desk`, which returns the data for one page of the agents' web
+/// UI. It runs the handlers of the individual RPCs concurrently, so their permission checks apply.
 struct DeskService: Sendable {
-    /// Lists in one request: a view, and the unread cases below it.
+    /// The maximum number of case lists per request: the main list, and the list of unread cases
+    /// below it.
     private static let listsMax = 2
-    /// Queues that get a count. The rest of `ListService.countsMax` is for the request's own counts.
+    /// The maximum number of queues whose cases are counted. It is below `ListService.countsMax`,
+    /// to leave capacity for the other counts in the request.
     private static let queuesMax = 40
 
     private typealias Reply = MessageReply<PBDeskResponse>
@@ -100,7 +102,8 @@ struct DeskService: Sendable {
         return try await reply.part(lists.count, .with { $0.lists = own + waiting }).counts
     }
 
-    /// The opened case, its latest entries, its viewers and its customer's other cases.
+    /// Reads the selected case, its latest history entries, its current viewers and its customer's
+    /// other cases.
     private func open(
         _ request: PBDeskRequest,
         by actor: Actor,
@@ -129,7 +132,8 @@ struct DeskService: Sendable {
         return page
     }
 
-    /// Empty without a coordinator: the page does not wait for its fail-over.
+    /// Returns the other staff who are viewing the case. Returns an empty list if the coordinator
+    /// is unavailable, so that the page does not wait for a failover.
     private func viewers(of id: CaseID, besides actor: Actor) async -> [String] {
         guard actor.role.isStaff else { return [] }
         return await withCheckedContinuation { waiter in

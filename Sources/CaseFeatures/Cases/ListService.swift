@@ -13,15 +13,16 @@ struct ListService: Sendable {
     static let pageDefault = 50
     /// The maximum number of lists per `Count` call, enough for one screen.
     static let countsMax = 50
-    /// Each shard is asked for twice its share of a page, plus this many cases.
+    /// A margin for unevenly distributed cases. To fill a page, each shard is asked for twice its
+    /// even share of the page size, plus this many cases.
     static let shareReserve = 10
     /// The maximum size of the search terms.
     static let wordsBytesMax = 256
     /// How long one call keeps searching to fill a page. After that, the caller gets the results so
     /// far and can request more.
     static let searchMilliseconds: Int64 = 500
-    /// A call stops searching once its results reach this size. Below it, one more page still fits
-    /// into the message.
+    /// A call stops searching once its results reach this many bytes. The limit leaves enough space
+    /// in the response for the last page fetched.
     static let searchBytesMax = 1 << 19
 
     let cases: CasesService
@@ -111,8 +112,8 @@ struct ListService: Sendable {
                 var rest = query
                 rest.after = next
                 rest.limit = room
-                // The caller does not serve this customer, so other teams' cases would be filtered
-                // out of later pages too.
+                // Other teams' cases were filtered out, so the caller does not serve this customer.
+                // Do not fetch such cases for later pages.
                 if records.count < page.records.count, !query.requesters.isEmpty {
                     rest.includesOthers = false
                 }
@@ -213,8 +214,9 @@ struct ListService: Sendable {
 
     // MARK: Merging
 
-    /// Merges the shards' pages in sort order. The merge stops at the earliest position where a
-    /// shard has more results, because those may sort before the other shards' remaining cases.
+    /// Merges the shards' pages in sort order. The merge stops when it reaches the end of a page
+    /// whose shard has more results. Those unfetched results may sort before the cases that remain
+    /// on the other pages.
     static func merge(
         _ pages: [CasePage],
         _ sort: CaseSort,
@@ -242,9 +244,9 @@ extension PBListRequest {
             && (isNarrowed || order == .queue || order == .due)
     }
 
-    /// True if the request searches only for a customer or a case ID, so that it may include other
-    /// teams' cases. Any other filter could leak their details, and general search terms would
-    /// match too many cases that must then be removed.
+    /// True if the request searches only for a customer or a case ID. Only such a search may return
+    /// other teams' cases. Any other filter could leak details of those cases. General search terms
+    /// would match too many cases that the caller may not see.
     fileprivate var isOfCustomer: Bool {
         var rest = self
         (rest.words, rest.requester, rest.pageToken) = ("", "", "")
@@ -323,8 +325,8 @@ extension ServiceContext {
         return query
     }
 
-    /// Adds the request's filters to `query`. An unknown name is an error, except for requesters,
-    /// who must not learn which names exist.
+    /// Adds the request's filters to `query`. An unknown name in a filter is an error. Customers do
+    /// not get this error, because they must not learn which names exist.
     private func addFilters(
         _ request: PBListRequest,
         _ actor: Actor,

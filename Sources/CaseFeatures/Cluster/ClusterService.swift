@@ -158,8 +158,8 @@ package struct ClusterService: Sendable {
     private func answerLoad(_ request: PBLoadRequest, _ reply: MessageReply<PBLoadResponse>) {
         context.answering(reply) { [load] actor throws(WireError) in
             guard actor.role == .admin else { throw .forbidden(actor.role, needs: "an admin") }
-            // Use a task, because `load` waits for the replicas. Each viewer polls only once a
-            // second.
+            // `load` waits for the replicas, so it needs a task. The cost is small, because each
+            // client polls only once a second.
             Task {
                 do {
                     guard let response = try await load() else {

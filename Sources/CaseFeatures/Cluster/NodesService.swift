@@ -333,8 +333,8 @@ extension WireError {
         )
     }
 
-    /// The ID belongs to a removed node. A new node with that ID would look like a Raft member that
-    /// has lost its votes.
+    /// The ID belongs to a removed node and cannot be reused. To Raft, the new node would look like
+    /// the old member, but without the record of how it voted.
     fileprivate static func wasRemoved(_ node: NodeID, next: NodeID) -> WireError {
         WireError(
             code: Code.failedPrecondition,

@@ -8,8 +8,8 @@ import ShardRuntime
 /// Raises the cluster version at an admin's request. Also reports this node's version to the system
 /// group, and propagates the cluster version to the shards.
 struct Upgrades: Sendable {
-    /// The polling interval. Case commands carry the cluster version themselves, so only idle
-    /// shards wait this long.
+    /// The interval between checks for a new cluster version. Only idle shards depend on this
+    /// check, because every case command also carries the version.
     static let look = Duration.seconds(1)
 
     let context: ServiceContext
@@ -22,7 +22,8 @@ struct Upgrades: Sendable {
             let (state, version) = (
                 context.system.machine.state, ClusterVersion(rawValue: request.version)
             )
-            // A node that is down could restart with an older version than it last reported.
+            // Refuse the upgrade while a node is down. That node could restart with an older
+            // version than it last reported.
             if version > state.clusterVersion,
                 let down = state.activeMembers.first(where: { !context.isAlive($0.id) })
             {

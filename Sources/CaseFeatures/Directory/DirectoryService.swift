@@ -76,7 +76,8 @@ struct DirectoryService: Sendable {
                         $0.name = actor.id.rawValue
                         $0.role = .requester
                         $0.onlyCase = only.description
-                        // Use a different draft key than the customer's regular sessions.
+                        // A mail-link session gets its own key for encrypting drafts, separate from
+                        // the key of the customer's regular sessions.
                         let reader = PrincipalID("\(actor.id.rawValue) \(only)")
                         $0.draftKey = .init(context.seal.draftKey(of: reader))
                         $0.centre = state.settings.centreName
@@ -321,8 +322,9 @@ struct DirectoryService: Sendable {
         }
     }
 
-    /// Propagates an added or changed queue to the shards. A new queue is also reopened, because a
-    /// queue with the same name may have just been closed and removed.
+    /// Propagates an added or changed queue to the shards. For a new queue, also tells the shards
+    /// to accept its cases. They may still block the name if a queue with that name was just
+    /// removed.
     func tellShards(of queue: WorkQueue, before: WorkQueue?) async {
         if before == nil { await reopen(queue.id) }
         if before?.service != queue.service || before?.team != queue.team {
@@ -405,6 +407,7 @@ struct DirectoryService: Sendable {
         }
     }
 
+    /// Makes all shards refuse new cases for the queue until the given time. Nil reopens the queue.
     /// - Returns: the number of cases in the queue that have not ended.
     private func close(_ queue: QueueID, until: Timestamp?) async throws -> UInt64 {
         try await withThrowingTaskGroup(of: UInt64.self) { [context] group in
@@ -547,8 +550,8 @@ struct DirectoryService: Sendable {
                 let bytes: [UInt8] = try message.serializedBytes()
                 return bytes.count
             } catch {
-                // This cannot fail without extensions or required fields. If it did, the response
-                // would fail too.
+                // Serialisation cannot fail, because the message has no protobuf extensions or
+                // required fields. If it did fail, serialising the response would fail too.
                 assertionFailure("a directory entry does not serialise: \(error)")
                 return PageBudget.bytesMax
             }

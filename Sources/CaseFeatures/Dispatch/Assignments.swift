@@ -5,8 +5,8 @@ import CoordinatorCore
 import NIOCore
 import ShardRuntime
 
-/// Runs commands that assign a case. Each first asks the coordinator to reserve a slot with the new
-/// owner.
+/// Runs commands that assign a case. Each command first asks the coordinator to reserve a slot
+/// within the new owner's case limit.
 struct Assignments: Sendable {
     /// The timeout for reaching the coordinator, long enough for a failover.
     static let patienceMilliseconds: Int64 = 5_000
@@ -16,8 +16,8 @@ struct Assignments: Sendable {
     let context: ServiceContext
     let coordinator: CoordinatorHost
 
-    /// Proposes a command on a case, first reserving a slot with the new owner if the command needs
-    /// one.
+    /// Proposes a command on a case. If necessary, first reserves a slot within the new owner's
+    /// case limit.
     func propose(
         _ command: CaseCommand,
         scope: IdempotencyScope,

@@ -74,8 +74,8 @@ extension ReadFigures: ShardQuery {
 }
 
 extension [FigureGroup: CaseFigures] {
-    /// Replaces each period's backlog change with the backlog size at the end of that period,
-    /// working backwards from the current size.
+    /// Converts backlog deltas into absolute sizes. Starts from the current size and works
+    /// backwards to compute the size at the end of each period.
     fileprivate mutating func countBacklog(periods: Int) {
         for (now, figures) in self where now.period == periods {
             self[now] = nil

@@ -8,9 +8,11 @@ import ShardRuntime
 
 /// `casecluster.v1.Cases/Upload`: stores a file in the shard of the command that will attach it.
 struct FilesService: Sendable {
-    /// A customer's allowance on each node: about 100 MiB an hour, which may be used at once.
+    /// The upload rate limit per customer and node, about 100 MiB an hour. A customer may use the
+    /// hourly amount in one burst.
     private static let customerKibibytesPerSecond: Int64 = 29
-    /// Uploads that wait for their turn, of staff and of customers each. Every one holds its whole file in memory.
+    /// The maximum number of waiting uploads, counted separately for staff and customers. Each
+    /// waiting upload holds its whole file in memory.
     private static let waitingMax = 2
 
     let cases: CasesService
@@ -106,7 +108,7 @@ extension ServiceContext {
         }
     }
 
-    /// The files behind a request's upload tokens.
+    /// Verifies a request's upload tokens and returns the files that they refer to.
     func files(
         _ tokens: [String],
         of actor: Actor,
@@ -118,7 +120,8 @@ extension ServiceContext {
         let files = try tokens.map { token throws(WireError) in
             let bytes = PageToken.decode(token) ?? []
             let (given, file) = (Array(bytes.prefix(32)), Array(bytes.dropFirst(32)))
-            // Comparing digests takes no time that depends on the right proof.
+            // Compare hashes of the proofs, so that the comparison's timing reveals nothing about
+            // the correct proof.
             guard
                 SHA256Digest(hashing: given)
                     == SHA256Digest(hashing: proof(of: file, actor, shard)),
@@ -134,8 +137,9 @@ extension ServiceContext {
         return files
     }
 
-    /// Proves that the caller had the file's bytes: knowing a digest must not open another case's file. The same upload gives the same
-    /// proof, so a repeated command has the same request hash.
+    /// Returns a proof that the caller uploaded the file. Without it, anyone who knows a file's
+    /// digest could gain access to another case's file. The proof is deterministic, so a retried
+    /// command has the same request hash.
     fileprivate func proof(
         of file: [UInt8],
         _ actor: Actor,
@@ -153,7 +157,7 @@ extension ServiceContext {
         ).bytes
     }
 
-    /// The whole files of an entry, for a mail.
+    /// Reads the full contents of a history entry's files, to attach them to a mail.
     func contents(
         _ files: [Attachment],
         of id: CaseID,

@@ -7,8 +7,8 @@ import ClusterPrimitives
 import CoordinatorCore
 import ShardRuntime
 
-/// One query. Its response is a message with either a QueryFailure in field 1 or the result in field
-/// 2. The comment beside each query names the result type.
+/// One query. Its response holds either a QueryFailure (field 1) or the result (field 2). The
+/// comment beside each query names the result type.
 enum ShardQuestion {
     static let members: [UInt64: any ShardQuery.Type] = [
         1: GetCase.self,
@@ -244,7 +244,8 @@ package struct CountCases: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Returns those of the given customers who have a case in this shard that the caller can see.
+/// Filters the given customers. Returns only those with a case in this shard that the caller can
+/// see.
 package struct ReadServed: Hashable, Sendable, ProtoMessage {
     package var caller: Actor
     package var customers: [PrincipalID]
@@ -305,7 +306,7 @@ package struct ReadKey: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Reads the ID of the case that a claimed contact was added to.
+/// Reads the ID of the case to which the mail, chat or call with this key was added.
 package struct ReadClaim: Hashable, Sendable, ProtoMessage {
     package var key: String
     package var channel: PrincipalID
@@ -335,7 +336,8 @@ package struct ReadClaim: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Reads the lines that a case already holds from a contact that arrived in several parts.
+/// Reads the lines of text that a case has already received from one contact. A contact, such as a
+/// chat, may arrive in several parts.
 package struct ReadContactLines: Hashable, Sendable, ProtoMessage {
     package var id: CaseID
     /// The contact's key.
@@ -488,8 +490,8 @@ package struct ReadFeedBounds: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Reads the text that an entry sends to the customer. Returns nil if the entry sends nothing or was
-/// erased.
+/// Reads the text to mail to the customer for a history entry. Returns nil if the entry has no
+/// outgoing mail or was erased.
 package struct ReadLetter: Hashable, Sendable, ProtoMessage {
     package var id: CaseID
     package var entry: UInt64
@@ -526,8 +528,8 @@ package struct Letter: Hashable, Sendable, ProtoMessage {
     package var mail: Interaction
     /// Identifies the recipient: 0 for the customer, otherwise a CC address. See `SentMail.copy`.
     package var copy: UInt32
-    /// The recipients of the mail being replied to. They are needed because a queue may have several
-    /// addresses.
+    /// The addresses to which the customer sent the mail that this one replies to. They are needed
+    /// because a queue may have several addresses.
     package var writtenTo: [String]
     /// The Message-IDs of the case's earlier mails that the customer knows, oldest first.
     package var references: [String]
@@ -542,7 +544,7 @@ package struct Letter: Hashable, Sendable, ProtoMessage {
     package var solves: Bool
     /// The customer's language, if their first contact indicates it.
     package var language: String?
-    /// For a forward to a third party: the message that goes along.
+    /// The forwarded message, if this mail forwards one to a third party.
     package var forwarded: ForwardedMessage?
 
     package init(
@@ -709,7 +711,7 @@ package struct FigureRow: Hashable, Sendable, ProtoMessage {
 }
 
 package struct ForwardedMessage: Hashable, Sendable, ProtoMessage {
-    /// 0 if the case has no such message.
+    /// The number of the message's history entry, or 0 if the case has no such message.
     package var entry: UInt64
     package var text: String
     package var files: [Attachment]
@@ -744,7 +746,7 @@ package struct ForwardedMessage: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Reads a chunk of an entry's file.
+/// Reads a chunk of a file that is attached to a history entry.
 package struct GetFile: Hashable, Sendable, ProtoMessage {
     package var caller: Actor
     package var id: CaseID
@@ -773,7 +775,8 @@ package struct GetFile: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Asks a node for the keys that seal mailboxes' secrets. The node answers itself, without a store.
+/// Requests the keys that a node uses to encrypt mailbox credentials. The node responds without
+/// reading a shard's store.
 package struct ReadSecretKeys: Hashable, Sendable, ProtoMessage {
     package var asker: NodeID
 
@@ -817,7 +820,7 @@ package struct SecretKeyList: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// An OAuth sign-in in progress. It travels sealed, as the parameter `state`.
+/// An OAuth sign-in in progress. It is encrypted and passed in the OAuth `state` parameter.
 package struct PendingSignIn: Hashable, Sendable, ProtoMessage {
     package var admin: PrincipalID
     package var request: PBPutMailboxRequest

@@ -22,8 +22,8 @@ extension ReadClaim: ShardQuery {
 }
 
 extension ReadContactLines: ShardQuery {
-    /// The maximum number of history pages to search. Lines on later pages are not found, so they
-    /// are added again.
+    /// The maximum number of history pages to search for chat or call lines that are already
+    /// stored. Lines beyond this limit are treated as new and stored again.
     private static let pagesMax = 20
 
     func read(_ shard: ShardReader) throws -> [String] {

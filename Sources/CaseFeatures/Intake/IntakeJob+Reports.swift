@@ -44,8 +44,9 @@ extension IntakeJob {
         _ = try await context.propose(.onCase(command, bounced), to: shard)
     }
 
-    /// Returns the sent mail that a report refers to. Some relays keep only the thread's IDs, in
-    /// which case the latest mail is assumed.
+    /// Returns the sent mail that a delivery report refers to. Some relays drop the mail's own
+    /// Message-ID and keep only the IDs of its thread. The report is then matched to the latest
+    /// mail.
     private func mail(of report: MailReport, on id: CaseID) async throws -> SentMail? {
         let sent = answered(on: id)
         guard !sent.isEmpty, let shard = context.shard(of: id) else { return nil }

@@ -14,8 +14,8 @@ struct IntakeJob: Sendable {
     let queue: QueueFacts
     let alsoFor: [QueueFacts]
     let origin: String
-    /// The contact's key. If a different contact already uses it, part of the content hash is
-    /// appended.
+    /// The key that identifies the contact. If a different contact already uses the same key, part
+    /// of the content hash is appended to make it unique.
     var key: String
     /// The case of an earlier call or chat record with the same ID, which this contact continues.
     private var begun: CaseID?
@@ -43,7 +43,8 @@ struct IntakeJob: Sendable {
         _ key: String,
         _ method: String = IntakeMethods.submit.path
     ) -> IdempotencyScope {
-        // The claim has already compared the contents, so the key alone identifies the request.
+        // Hash only the key. The earlier `claim` step has already checked that the key belongs to
+        // this content.
         IdempotencyScope(
             principal: channel,
             method: method,
@@ -79,13 +80,15 @@ struct IntakeJob: Sendable {
         return try await join(try await withFollowUps(target), saying: contact.text)
     }
 
-    /// Opens the case of a contact that refers to no other message.
-    /// - Returns: nil if the contact must be taken step by step: it may be a reply, or its key is claimed already.
+    /// Creates a case in a single command, for a contact that refers to no other message.
+    /// - Returns: nil if the contact needs the multi-step path, because it may be a reply or its
+    ///   key is already claimed.
     private func createInOneCommand() async throws -> PBSubmitResponse? {
         guard context.system.machine.version.state.clusterVersion >= 3, contact.references.isEmpty,
             contact.caseIDHint == nil, contact.report == nil
         else { return nil }
-        // A duplicate must not count as an acknowledgement, nor store its files again.
+        // Check for a duplicate first. A duplicate must not count against the acknowledgement limit
+        // or store its files again.
         if acknowledgedAddress != nil || !contact.files.isEmpty,
             try await context.query(ReadClaim(key: key, channel: channel), of: home) != nil
         {
@@ -122,7 +125,8 @@ struct IntakeJob: Sendable {
             command.files.append(file)
         }
         let result = try await context.propose(.onCase(command, scope), to: shard)
-        // Another case's erasure removed the same file just now: the channel must retry.
+        // Another case with an identical file was just erased, which removed the shared file. The
+        // submitting client must retry.
         if case .refused(.invalid("files", _)) = result {
             throw WireError(ReplicaFailure.outcomeUnknown)
         }
@@ -131,6 +135,7 @@ struct IntakeJob: Sendable {
 
     // MARK: The claim
 
+    /// Claims the contact's key, to detect duplicates.
     /// - Returns: the contact's case, if the contact was already processed.
     private mutating func claim() async throws -> CaseID? {
         let content = contact.contentHash
@@ -142,8 +147,8 @@ struct IntakeJob: Sendable {
             switch result {
             case .claimed(let caseID): return caseID
             case .refused(.keyReused) where attempt == 0:
-                // Mail programs may reuse a Message-ID for a different mail, but a reused call or
-                // chat ID means a continuation.
+                // The key is already used by different content. For mail, the sender's program
+                // reused a Message-ID. For a call or chat, this record continues an earlier one.
                 if contact.channel != .email { begun = try await caseOfFirstPart() }
                 key = "\(contact.externalKey)#\(Hex.encode(content.bytes.prefix(8)))"
             case .refused(let refusal): throw WireError(refusal)
@@ -179,8 +184,8 @@ struct IntakeJob: Sendable {
         .joined(separator: "\n")
     }
 
-    /// Completes the setup of a new case. The case ID is recorded in the claim last, because a
-    /// retry repeats these steps only while it is missing.
+    /// Completes the setup of a new case. Storing the case ID under the contact's key must be the
+    /// last step, because a retry skips all these steps once the ID is stored.
     private func settle(_ id: CaseID, linkedTo old: CaseLink?) async throws {
         if let old { try await linkBack(from: old, to: id) }
         try await recordThread(id)
@@ -202,8 +207,9 @@ struct IntakeJob: Sendable {
         )
     }
 
-    /// Maps the thread's first Message-ID to this case. If the help desk was added to a thread
-    /// late, it never received that mail, but the ID still routes later replies to one case.
+    /// Maps the thread's first Message-ID to this case, so that later replies in the thread reach
+    /// the same case. This works even if the help desk joined the thread late and never received
+    /// the first mail.
     private func recordThread(_ id: CaseID) async throws {
         guard let root = contact.references.first, SentMail(messageID: root) == nil else { return }
         let shard = context.shard(of: scope(root))
@@ -215,14 +221,15 @@ struct IntakeJob: Sendable {
         )
     }
 
-    /// The principal for claims on thread roots, which keeps them separate from claims on received
-    /// mail.
+    /// The principal under which each thread's first Message-ID is recorded. A separate principal
+    /// keeps these IDs from colliding with the IDs of received mails.
     private static let threads = PrincipalID(IdempotencyScope.channelPrefix + "threads")
 
     // MARK: Where it belongs
 
-    /// Finds the case that the contact replies to: by the latest known message that it references,
-    /// or otherwise by the case ID in it. A match grants the sender no rights; see `Speaker`.
+    /// Finds the case that the contact replies to. Tries the referenced Message-IDs first, newest
+    /// first, and then a case ID that the contact mentions. A match grants the sender no rights;
+    /// see `Speaker`.
     private func target() async throws -> CaseRecord? {
         for reference in contact.references.reversed() {
             let sent = SentMail(messageID: reference)
@@ -232,8 +239,8 @@ struct IntakeJob: Sendable {
             let claim = ReadClaim(key: reference, channel: channel)
             let found = try await context.query(claim, of: context.shard(of: scope(reference)))
             if let found, let record = try await read(found) { return record }
-            // Without a valid signature, one of our Message-IDs is only a hint, like a case ID in
-            // the subject.
+            // The Message-ID has our format but no valid signature. Treat it only as a hint, like a
+            // case ID in the subject.
             if let sent, let record = try await read(sent.caseID) { return record }
         }
         if let hint = contact.caseIDHint { return try await read(hint) }
@@ -247,8 +254,8 @@ struct IntakeJob: Sendable {
         return try await read(id)
     }
 
-    /// Returns our mails on the case that the contact references with a valid signature, which only
-    /// their recipients know.
+    /// Returns the case's outgoing mails that the contact references. Only Message-IDs with a valid
+    /// signature count, because only real recipients know them.
     func answered(on id: CaseID) -> [SentMail] {
         let secret = self.secret
         return contact.references.compactMap { SentMail(messageID: $0) }
@@ -275,15 +282,15 @@ struct IntakeJob: Sendable {
         return cases
     }
 
-    /// Returns the sender's own follow-up of `record`, since other senders may have separate
-    /// follow-ups. Automatic mail uses the customer's follow-up.
+    /// Returns the follow-up case of `record` that belongs to this sender. Each sender may have a
+    /// separate follow-up case. For automatic mail, returns the customer's follow-up case.
     private func followUp(of record: CaseRecord) async throws -> CaseRecord? {
         var names = senderNames
         var links = record.links.filter { $0.kind != .followUpOf }
         let speaker = speaker(on: record, saying: contact.text)
         if record.status != .closed, record.status != .archived {
-            // A sender whose message was split off continues in their own case, unless they reply
-            // directly to our mail on this case.
+            // If a sender's earlier message was split off into a separate case, their new mail goes
+            // there too. The exception is a direct reply to a mail that we sent from this case.
             let answersHere =
                 contact.references.last.flatMap { SentMail(messageID: $0) }?.caseID == record.id
             guard speaker == .stranger || speaker == .correspondent && !answersHere else {
@@ -309,8 +316,9 @@ struct IntakeJob: Sendable {
 
     // MARK: Joining a case
 
-    /// A separate method name for the idempotency scope of joins. Otherwise, creating a case on the
-    /// same shard after a refused join would find the stored refusal under its own key.
+    /// The method name in the idempotency scope for adding a contact to an existing case. If that
+    /// command is refused, intake creates a case instead. The two commands need different scopes,
+    /// or the second could get the first one's stored refusal.
     private static let joinMethod = "/\(IntakeService.name)/Join"
 
     private func join(
@@ -525,23 +533,26 @@ struct IntakeJob: Sendable {
         return [NamedValue(CaseRecord.answersTo, address)]
     }
 
-    /// The address that gets an acknowledgement of this mail, as a URI; nil for none.
+    /// The address to send an acknowledgement to, as a URI. Nil if the mail is not acknowledged.
     ///
-    /// A sender can claim any address. So none goes to an address that the mail server calls forged, or that only Reply-To names.
+    /// A sender can claim any address. Therefore no acknowledgement is sent to an address that the
+    /// mail server reports as forged, or that appears only in Reply-To.
     private var acknowledgedAddress: String? {
         let state = context.system.machine.state
         let address = contact.sender.address.value
         guard contact.channel == .email, contact.automatic == .none, contact.allowsAutomaticAnswer,
             !contact.isForged, answersTo.isEmpty, state.mailFacts != nil,
             state.queue(queue.id)?.acknowledges == true, !state.isOwn(address: address),
-            // A web form names its own recipient: if the mail server can tell, it must be the centre's form.
+            // Mail from a web form can name any address as the customer. If trusted mail servers
+            // are configured, require proof that the mail came from the help desk's own form.
             contact.isOwnWord || state.settings.trustedMailServers.isEmpty
                 || contact.origin?.proof == .proved
         else { return nil }
         return ContactURI.mail(address)
     }
 
-    /// The acknowledgement's text; empty for none. Counts it against the limits of the address and of the centre.
+    /// Returns the acknowledgement's text, or an empty string if none should be sent. Counts the
+    /// acknowledgement against the per-address and the global hourly limit.
     private func acknowledgement() async -> String {
         let settings = context.system.machine.state.settings
         guard let uri = acknowledgedAddress,
@@ -577,8 +588,8 @@ struct IntakeJob: Sendable {
         guard let shard = context.shard(of: old.other) else { return }
         let kind: LinkKind = old.kind == .followUpOf ? .followedUpBy : .relatedTo
         let link = CaseAction.link(CaseLink(kind: kind, other: new))
-        // Store nothing that identifies the contact, because erasing the new case does not affect
-        // the old case.
+        // The command on the old case must not identify the contact. Such data would remain there
+        // after the new case is erased.
         let actor = Actor(id: channel, role: .intake)
         let name = ShardCommand.digest(ofName: key)
         _ = try await context.propose(

@@ -8,11 +8,11 @@ import Foundation
 import RPC
 import ShardRuntime
 
-/// Implements `casecluster.v1.Intake` in three steps: claim the contact's key, create or join a
-/// case, and record the case in the claim.
+/// Implements `casecluster.v1.Intake`. A contact (mail, chat or call) is processed in three steps:
+/// claim its key, create a case or add to one, and store the case ID in the claim.
 ///
-/// Each step is idempotent under the contact's key, so a retry resumes where the last attempt
-/// stopped. Once the case is recorded, the claim returns it. Before that, the create or comment
+/// Each step is idempotent, so a retry resumes where the last attempt stopped. If the claim already
+/// holds a case ID, the retry returns that case. Otherwise it repeats the second step, which
 /// returns its original result. A node processes contacts with the same key one at a time.
 struct IntakeService: Sendable {
     static let name = "casecluster.v1.Intake"
@@ -67,7 +67,8 @@ struct IntakeService: Sendable {
         )
     }
 
-    /// Brings a parsed contact to its case. An empty `queue` lets the recipients choose.
+    /// Routes a parsed contact to a new or existing case. If `queue` is empty, the recipient
+    /// addresses determine the queue.
     func take(
         _ contact: IncomingContact,
         raw: [UInt8],
@@ -78,7 +79,8 @@ struct IntakeService: Sendable {
         let state = context.system.machine.state
         contact.copies.removeAll { state.isOwn(address: $0) }
         if state.clusterVersion < 3 { (contact.html, contact.files) = ("", [:]) }
-        // The files that the raw mail lacks are stored beside it.
+        // The attachments removed from the raw mail are stored separately, so do not mark them as
+        // left out.
         if !contact.files.isEmpty { contact.details.removeAll { $0.name == "left-out" } }
         let (queue, alsoFor) = try queues(queue, contact)
         var job = IntakeJob(
@@ -225,8 +227,8 @@ extension IncomingContact {
         return SHA256Digest(hashing: writer.bytes)
     }
 
-    /// Builds the metadata that a case stores with `text`. The number of lines that `text` omits is
-    /// recorded as `folded`.
+    /// Builds the metadata that a case stores with `text`. If `text` is a shortened message, the
+    /// `folded` value records how many lines were omitted.
     func interaction(raw: [UInt8], beside text: String) -> Interaction {
         var info = [NamedValue("from", sender.address.value)]
         if sender.displayName != sender.address.value {

@@ -3,11 +3,12 @@ import CaseModel
 
 /// The role of a contact's sender in an existing case.
 ///
-/// From can be forged and the case ID appears on every mail, so neither proves that the sender
-/// belongs to the case. A reply to one of our mails does, because its Message-ID cannot be guessed.
+/// The From header can be forged and the case ID appears on every mail, so neither proves that the
+/// sender belongs to the case. A reply to one of our mails is proof, because our Message-IDs cannot
+/// be guessed.
 enum Speaker: Equatable {
-    /// The case's customer: From has their address, and our mail server does not report it as
-    /// forged.
+    /// The case's customer. The From header has their address, and our mail server does not report
+    /// it as forged.
     case customer
     /// A third party who replies to one of our mails or is marked as a participant. Their message
     /// changes the case's status as a customer's would.
@@ -68,8 +69,8 @@ enum Speaker: Equatable {
 }
 
 extension IncomingContact {
-    /// True if the sender cannot be trusted: our mail server reports From as forged, or From does
-    /// not have exactly one address.
+    /// True if the sender cannot be trusted. Either our mail server reports the From header as
+    /// forged, or that header does not have exactly one address.
     var isForged: Bool { origin.map { $0.proof == .forged || $0.from.isEmpty } ?? false }
 
     /// True if the sender sent the contact directly. False for forged mail and for mail relayed by

@@ -48,7 +48,7 @@ extension Letter {
             isAutomatic: isAutomatic
         )
         if let forwarded {
-            // The third party joins no thread of the customer's.
+            // A mail forwarded to a third party starts a new thread, separate from the customer's.
             composed.recipient.name = ""
             composed.thread = composed.messageID
             composed.subject = "Fwd: \(record.title) [Case \(record.id)]"
@@ -60,8 +60,8 @@ extension Letter {
             composed.html = AnswerFormat.html(composed.text)
         }
         if !isAnswer {
-            // The original sender may be forged, so an acknowledgement repeats nothing that they
-            // chose, not even a Message-ID.
+            // The sender's address may be forged, so the acknowledgement could reach an unrelated
+            // person. It therefore repeats nothing from the incoming mail, not even the Message-ID.
             composed.recipient.name = ""
             composed.subject = "\(Acknowledgement.subject(of: text)) [Case \(record.id)]"
             composed.references = []
@@ -155,9 +155,11 @@ extension ReadLetter: ShardQuery {
         return mail?.event.interaction?.info.filter { $0.name == "to" }.map(\.value) ?? []
     }
 
-    /// Returns the Message-IDs in a range of earlier entries, skipping mails that have only a
-    /// digest. Incoming IDs that imitate ours are skipped too: we would sign them when sending, and
-    /// so reveal the signature to their sender.
+    /// Returns the Message-IDs in a range of earlier history entries. Skips mails that are
+    /// identified by a digest instead of a Message-ID.
+    ///
+    /// Also skips incoming IDs that imitate our format. Our reply would sign such an ID, which
+    /// would give the forger a valid signature.
     private func mails(
         _ shard: ShardReader,
         after number: UInt64,

@@ -27,8 +27,8 @@ package protocol MailCarrier<Machine>: Sendable {
     /// Sends one mail and replies with the result, or with nil if the mail was erased. `isClosed`
     /// is true if the transport is down for all mail.
     ///
-    /// `begunAt` is the time just before the attempt was proposed. An attempt that is delayed too
-    /// long expires, and another node may then send the mail.
+    /// `begunAt` is the time just before this delivery attempt was proposed to the shard's Raft
+    /// log. An attempt that is delayed too long expires, and another node may then send the mail.
     func carry(
         _ delivery: Delivery,
         of shard: GroupRoute<Machine>,
@@ -62,13 +62,15 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
     /// The delay between attempts to record an outcome.
     private static var reportMilliseconds: Int64 { 1_000 }
     /// The number of consecutive transport failures after which the transport is considered down.
-    /// It equals the number of mails in flight. Mails that the relay defers do not count, or a few
-    /// bad addresses would block all others.
+    /// It equals the maximum number of mails in flight.
+    ///
+    /// A mail that the relay defers does not count as a failure. Otherwise a few bad addresses
+    /// would block all mail.
     private static var failuresMax: Int { mailsMax }
     /// The interval between attempts while the transport is down.
     package static var probeTime: TimeAmount { .seconds(5) }
-    /// The rate limit's burst size: after a pause, this much time's worth of mail may be sent
-    /// together. It matches the polling interval.
+    /// Limits bursts. After an idle period, the sender may immediately send as many mails as the
+    /// rate limit allows in this time. The value equals the polling interval.
     private static var burstTime: TimeAmount { .seconds(1) }
 
     private struct Mail: Hashable {
@@ -176,7 +178,8 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
             let shard = shards[place]
             guard shard.isLeader, carrier.isAnyDue(shard, at: now) else { continue }
             guard state.withLock({ mayBegin($0) }) else { return rest() }
-            // Read one more mail than can be in flight, to find one that is not.
+            // Up to `mailsMax` of the due mails may already be in flight. Read one more, to find a
+            // mail that is not being sent yet.
             return carrier.due(shard, at: now, limit: Self.mailsMax + 1) { [self] due in
                 let delivery = state.withLock { state in
                     let delivery = due.first {
@@ -204,8 +207,8 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
         return !state.isStopped && state.carried.count < atOnce && state.opensAt <= eventLoop.now
     }
 
-    /// Records whether an attempt found the transport down, and starts or stops probing
-    /// accordingly.
+    /// Records whether a delivery attempt failed because the transport is down. Repeated failures
+    /// slow sending to one mail per `probeTime`, until an attempt succeeds.
     private func note(isClosed: Bool) {
         state.withLock { state in
             if isClosed {
@@ -240,8 +243,9 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
         )
         let begunAt = eventLoop.now
         shard.propose(begin) { [self] outcome in
-            // Skip the mail if another node is sending it or it was already sent. If the proposal's
-            // outcome is unknown, the shard's leader retries after the attempt expires.
+            // Skip the mail if another node is sending it or it was already sent. Also skip it if
+            // it is unknown whether the start of this attempt was committed. The shard's leader
+            // then retries after the attempt expires.
             guard case .success(.swept(1, _, _)) = outcome else {
                 state.withLock { _ = $0.held.insert(Mail(delivery)) }
                 return end(delivery)

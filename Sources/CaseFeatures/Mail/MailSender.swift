@@ -13,16 +13,18 @@ import Synchronization
 
 /// Sends the mail of the shards that this node leads to the SMTP relay.
 final class MailSender: ShardListener, MailCarrier {
-    /// The maximum time from proposing an attempt to passing its mail to the relay.
+    /// The maximum time between proposing a delivery attempt to the Raft log and passing the mail
+    /// to the SMTP relay.
     static let patience = TimeAmount.seconds(8)
-    /// The time after which an attempt expires: the relay timeout plus a margin for the work before
-    /// and after.
+    /// The time after which a delivery attempt expires. It is the SMTP relay's timeout plus a
+    /// margin for the work before and after sending.
     static let tryTime = TimeSpan.seconds(Int64(MailRelay.secondsMax) + 20)
 
     private let context: ServiceContext
     private let secretPath: String
     private let accounts: MailAccounts
-    /// Bytes of the files that are being sent. A mail takes four times its files in memory.
+    /// The total size of the attachments being sent, in bytes. Sending a mail needs about four
+    /// times the size of its attachments in memory.
     private let fileBytesInFlight = Atomic<UInt64>(0)
     private let meters: NodeMeters
     private let log: SparseLog
@@ -216,8 +218,9 @@ final class MailSender: ShardListener, MailCarrier {
                     return .unavailable("this node was too busy")
                 }
 
-                // Acknowledgements have no return address, to prevent loops between autoresponders.
-                // An AI agent's reply has one, because a bounce must reach the case.
+                // Automatic acknowledgements have no return address, to prevent loops between
+                // autoresponders. An AI agent's reply does have a return address, so that a bounce
+                // can be added to the case.
                 let address = OutgoingMail.ascii(mail.sender.address)
                 let comesBackTo =
                     mailbox?.takesTags ?? state.settings.mailReturnTags
@@ -260,8 +263,8 @@ final class MailSender: ShardListener, MailCarrier {
         }
     }
 
-    /// Returns the last full day, in the cluster's time zone, before a case solved now would close.
-    /// Nil if the case closes within a day.
+    /// Returns the last full day on which the case could still be reopened if it were solved now.
+    /// Uses the cluster's time zone. Returns nil if the case would close within a day.
     private func lastDay(of record: CaseRecord) -> String? {
         let zone = context.system.machine.state.settings.zone
         guard let window = record.reopenWindow, window > .days(1) else { return nil }

@@ -69,8 +69,9 @@ enum SilenceNotice {
 }
 
 extension ShardReader {
-    /// Returns the default text for a reminder or farewell that a timer stored without text.
-    /// Returns nil for any other entry.
+    /// Timers store their messages to unresponsive customers (a reminder or a final notice) without
+    /// text, unless the queue defines one. Returns the default text for such an entry, and nil for
+    /// any other entry.
     func usualWords(of entry: HistoryEntry, in id: CaseID) throws -> String? {
         guard entry.role == .system, let (text, _) = entry.event.outgoingMail, text.isEmpty else {
             return nil
@@ -83,7 +84,7 @@ extension ShardReader {
         return SilenceNotice.farewell(in: language)
     }
 
-    /// Returns the customer's language, as detected in the case's first contact.
+    /// Returns the customer's language, as detected in the case's first message.
     func language(of id: CaseID) throws -> String? {
         try entries(of: id, after: 0, limit: 1, includeStaff: false).first?
             .event.interaction?.info.first { $0.name == "language" }?.value

@@ -11,8 +11,9 @@ struct SolutionNotice {
     /// The sentence that asks the customer whether the problem is solved.
     var solved: String { words.solved }
 
-    /// Builds the accept and reject links from the case's URL (`…/case#…`). Returns an empty string
-    /// if `link` is empty, as when customers cannot reach the desk.
+    /// Builds the links with which the customer accepts or rejects a solution. `link` is the case's
+    /// URL (`…/case#…`). Returns an empty string if `link` is empty, for example when customers
+    /// cannot reach the web UI.
     func links(to link: String) -> String {
         guard !link.isEmpty else { return "" }
         return """

@@ -6,16 +6,19 @@ import Foundation
 import ShardRuntime
 import Synchronization
 
-/// Turns a mailbox's sealed secret into a sign-in, and renews OAuth access tokens. These stay in this node's memory.
+/// Decrypts a mailbox's stored secret to get its login credentials, and renews OAuth access tokens.
+/// Access tokens are kept only in this node's memory.
 final class MailAccounts: Sendable {
     private struct Token {
         let account: MailAccount
-        /// The sealed refresh token that it came from: a new sign-in replaces it.
+        /// The encrypted refresh token from which this access token was obtained. It changes when
+        /// an admin signs in to the mailbox again.
         let secret: [UInt8]
         let renewAt: ContinuousClock.Instant
     }
 
-    /// Attempts to change a record that other nodes change too.
+    /// The maximum number of attempts to update a mailbox's record. An attempt can conflict with an
+    /// update from another node.
     private static let updatesMax = 3
 
     let context: ServiceContext
@@ -55,10 +58,11 @@ final class MailAccounts: Sendable {
         return account
     }
 
-    /// Drops a token that a server may have rejected.
+    /// Removes a mailbox's cached access token, because the mail server may have rejected it.
     func forget(_ address: String) { tokens.withLock { $0[address] = nil } }
 
-    /// Exchanges an authorization code or a refresh token at the mailbox's provider.
+    /// Gets an access token from the mailbox's OAuth provider, in exchange for an authorization
+    /// code or a refresh token.
     func grant(
         _ grant: [String: String],
         for mailbox: Mailbox
@@ -101,7 +105,7 @@ final class MailAccounts: Sendable {
         }
     }
 
-    /// Opens a secret, with a peer's key if necessary.
+    /// Decrypts a secret. If this node lacks the key, it fetches the key from another node.
     func open(_ sealed: [UInt8]) async throws -> String {
         if let secret = context.secretKeys.open(sealed) { return secret }
         let question = ReadSecretKeys(asker: context.node).question
@@ -126,7 +130,7 @@ final class MailAccounts: Sendable {
     }
 }
 
-/// Runs a call that waits for a mail server on a thread of its own, so that it holds up no other task.
+/// Runs `body` on a new thread, so that waiting for a mail server does not block other tasks.
 func blocking<Value: Sendable>(_ body: @escaping @Sendable () throws -> Value) async throws -> Value
 {
     try await withCheckedThrowingContinuation { waiter in

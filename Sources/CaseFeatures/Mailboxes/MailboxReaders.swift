@@ -6,10 +6,10 @@ import CoordinatorCore
 import ShardRuntime
 import Synchronization
 
-/// Reads all mailboxes while this node coordinates.
+/// Reads all mailboxes while this node is the coordinator.
 ///
-/// The inbox is the queue: a mail leaves it only after its case is committed. After a crash, or with two readers, a mail is taken
-/// again, and intake's claim recognises it.
+/// A mail is moved out of the inbox only after its case is committed. After a crash, or if two
+/// nodes read the same inbox, a mail can be submitted twice. Intake detects such duplicates.
 final class MailboxReaders: Sendable {
     static let casesFolder = "Cases"
     static let refusedFolder = "Refused"
@@ -17,19 +17,22 @@ final class MailboxReaders: Sendable {
     private static let interval = Duration.seconds(20)
     /// How often the directory is checked for new mailboxes and keys.
     private static let checkInterval = Duration.milliseconds(500)
-    /// Mails that one command moves.
+    /// The maximum number of mails that one IMAP command moves.
     private static let batchMax = 25
     /// A mail whose fetch has broken the connection this often is tried after all others, so that it blocks none.
     private static let breaksMax = 2
-    /// How long closings wait for a new coordinator to read each mailbox.
+    /// A new coordinator delays closing cases until it has read every mailbox once. This is the
+    /// maximum delay.
     private static let firstReadTimeMax = Duration.seconds(600)
-    /// A mail this much older than the mailbox's connection gets no acknowledgement: people may have answered it long ago.
+    /// A mail gets no automatic acknowledgement if it was sent more than this long before the
+    /// mailbox was connected. Staff may have answered such a mail long ago.
     private static let backlogAge = TimeSpan.seconds(3_600)
 
     private struct State {
         var isStopping = false
         var running: Set<String> = []
-        /// The term in which this node coordinates, its start, and the mailboxes that were read through since.
+        /// The Raft term in which this node is the coordinator, the time at which it took that
+        /// role, and the mailboxes that it has read completely since then.
         var epoch: (term: Term, since: ContinuousClock.Instant, read: Set<String>)?
     }
 
@@ -89,7 +92,8 @@ final class MailboxReaders: Sendable {
         }
     }
 
-    /// Every node gets the keys right away, while the node that made them is alive.
+    /// Fetches any missing decryption keys for `secrets`. Every node does this early, because the
+    /// node that created a key may fail later.
     private func fetchKeys(for secrets: [[UInt8]]) async {
         for secret in secrets {
             do { _ = try await accounts.open(secret) } catch {
@@ -98,7 +102,7 @@ final class MailboxReaders: Sendable {
         }
     }
 
-    /// The mailbox, as long as this node is to read it.
+    /// Returns the mailbox, or nil if this node should no longer read it.
     private func assigned(_ address: String) -> Mailbox? {
         guard context.system.isLeader, !state.withLock({ $0.isStopping }) else { return nil }
         return context.system.machine.version.state.mailbox(address)
@@ -131,7 +135,7 @@ final class MailboxReaders: Sendable {
             } catch {
                 accounts.forget(address)
                 failures += 1
-                // Servers drop idle connections, so one failure is no problem yet.
+                // Mail servers drop idle connections, so report only repeated failures.
                 if failures > 1 {
                     await report((error as? WireError)?.message ?? "\(error)", of: address)
                 }
@@ -139,7 +143,8 @@ final class MailboxReaders: Sendable {
         }
     }
 
-    /// Signs in, creates the two folders and opens the inbox. Blocks its thread.
+    /// Signs in, creates the "Cases" and "Refused" folders, and opens the inbox. Blocks the calling
+    /// thread.
     static func connect(
         _ mailbox: Mailbox,
         _ account: MailAccount,
@@ -155,7 +160,9 @@ final class MailboxReaders: Sendable {
         return connection
     }
 
-    /// Takes the inbox's mails in order, so that a reply finds its case. Returns why some had to stay; empty if none did.
+    /// Processes the inbox's mails in order, so that a case is created before any reply to it is
+    /// processed. Returns the reason why some mails were left in the inbox, or an empty string if
+    /// none were.
     private func readInbox(
         of mailbox: Mailbox,
         _ connection: IMAPConnection,
@@ -211,11 +218,13 @@ final class MailboxReaders: Sendable {
         return try await take(mail, from: mailbox)
     }
 
-    /// Returns the mail's folder. Throws if the cluster can't take it now; then it stays in the inbox.
+    /// Submits a mail to intake and returns the folder to move it to. Throws if the cluster cannot
+    /// accept the mail now, in which case the mail stays in the inbox.
     private func take(_ mail: [UInt8], from mailbox: Mailbox) async throws -> String {
         do {
             var (contact, kept) = try await intake.parse(mail, as: .email)
-            // A blind copy does not name the mailbox.
+            // Add the mailbox's own address to the recipients, because a mail received as Bcc does
+            // not list it.
             let own = ContactAddress(kind: .email, value: mailbox.address)
             if !contact.recipients.contains(own) { contact.recipients.append(own) }
             if let sentAt = contact.sentAt, sentAt + Self.backlogAge < mailbox.connectedAt {
@@ -260,6 +269,6 @@ final class MailboxReaders: Sendable {
         }
     }
 
-    /// False if the task was cancelled.
+    /// Sleeps for `time`. Returns false if the task was cancelled.
     private func pause(_ time: Duration) async -> Bool { (try? await Task.sleep(for: time)) != nil }
 }

@@ -6,7 +6,8 @@ import CoordinatorCore
 import Foundation
 import RPC
 
-/// `casecluster.v1.Mailboxes`. Its commands carry no idempotency key: a remembered request hash would allow guessing the password.
+/// Implements `casecluster.v1.Mailboxes`. Its commands have no idempotency key. A key is stored
+/// with a hash of the request, and an attacker could use that hash to guess the mailbox's password.
 struct MailboxService: Sendable {
     static let name = "casecluster.v1.Mailboxes"
     /// The time that an admin has for signing in at the provider.
@@ -41,7 +42,8 @@ struct MailboxService: Sendable {
         }
     }
 
-    /// Serves a method to admins, on an up-to-date directory.
+    /// Registers a handler that only admins may call. This node's copy of the directory is brought
+    /// up to date before the handler runs.
     private func serve<Request, Response>(
         _ router: inout RPCRouter,
         _ method: ProtocolMethod<Request, Response>,
@@ -145,7 +147,7 @@ struct MailboxService: Sendable {
         )
     }
 
-    /// Stores a mailbox once its sign-in has worked.
+    /// Checks that signing in to the mailbox works, then stores the mailbox.
     private func connect(
         _ mailbox: Mailbox,
         for queue: String,
@@ -177,7 +179,8 @@ struct MailboxService: Sendable {
         )
     }
 
-    /// A server as a URL of `scheme` or its TLS variant. Without a scheme, the standard ports 993 and 465 mean TLS from the start.
+    /// Converts a server address to a URL with `scheme` or its TLS variant. If `text` has no
+    /// scheme, the standard ports 993 and 465 select implicit TLS.
     private static func server(_ text: String, _ scheme: String) throws(WireError) -> String {
         var text = text.trimmingCharacters(in: .whitespaces)
         if !text.contains(":") { text += scheme == "imap" ? ":993" : ":587" }
@@ -214,7 +217,8 @@ struct MailboxService: Sendable {
             smtp: Self.server(value("smtp", given.smtp, old.smtp), "smtp"),
             clientID: value("client_id", given.clientID, old.clientID)
         )
-        // Stored secrets never go to a new endpoint: that would be a way to read them.
+        // Keep the stored secret only if the token URL is unchanged. Otherwise a caller could steal
+        // secrets by pointing the URL at their own server.
         if provider.tokenURL == old.tokenURL {
             provider.secret = old.secret
         } else if state.mailboxes.contains(where: { $0.provider == given.name }) {

@@ -2,15 +2,16 @@ import CaseStore
 import ClusterPrimitives
 import Synchronization
 
-/// The keys that seal mailboxes' passwords and tokens. They live in a file on each node, never in a log or a store, so a copy of the
-/// replicated data opens no mailbox.
+/// The keys that encrypt mailbox passwords and tokens. Each node keeps them in a file, never in the
+/// Raft log or a database. A copy of the replicated data therefore gives no access to any mailbox.
 ///
-/// A node creates a key when it first seals a secret, and fetches the keys that it lacks from its peers.
+/// A node creates a key when it first encrypts a secret, and fetches missing keys from its peers.
 package final class SecretKeys: Sendable {
     private let keys: Mutex<SecretKeyList>
     private let save: @Sendable ([UInt8]) throws -> Void
 
-    /// `stored` is the file's contents, empty if there is none; `save` replaces it durably.
+    /// `stored` is the contents of the key file, or empty if the file does not exist. `save` must
+    /// overwrite the file durably.
     package init(stored: [UInt8], save: @escaping @Sendable ([UInt8]) throws -> Void) throws {
         keys = Mutex(try SecretKeyList(decoding: stored))
         self.save = save
@@ -39,7 +40,7 @@ package final class SecretKeys: Sendable {
         )
     }
 
-    /// Nil if this node lacks the key.
+    /// Decrypts a secret. Returns nil if this node lacks the key.
     func open(_ sealed: [UInt8]) -> String? {
         guard !sealed.isEmpty else { return "" }
         return all.keys.compactMap { SealedBytes.open(sealed, key: $0) }.first.map {
@@ -49,6 +50,7 @@ package final class SecretKeys: Sendable {
 }
 
 extension ReadSecretKeys: ShardQuery {
-    /// No store has the keys: `ServiceContext.answer` responds before it reads one.
+    /// Returns an empty list, because the keys are not stored in any shard. `ServiceContext.answer`
+    /// handles this query itself, without reading a shard.
     func read(_ shard: ShardReader) throws -> SecretKeyList { SecretKeyList() }
 }

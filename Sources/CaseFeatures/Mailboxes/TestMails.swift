@@ -5,7 +5,8 @@ import ClusterPrimitives
 import CoordinatorCore
 import Synchronization
 
-/// Sends a mail from a mailbox to itself, and follows it into its case. The progress is kept in this node's memory.
+/// Tests a mailbox by sending a mail to its own address and checking that the mail becomes a case.
+/// The progress is kept in this node's memory.
 final class TestMails: Sendable {
     /// How long a mail may take to arrive, and then to become a case.
     private static let timeout = Duration.seconds(45)
@@ -17,7 +18,8 @@ final class TestMails: Sendable {
 
     init(_ accounts: MailAccounts) { self.accounts = accounts }
 
-    /// Starts a test, unless this one is known or another one of the mailbox is running.
+    /// Returns the progress of a mailbox test. Starts the test first, unless it was already started
+    /// or another test of the mailbox is running.
     func progress(of request: PBTestMailboxRequest) throws(WireError) -> PBTestMailboxResponse {
         let state = accounts.context.system.machine.state
         guard let mailbox = state.mailbox(request.address.lowercased()) else {
@@ -58,7 +60,8 @@ final class TestMails: Sendable {
         let account = try await accounts.account(of: mailbox)
         let connection = try await blocking { try MailboxReaders.connect(mailbox, account) }
         done("signed-in")
-        // The tagged address comes first: if it works, one mail answers both questions.
+        // Try the address with a `+tag` first. If that mail arrives, it proves both that the
+        // mailbox works and that it accepts tagged addresses.
         for isTagged in [true, false] {
             let mark = Hex.encode(ServiceContext.randomBytes(4))
             switch try await send(mark, mailbox, isTagged: isTagged, replyTo: replyTo) {
@@ -110,7 +113,8 @@ final class TestMails: Sendable {
         }
     }
 
-    /// Waits for the mail. A bounce may repeat its subject, and does not count.
+    /// Waits for the test mail to appear in one of `folders`. Ignores bounces, which may contain
+    /// the same subject.
     private func appears(
         _ mark: String,
         in folders: [String?],

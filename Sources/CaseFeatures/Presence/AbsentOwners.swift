@@ -9,9 +9,11 @@ import Synchronization
 /// Reports this node's active staff to the coordinator. Also returns a case to its queue if its
 /// owner is absent while the customer waits.
 ///
-/// Each shard's leader checks its own cases. The release requires an unchanged case version, so an
-/// owner who replies at the same moment keeps the case. AI agents always count as absent, because a
-/// crashed one still appears online; only a reply keeps the case.
+/// Each shard's leader checks its own cases. A case is returned only if its version is unchanged,
+/// so an owner who replies at the same moment keeps it.
+///
+/// AI agents always count as absent, because a crashed AI agent still appears online. An AI agent
+/// must therefore reply in time to keep a case.
 package final class AbsentOwners<Machine: RoutedMachine>: Sendable
 where Machine.Command == ShardCommand, Machine.Answer == ShardResult {
     package typealias Shard = GroupRoute<Machine>

@@ -54,10 +54,10 @@ package final class NodePresence: Sendable {
         }
     }
 
-    /// Records that the person opened a desk in a browser.
+    /// Records that the person opened the web UI in a browser.
     func opened(_ id: PrincipalID) { state.withLock { $0.log.opened(id) } }
 
-    /// Records that the person closed a desk.
+    /// Records that the person closed the web UI in one browser.
     func closed(_ id: PrincipalID) {
         let now = clock.now()
         state.withLock { $0.log.closed(id, at: now) }

@@ -38,8 +38,8 @@ struct ServiceRules: Sendable {
         }
     }
 
-    /// Sends the rules to a shard. Repeats the command until all cases in queues that changed team
-    /// are updated.
+    /// Sends each queue's team and service levels to a shard. If a queue has a new team, its cases
+    /// must be updated too, so the command is repeated until none are left.
     private static func tell(
         _ shard: GroupRoute<ShardMachine>,
         _ version: UInt64,

@@ -42,7 +42,8 @@ final class FeedWindows: Sendable {
     ) throws -> FeedPage {
         let changes = shards[shard].changes.load(ordering: .relaxed)
         let known: FeedPage? = try shards[shard].window.withLock { window in
-            // The window is behind this watcher, so restart it at the watcher's position.
+            // The cached items end before this watcher's position, so restart the cache at that
+            // position.
             if position > window.end ?? 0 { window = Window(end: position) }
             let end = window.end ?? position
             func reaches(_ window: Window) -> Bool {
@@ -51,8 +52,9 @@ final class FeedWindows: Sendable {
             guard reaches(window) else { return nil }
             if window.seen != changes {
                 guard case .items(let items) = try read(end) else {
-                    // The window's position has expired or is ahead of this replica. Reset it for
-                    // the next reader.
+                    // The store cannot continue from the end of the cache: that position is too
+                    // old, or this replica has not reached it yet. Clear the cache for the next
+                    // reader.
                     window = Window()
                     return nil
                 }
@@ -62,7 +64,7 @@ final class FeedWindows: Sendable {
                 if items.count < WatchService.batchMax { window.seen = changes }
                 let excess = window.items.count - Self.itemsMax
                 if excess > 0 { window.items.removeFirst(excess) }
-                // Trimming may have moved the window past the caller's position.
+                // The items just removed from the cache may include some that the caller needs.
                 guard reaches(window) else { return nil }
             }
             let rest = window.items.drop { $0.position <= position }

@@ -7,8 +7,8 @@ import ClusterPrimitives
 /// watches are evicted first, so they cannot crowd out staff. The limit per caller keeps one
 /// customer from crowding out others.
 struct WatchPlaces {
-    /// The maximum number of watches per caller, enough for a person's browsers or for a program
-    /// that watches for many shifts.
+    /// The maximum number of watch streams per caller. It is enough for all of a person's browsers,
+    /// or for a program that opens many streams.
     static let callerMax = 64
     /// The maximum number of watches per node. Each watch stores a position for every shard.
     static let nodeMax = 10_000

@@ -8,12 +8,12 @@ import ShardRuntime
 import SwiftProtobuf
 import Synchronization
 
-/// Implements `casecluster.v1.Cases/Watch`, which merges the shards' feeds into one resumable
-/// stream.
+/// Implements `casecluster.v1.Cases/Watch`, which merges the shards' change feeds into one
+/// resumable stream.
 ///
-/// A stream advances when a shard's feed grows or when the writer has drained. Permissions are
-/// rechecked for each batch and twice a second, so the streams of a revoked or expired token end
-/// within a second.
+/// A stream sends more events when a shard has new changes or when its send buffer has drained.
+/// Permissions are rechecked for each batch and twice a second, so a stream ends within a second
+/// after its token is revoked or expires.
 final class WatchService: ShardListener {
     /// The maximum number of feed items per read from one shard.
     static let batchMax = 256
@@ -26,7 +26,7 @@ final class WatchService: ShardListener {
 
     private let context: ServiceContext
     private let streams = Mutex<[UInt64: WatchStream]>([:])
-    /// The user of each stream that serves a desk, keyed by stream ID.
+    /// The user of each stream that the agents' web UI has opened, keyed by stream ID.
     private let desks = Mutex<[UInt64: PrincipalID]>([:])
     private let places = Mutex(WatchPlaces())
     private let isStopped = Mutex(false)
@@ -221,9 +221,9 @@ extension WireError {
 extension FeedPage {
     /// Returns the items that can be sent now.
     ///
-    /// A position ahead of this replica was issued by another replica. The incarnation matches, so
-    /// the history is the same and this replica is only lagging. The stream is notified when the
-    /// replica catches up.
+    /// The client's position can be ahead of this replica if it came from another replica. This is
+    /// not an error: both have the same history (incarnation), and this replica is only lagging.
+    /// The stream is notified when the replica catches up.
     func deliverable() throws(WireError) -> [FeedItem] {
         switch self {
         case .items(let items): items

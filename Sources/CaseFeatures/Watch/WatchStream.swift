@@ -14,7 +14,7 @@ struct WatchWish {
     let list: CaseQuery?
     /// How long to batch changes. Zero sends each change immediately.
     let gatherMilliseconds: Int64
-    /// True if the stream serves an agent's or supervisor's desk.
+    /// True if the stream updates the web UI of an agent or supervisor.
     let isDesk: Bool
 
     /// Decides how `actor` sees a change. A case that leaves the watched list is reported as gone,
@@ -297,8 +297,8 @@ final class WatchStream: Sendable {
                 if !gathers { event.resumeToken = position.token(context.seal) }
                 send(event)
             }
-            // Advance the position only after sending, so that a concurrent heartbeat's token
-            // cannot skip the event.
+            // Advance the position only after sending the event. Otherwise a concurrent heartbeat
+            // could send a resume token that skips the event.
             let isOver = state.withLock { state in
                 state.position = position
                 state.owesToken = state.owesToken || gathers && view != .hidden

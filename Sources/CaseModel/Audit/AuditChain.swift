@@ -22,8 +22,8 @@ package enum AuditFault: Hashable, Sendable {
 
 /// The result of verifying an audit chain.
 package enum AuditVerdict: Hashable, Sendable {
-    /// All links are valid. `checkedContents` is the number of entries whose contents were not
-    /// erased; all of those match.
+    /// The hash chain is valid. `checkedContents` is the number of entries whose contents were
+    /// verified, which excludes erased entries.
     case intact(head: SHA256Digest, checkedContents: Int)
     /// The chain is invalid, starting at the entry with this version.
     case broken(version: UInt64, fault: AuditFault)
@@ -86,7 +86,8 @@ package enum AuditChain {
         return .intact(head: link, checkedContents: checked)
     }
 
-    /// Returns nil for corrupt bytes, which `verify` reports as a broken link.
+    /// Decodes an audit entry. Returns nil for corrupt bytes, which `verify` reports as
+    /// `brokenLink`.
     private static func decoded(_ head: [UInt8]) -> AuditEntry? {
         do { return try AuditEntry(decoding: head) } catch { return nil }
     }

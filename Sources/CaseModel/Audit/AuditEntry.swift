@@ -16,7 +16,8 @@ extension SaltedActor {
         return PrincipalID("customer:" + Hex.encode(digest))
     }
 
-    /// The length of a customer's digest, long enough to rule out collisions in practice.
+    /// The length of the hash that replaces a customer's ID in audit entries. It is long enough to
+    /// rule out collisions in practice.
     private static let digestBytes = 16
 }
 
@@ -28,7 +29,7 @@ extension AuditEntry {
 }
 
 extension CaseOutline {
-    /// Creates the outline for an audit entry. It omits the requester.
+    /// Creates the summary of a case that an audit entry stores. The summary omits the requester.
     init(_ record: borrowing CaseRecord) {
         self.init(
             status: record.status,

@@ -1,10 +1,11 @@
 import ClusterPrimitives
 
-/// The row that a command writes for each case that it changes, as the exact bytes that are stored
-/// and hashed.
+/// The database row that records one change to a case. It holds the exact bytes that are stored and
+/// hashed.
 ///
-/// History, audit and feed are decoded from it without business logic, so changing a rule does not
-/// change past records. Erasing a case clears every part except `head`.
+/// The history, the audit log and the change feed are decoded from these rows without business
+/// logic, so changing a rule does not change past records. Erasing a case clears every part except
+/// `head`.
 package struct ChangeRow: Hashable, Sendable {
     /// The encoded `AuditEntry`.
     package var head: [UInt8] = []

@@ -22,7 +22,7 @@ package enum CaseStatus: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case resolved = 7
     /// Finished.
     case closed = 8
-    /// Moved to the archive in the night after closing.
+    /// The case was moved to the archive during the night after it was closed.
     case archived = 9
     /// The case is in the bin, visible only to supervisors. At due_at its content is erased, but the
     /// audit chain is kept.
@@ -39,7 +39,7 @@ package enum Role: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case agent = 2
     /// Sees and manages every case.
     case supervisor = 3
-    /// Reads everything in its teams, changes nothing.
+    /// A reviewer can read all cases of their teams, but cannot change them.
     case reviewer = 4
     /// A program that handles incoming cases. It never makes the final decision.
     case aiAgent = 5
@@ -91,7 +91,8 @@ package enum LinkKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case followedUpBy = 3
 }
 
-/// The role that a sender other than the customer has in one case. No such role grants any access.
+/// Classifies a mail sender other than the requester, within one case. The classification never
+/// grants access to the case.
 package enum SenderKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
 
@@ -108,7 +109,7 @@ package enum SenderKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case machine = 4
 }
 
-/// Why a case calls for help.
+/// The reason why supervisors are alerted about a case.
 package enum HelpReason: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
 
@@ -154,7 +155,8 @@ package struct NamedValue: Hashable, Sendable, ProtoMessage {
 
 /// The case's customer.
 package struct Requester: Hashable, Sendable, ProtoMessage {
-    /// A directory entry's name, or mailto:…, tel:…, visitor:…
+    /// The customer's identity: a name from the directory, or a URI that starts with `mailto:`, `tel:`
+    /// or `visitor:`.
     package var principal: PrincipalID
     /// The name that the customer gave. May be empty.
     package var name: String
@@ -239,11 +241,11 @@ package struct Escalation: Hashable, Sendable, ProtoMessage {
 
 /// The target of an escalation.
 package enum EscalationTarget: Hashable, Sendable, ProtoMessage {
-    /// Any human of this queue's team.
+    /// Escalates to any human in the team that serves this queue.
     case queue(QueueID)
-    /// Any human of this team.
+    /// Escalates to any human in this team.
     case team(TeamID)
-    /// A supervisor; the value must be true.
+    /// Escalates to a supervisor. The value must be true.
     case supervisor
 
     /// The number of the member that is set.
@@ -405,9 +407,11 @@ package enum ServicePromise: UInt8, CaseIterable, Sendable, ProtoWrapper {
 /// Invariants:
 /// - The case has an owner if `status.hasOwner`, and none while it is new or escalated. An ended
 ///   case keeps its last owner for the statistics.
-/// - `dueAt` is set exactly while the case is resolved or waits for the customer with no undelivered
-///   mail (timers: close, no answer), is parked (resume, no answer), or is ringing at its owner
-///   (decline).
+/// - `dueAt` is set only while one of the following three timers runs.
+/// - A case that is resolved or waits for the customer has a timer once all its mail is delivered.
+///   The timer closes the case or ends the wait.
+/// - A parked case has a timer that resumes the case or ends the wait.
+/// - A case that is ringing at its owner has a timer that declines the offer.
 /// - `version` counts accepted commands.
 /// - Moving the case to the bin preserves its state.
 package struct CaseRecord: Hashable, Sendable, ProtoMessage {
@@ -415,8 +419,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
     package var id: CaseID
     /// Starts at 1 and increases by one with every accepted command.
     package var version: UInt64
-    /// The version after the last change that matters to a caller's version check. Mail deliveries do
-    /// not count.
+    /// The version after the last significant change. A command that expects an older version is
+    /// refused. Bookkeeping, such as recording a mail delivery, is not significant.
     package var changeVersion: UInt64
     package var status: CaseStatus
     package var title: String
@@ -447,20 +451,20 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
     package var fields: [NamedValue]
     /// Links to other cases, in creation order.
     package var links: [CaseLink]
-    /// Set while the case is escalated. It stays set while the case is then assigned, because a
-    /// decline makes it escalated again.
+    /// The current escalation. It is kept after an escalated case is assigned, because the case
+    /// becomes escalated again if the agent declines it.
     package var escalation: Escalation?
-    /// The status before the assignment, which a decline restores. Set only while the case is
-    /// assigned.
+    /// The status before the case was assigned. The case returns to this status if the agent declines
+    /// it. Set only while the case is assigned.
     package var assignedFrom: CaseStatus?
     /// The last agent who declined the case. The next offer skips this agent.
     package var declinedBy: PrincipalID?
-    /// The time at which the case entered its queue, which determines its position. A decline does not
-    /// reset it.
+    /// The time at which the case entered its queue, which determines its position there. The time is
+    /// not reset when an agent declines the case.
     package var queuedAt: Timestamp
-    /// The role of the absent owner from whom the case returned to its queue. Such a case is served
-    /// first, and only by humans if the owner was an AI agent. Cleared when an agent starts work on
-    /// the case.
+    /// The previous owner's role, if the case returned to its queue because that owner was absent.
+    /// Such a case is served first. If the owner was an AI agent, only humans get the case. Cleared
+    /// when an agent starts work on the case.
     package var returnedFrom: Role?
     /// The time at which the case automatically returned to its owner, for example after parking. Nil
     /// once the owner has acted on it.
@@ -478,8 +482,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
     package var lastWordAt: Timestamp?
     /// The number of staff replies whose mail has not been delivered yet.
     package var undelivered: UInt32
-    /// The number of the last entry before the current solution, or 0 without a solution. Delivery of
-    /// any later entry restarts the wait for the customer.
+    /// The number of the last history entry before the current solution, or 0 without a solution. When
+    /// a later entry is delivered by mail, the timer for the customer's reply restarts.
     package var solutionAfter: UInt64
     /// The solution that the customer has replied to. Nil once staff have answered that reply.
     package var answeredSolution: AnsweredSolution?
@@ -489,13 +493,14 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
     package var closesNotBefore: Timestamp?
     /// The last public message. Staff only.
     package var lastMessage: LastMessage?
-    /// Tracks an open-ended wait. Set only while the case is pending, or parked without an end time.
+    /// The state of a wait that has no fixed end. Set only while the case is pending, or parked
+    /// without an end time.
     package var silence: Silence?
     /// True if the mail server flagged the last mail from the customer's address as forged. No
     /// automatic mail is then sent to that address.
     package var isForged: Bool
-    /// True if the case became active again because no answer arrived, and there has been no message
-    /// since.
+    /// True if the case became active again because the wait for a reply timed out. The next message
+    /// clears the flag.
     package var isUnanswered: Bool
     /// The time at which the coordinator must next act on the case.
     package var dueAt: Timestamp?
@@ -523,8 +528,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
     package var auditHead: SHA256Digest
     /// The requester's feedback after the case ended.
     package var survey: Survey?
-    /// Other teams' queues that the first contact was also sent to. While the case is new, their
-    /// agents may read it and take it into their own queue.
+    /// Other teams' queues that the customer's first message was also sent to. While the case is new,
+    /// the agents of those teams may read it and move it to their own queue.
     package var alsoFor: [QueueFacts]
     /// The time at which the current owner got the case.
     package var ownedSince: Timestamp?
@@ -552,12 +557,13 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
     /// True if the customer added a comment when closing the case with "It works", and staff have not
     /// read it yet.
     package var isUnread: Bool
-    /// The calls for a supervisor's help whose reason still applies.
+    /// The alerts to supervisors ("calls for help") whose cause still exists.
     package var helpCalls: [HelpCall]
     /// The state needed to undo a move to another queue. Kept until an agent starts work on the case
     /// there.
     package var moved: QueueMove?
-    /// The senders that staff have classified, one entry per address.
+    /// The mail senders that staff have classified, for example as the customer or as a machine. There
+    /// is one entry per address.
     package var senders: [Sender]
     /// The latest review.
     package var review: Review?
@@ -990,7 +996,7 @@ package struct CaseLink: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A queue's directory data at the time the command was validated.
+/// A queue and its team, as read from the directory when the command was validated.
 package struct QueueFacts: Hashable, Sendable, ProtoMessage {
     package var id: QueueID
     package var team: TeamID
@@ -1096,8 +1102,8 @@ package struct Deletion: Hashable, Sendable, ProtoMessage {
 package struct LastMessage: Hashable, Sendable, ProtoMessage {
     /// The start of the message, as one line.
     package var text: String
-    /// The author: a principal, the bare address for a third party's mail, or the chat name for staff
-    /// in a chat. Empty if staff wrote down the customer's words.
+    /// The author's principal ID. For a third party's mail, this is the plain mail address. For staff
+    /// in a chat, it is their chat name. Empty if staff entered the message on the customer's behalf.
     package var from: PrincipalID
     /// True if the message counts as coming from the customer rather than from staff.
     package var isCustomers: Bool
@@ -1175,8 +1181,8 @@ package struct AnsweredSolution: Hashable, Sendable, ProtoMessage {
 package struct Silence: Hashable, Sendable, ProtoMessage {
     /// The start of the wait.
     package var since: Timestamp
-    /// If set, the case is resolved with this reopen window when the customer does not reply. If nil,
-    /// the case becomes active again instead.
+    /// If set, the case is resolved when the wait times out, and the value is how long the customer
+    /// can then reopen it. If nil, the case becomes active again instead.
     package var solvedFor: TimeSpan?
     /// The customer has been reminded.
     package var isReminded: Bool
@@ -1226,13 +1232,13 @@ package struct Silence: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A call for help, raised by a rule. Supervisors are notified, and the case is served first within
-/// its priority. The owner keeps the case.
+/// An alert that a rule raises when a case needs a supervisor's help. Supervisors are notified, and
+/// the case is served before others of the same priority. The owner keeps the case.
 package struct HelpCall: Hashable, Sendable, ProtoMessage {
     package var reason: HelpReason
     package var since: Timestamp
-    /// True once a supervisor has ended the call, or an urgent case has been answered. The call stays
-    /// stored while its reason applies, so that each reason raises only one call.
+    /// True once a supervisor has dismissed the alert, or an urgent case has been answered. The alert
+    /// stays stored while its cause exists, so that the same cause does not raise it again.
     package var isOver: Bool
 
     package init(
@@ -1378,7 +1384,7 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage {
 
 /// Tracks a service-level deadline. The clock is paused while staff cannot act on the case.
 package struct ServiceClock: Hashable, Sendable, ProtoMessage {
-    /// The warning level that the clock has recorded on its case.
+    /// The latest warning recorded on the case for this deadline.
     package enum Stage: UInt8, CaseIterable, Sendable, ProtoWrapper {
         package typealias RawValue = UInt8
 
@@ -1457,12 +1463,12 @@ package struct QueueService: Hashable, Sendable, ProtoMessage {
     package var levels: [ServiceLevel]
     /// Only these hours count towards a service-level deadline.
     package var hours: OpeningHours
-    /// If true, a case that misses a deadline calls for a supervisor's help.
+    /// If true, supervisors are alerted when a case misses a deadline.
     package var callsForHelp: Bool
     /// The rule for customers who do not reply.
     package var silence: SilenceRule
-    /// The queue's team, set only in a shard's copy. When the team changes, the queue's cases move to
-    /// the new team.
+    /// The queue's team. It is set only in the copy of these rules that a shard stores. When the team
+    /// changes, the queue's cases move to the new team.
     package var team: TeamID?
 
     package init(
@@ -1498,13 +1504,14 @@ package struct QueueService: Hashable, Sendable, ProtoMessage {
 
 /// A queue's rule for customers who do not reply to a question.
 package struct SilenceRule: Hashable, Sendable, ProtoMessage {
-    /// The delay between the question and the single reminder, or nil for no reminder. Whole days
-    /// count as the queue's working days, and the remainder counts in opening hours.
+    /// How long after a question the customer gets the only reminder, or nil for no reminder. Each
+    /// whole day of this delay means one working day of the queue. Any remaining time elapses only
+    /// during opening hours.
     package var remindsAfter: TimeSpan?
     /// The text of the reminder. Empty selects the default text.
     package var reminder: String
-    /// The delay until the case returns to its owner or is resolved. It is counted like the reminder's
-    /// delay.
+    /// How long to wait for a reply before the case returns to its owner or is resolved. Only working
+    /// time counts, as for `reminds_after`.
     package var endsAfter: TimeSpan
     /// If true, the case is resolved when the wait ends.
     package var solves: Bool

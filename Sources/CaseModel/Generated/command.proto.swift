@@ -126,7 +126,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
     package var expectedVersion: UInt64?
     /// 16 random bytes that salt the content hashes.
     package var salt: [UInt8]
-    /// The current reopen window. Used when the command resolves the case.
+    /// The configured time during which a customer can reopen a resolved case. Used when the command
+    /// resolves the case.
     package var reopenWindow: TimeSpan
     /// The new retention periods for idempotency keys and the feed. Nil leaves them unchanged.
     package var retention: Retention?
@@ -143,10 +144,12 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
     /// The cluster version at the time the command was validated. A shard at a lower version upgrades
     /// to it first.
     package var clusterVersion: ClusterVersion
-    /// For a create by a contact: the shard claims the contact's key, creates the case and records it
-    /// in one step. If the key is claimed already, it answers as `ShardCommand.claim` does.
+    /// Set when an incoming mail, chat or call creates the case. In one step, the shard claims the
+    /// contact's deduplication key, creates the case and stores the case ID under that key. If the key
+    /// is already claimed, the result is the same as for `ShardCommand.claim`.
     package var claim: ContactClaim?
-    /// Files that were uploaded to this shard. They are attached to the command's last text.
+    /// Files that were uploaded to this shard. They are attached to the last message or note that the
+    /// command adds.
     package var files: [Attachment]
 
     package init(
@@ -228,7 +231,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A contact's key and contents. Its channel is the principal of the command's scope.
+/// The deduplication key and content hash of an incoming mail, chat or call. The principal in the
+/// command's `IdempotencyScope` identifies the channel.
 package struct ContactClaim: Hashable, Sendable, ProtoMessage {
     package var key: String
     package var contentHash: SHA256Digest
@@ -282,15 +286,15 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case assignToMe
     /// Escalates the case. An AI agent's summary is stored as a note.
     case escalate(reason: String, target: EscalationTarget, summary: String)
-    /// The system calls for a supervisor's help, because the case is urgent or has missed a
-    /// service-level deadline.
+    /// The system alerts supervisors, because the case is urgent or has missed a service-level
+    /// deadline.
     case callForHelp(HelpReason)
-    /// A supervisor marks the call for help as handled.
+    /// A supervisor marks the case's alert (its "call for help") as handled.
     case helped
     /// Puts the case on hold for internal input, optionally until a given time.
     case park(reason: String, until: Timestamp?)
-    /// Asks the requester a public question. The action can exempt the case from a queue's rule that
-    /// resolves unanswered cases.
+    /// Asks the requester a public question. If the queue automatically resolves cases that get no
+    /// reply, the action can disable that rule for this case.
     case requestInfo(question: String, keepsOpen: Bool = false)
     /// Waits for an external party.
     case waitForExternal(party: String, reason: String)
@@ -302,10 +306,10 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case acceptSolution(words: String = "")
     /// The requester rejects the solution.
     case rejectSolution(reason: String)
-    /// Marks the customer's reply to a resolved or ended case as a thank-you, so that the earlier
-    /// outcome still applies.
+    /// Marks the customer's reply to a resolved or ended case as only a thank-you, so that the case
+    /// still counts as resolved or ended.
     case thanks
-    /// Marks as read the comment that the customer added to "It works".
+    /// Records that staff have read the comment that the customer wrote when accepting the solution.
     case markRead
     /// Reopens a resolved case.
     case reopen(reason: String)
@@ -315,7 +319,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case transferToQueue(QueueFacts, reason: String)
     /// Undoes the actor's recent move of the case to another queue.
     case takeBack
-    /// Moves the case to the new team of its queue.
+    /// Moves the case to another team after its queue was reassigned to that team.
     case followQueue(TeamID)
     /// Transfers the case to another agent.
     case transferToAgent(AgentFacts, reason: String)
@@ -356,7 +360,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case deliveryFailed(DeliveryReport)
     /// Marks a service-level deadline as near or missed.
     case serviceLevel(ServiceGoal)
-    /// Sets the role that another sender has in the case.
+    /// Classifies a mail sender on this case, for example as the customer, a participant or a
+    /// machine.
     case markSender(Sender)
     /// Splits one message off into a new, linked case.
     case split(entry: UInt64, defaultQueue: QueueFacts)
@@ -999,12 +1004,13 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
     package var sendsIn: [QueueID]
     /// A requester's verified mail addresses and phone numbers from the directory, as sorted URIs.
     package var aliases: [PrincipalID]
-    /// Restricts the actor to the case of one of our outgoing mails. The link in that mail opens only
-    /// this case, and a reply to that mail is added to this case.
+    /// If set, the actor may access only this case. Used when the actor follows the link in a mail
+    /// that we sent about the case, or replies to that mail.
     package var onlyCase: CaseID?
     /// The directory version that the rights were checked against.
     package var directoryVersion: UInt64
-    /// The source of the command, for the audit: a network address, or a channel and its key.
+    /// The source of the command, for the audit trail: a network address, or the channel and key of an
+    /// incoming contact.
     package var origin: String
 
     package init(
@@ -1091,7 +1097,8 @@ package struct NewCase: Hashable, Sendable, ProtoMessage {
     package var alsoFor: [QueueFacts]
     /// The acknowledgement to mail to the customer immediately. If empty, none is sent.
     package var acknowledgement: String
-    /// The classified senders that a follow-up case inherits from the previous case.
+    /// The sender classifications (such as customer or machine) that a follow-up case inherits from
+    /// the previous case.
     package var senders: [Sender]
 
     package init(
@@ -1310,9 +1317,11 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage {
 /// One communication event: an e-mail, a chat, a call.
 package struct Interaction: Hashable, Sendable, ProtoMessage {
     package var channel: Channel
-    /// Message-ID, chat id, call id: unique within the channel; may be empty for `api`.
+    /// The Message-ID, chat ID or call ID. It is unique within the channel, and may be empty for the
+    /// `api` channel.
     package var externalKey: String
-    /// The send or start time that the contact itself reports. Zero if unknown.
+    /// The time at which the mail was sent or the chat or call began, according to its own data. Zero
+    /// if unknown.
     package var sentAt: Timestamp
     /// Participants, direction, duration, recording and the like.
     package var info: [NamedValue]
@@ -1321,7 +1330,7 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
     package var raw: [UInt8]
     /// The recipient of an outgoing message. Empty for incoming messages.
     package var sentTo: String
-    /// An incoming mail's formatting, cleaned by `CleanHTML`; empty if the plain text says it all.
+    /// An incoming mail's HTML body, sanitized by `CleanHTML`. Empty if the plain text is sufficient.
     package var html: String
 
     package init(
@@ -1580,7 +1589,8 @@ package struct Reservation: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The coordinator's epoch, which fences its commands. A restore from backup makes a new incarnation.
+/// Identifies one coordinator's period of leadership. Commands from an older epoch are refused. A
+/// restore from a backup increases `incarnation`.
 package struct Epoch: Hashable, Sendable, ProtoMessage {
     /// Increases with every restore from a backup.
     package var incarnation: UInt64
@@ -1610,8 +1620,8 @@ package struct Epoch: Hashable, Sendable, ProtoMessage {
 package struct MailFacts: Hashable, Sendable, ProtoMessage {
     /// The centre's mail domain, which Message-IDs end with.
     package var domain: String
-    /// The cluster's incarnation. It keeps Message-IDs unique, because entry numbers may be reused
-    /// after a restore from a backup.
+    /// A counter that increases with every restore from a backup. It keeps Message-IDs unique, because
+    /// entry numbers may be reused after a restore.
     package var incarnation: UInt64
 
     package init(
@@ -1647,8 +1657,9 @@ package struct DeliveryReport: Hashable, Sendable, ProtoMessage {
     package var recipient: String
     /// The reason why delivery failed. Empty if the relay reported success.
     package var failure: String
-    /// True if the case was waiting for this report, which is the first one about a staff reply. False
-    /// for an acknowledgement, and for a bounce after the relay accepted the mail.
+    /// True for the first delivery report about a staff reply, because the case waits for that report.
+    /// False if the mail was an automatic acknowledgement, or if it bounced after the relay accepted
+    /// it.
     package var isAwaited: Bool
     /// True if the mail was a staff reply rather than an automatic message.
     package var isAnswer: Bool
@@ -1805,8 +1816,8 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
     case staleEpoch
     /// The named owner is present, so the case cannot be taken over. Ask the owner or a supervisor.
     case ownerAtWork(PrincipalID)
-    /// The queue is being removed. This refusal is not stored, because a retry will soon find the
-    /// queue either open again or removed.
+    /// The queue is being removed. This refusal is not stored under the idempotency key, because it
+    /// is temporary: the queue will soon be either reopened or gone.
     case queueClosed(QueueID)
     /// In this queue an AI agent may only write drafts, which humans send.
     case draftsOnly(QueueID)

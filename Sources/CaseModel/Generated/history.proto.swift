@@ -2,8 +2,9 @@
 
 import ClusterPrimitives
 
-/// The head of a change's row, which is one link in the case's audit chain. It holds salted digests
-/// instead of customer names and message texts, so the chain still verifies after an erasure.
+/// One link in a case's audit chain, stored in the row of each change. It holds salted digests
+/// instead of customer names and message texts, so that the chain can still be verified after those
+/// are erased.
 package struct AuditEntry: Hashable, Sendable, ProtoMessage {
     package var caseID: CaseID
     /// The case's version after the command; the first entry has 1.
@@ -22,10 +23,11 @@ package struct AuditEntry: Hashable, Sendable, ProtoMessage {
     package var entryCount: UInt32
     /// The number of created entries that the customer may read.
     package var publicEntryCount: UInt32
-    /// The outline before the command, without the requester. Absent if the command created the case
-    /// or did not change the outline.
+    /// The case's status, owner and other outline fields before the command, with the requester
+    /// omitted. Absent if the command created the case or did not change these fields.
     package var before: CaseOutline?
-    /// The outline after the command, without the requester.
+    /// The case's status, owner and other outline fields after the command, with the requester
+    /// omitted.
     package var after: CaseOutline
     /// The earliest timer that the command set.
     package var dueAt: Timestamp?
@@ -117,8 +119,8 @@ package struct AuditEntry: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The customer names that an audit entry omits. They are kept for ten seconds after an erasure, so
-/// that watches can report the erasure.
+/// The customer names that an audit entry omits. They are kept for ten seconds after a case is
+/// erased, so that clients who watch the change feed can still be notified of the erasure.
 package struct CustomerNames: Hashable, Sendable, ProtoMessage {
     /// The requester after the command.
     package var requester: PrincipalID
@@ -150,8 +152,8 @@ package struct CustomerNames: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A command's events for one audience, public or staff. The staff contents hold only events that
-/// the public contents omit or shorten.
+/// A command's events, as stored for one audience: the public or staff. The copy for staff holds
+/// only the events that are missing or shortened in the public copy.
 package struct ChangeContents: Hashable, Sendable, ProtoMessage {
     package struct Item: Hashable, Sendable, ProtoMessage {
         /// The event's zero-based index among the command's events.
@@ -234,7 +236,7 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage {
     package var priority: Priority
     /// The time at which the case entered its queue.
     package var queuedAt: Timestamp
-    /// The role of the absent owner from whom the case returned to its queue. See
+    /// The previous owner's role, if the case returned to its queue because that owner was absent. See
     /// `CaseRecord.returnedFrom`.
     package var returnedFrom: Role?
     /// True if the case is offered to its owner, who must accept it before the offer expires.
@@ -245,7 +247,7 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage {
     package var alsoFor: [QueueFacts]
     /// The agent who moved the case to this queue. Set while that agent can undo the move.
     package var movedBy: PrincipalID?
-    /// The time at which the case began calling for help.
+    /// The time since which the case has had an active alert to supervisors.
     package var needsHelpSince: Timestamp?
 
     package init(
@@ -323,8 +325,8 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A command's author, origin and salt. This data can identify a customer, so it is stored outside
-/// the audit entry and only covered by its hash. An erasure deletes it.
+/// A command's author, origin and salt. This data can identify a customer, so the audit entry
+/// contains only a hash of it. Erasing the case deletes this data.
 package struct SaltedActor: Hashable, Sendable, ProtoMessage {
     /// The command's salt.
     package var salt: [UInt8]
@@ -382,8 +384,8 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     case escalated(Escalation)
     /// The case was put on hold.
     case parked(reason: String, until: Timestamp?)
-    /// The case began waiting for a reply. If `solvedFor` is set and the customer does not reply,
-    /// the case is resolved with that reopen window.
+    /// The case began waiting for a reply. If `solvedFor` is set, the case is resolved when the wait
+    /// times out, and the customer can reopen it for that long.
     case waiting(PendingReason, solvedFor: TimeSpan? = nil)
     /// The case was assigned from the given status. It returns to that status at `until` unless the
     /// owner has accepted it.
@@ -409,11 +411,11 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     case deliveryEnded(DeliveryReport)
     /// A service-level deadline is near or was missed.
     case serviceLevel(ServiceGoal, isLate: Bool)
-    /// The case called for a supervisor's help.
+    /// Supervisors were alerted that the case needs help.
     case calledForHelp(HelpReason)
-    /// A supervisor marked the call for help as handled.
+    /// A supervisor marked the case's alert as handled.
     case helped
-    /// Staff set the role that a sender has in the case.
+    /// Staff classified a mail sender, for example as the customer, a participant or a machine.
     case senderMarked(Sender)
     /// A reviewer rated the conversation.
     case reviewed(Review)
@@ -763,8 +765,8 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
 
 /// Case statistics. They can be summed across shards and periods in any order.
 package struct CaseFigures: Hashable, Sendable, ProtoMessage {
-    /// The number of cases created, minus those later marked as thank-yous. It can be negative,
-    /// because a case may change queues before it is marked.
+    /// The number of cases created, minus those later marked as only a thank-you. It can be negative,
+    /// because a case may be counted in one queue and subtracted in another after a move.
     package var created: Int64
     /// The number of times that cases were resolved, including again after a reopen. A phone call that
     /// ends its case also counts.
@@ -789,7 +791,8 @@ package struct CaseFigures: Hashable, Sendable, ProtoMessage {
     package var firstAnswer: DurationSketch
     /// The time from case creation to each solution.
     package var solution: DurationSketch
-    /// The change in the backlog. For the time `FigureKey.now`, this is the backlog's current size.
+    /// The change in the number of unresolved cases during the period. In the special row
+    /// `FigureKey.now`, this is the current number instead.
     package var backlog: Backlog
 
     package init(
@@ -885,7 +888,7 @@ package struct DurationSketch: Hashable, Sendable, ProtoMessage {
     package var count: UInt64
     /// The sum of all durations, in milliseconds.
     package var sum: UInt64
-    /// Counts by size class, ascending; no class is empty.
+    /// The histogram's non-empty buckets, in ascending order.
     package var classes: [DurationSketch.SizeClass]
 
     package init(

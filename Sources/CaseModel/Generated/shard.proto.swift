@@ -36,38 +36,43 @@ package struct StampedShardCommand: Hashable, Sendable, ProtoMessage {
 
 /// A command of a shard's log.
 package enum ShardCommand: Hashable, Sendable, ProtoMessage {
-    /// A command on one case, whose result is stored under its idempotency key. It is indirect
-    /// because it is copied several times before encoding, and each copy would retain about thirty
-    /// references.
+    /// A command on one case. Its result is stored under its idempotency key.
+    ///
+    /// The Swift enum case is `indirect` to make copies cheap. The command is copied several times
+    /// before encoding, and each copy would otherwise retain about thirty references.
     indirect case onCase(CaseCommand, IdempotencyScope)
-    /// Claims a contact's key in the shard that the key maps to. Returns the contact's case if it
-    /// already has one.
+    /// Registers the key of an incoming mail, chat or call, to detect duplicates. The key determines
+    /// the shard. If the contact was already added to a case, returns that case.
     case claim(key: String, channel: PrincipalID, contentHash: SHA256Digest)
-    /// Records the case that a claimed contact was added to. The first record is final.
+    /// Stores, under a contact's claimed key, the case that the contact was added to. Once stored,
+    /// the case ID never changes.
     case recordClaim(key: String, channel: PrincipalID, caseID: CaseID)
     /// Closes or resumes one batch of the cases that are due at `asOf`. Sent by the coordinator.
     case sweep(epoch: Epoch, asOf: Timestamp, limit: UInt32)
-    /// Starts the nightly run with this number and advances the shard's time to the boundary. Sent
-    /// by the coordinator.
+    /// Starts the nightly run with this number, and advances the shard's clock to the run's cutoff
+    /// time (`boundary`). Sent by the coordinator.
     case beginNight(epoch: Epoch, night: UInt64, boundary: Timestamp)
-    /// Archives one batch of the cases closed before the boundary. Sent by the coordinator.
+    /// Archives one batch of the cases that were closed before the nightly run's cutoff time. Sent
+    /// by the coordinator.
     case archivePage(epoch: Epoch, night: UInt64, boundary: Timestamp, limit: UInt32)
     /// Records that a principal was removed from the directory, and releases one batch of their
     /// cases.
     case ownerGone(epoch: Epoch, principal: PrincipalID, limit: UInt32)
     /// Records that a principal is in the directory again.
     case ownerBack(epoch: Epoch, principal: PrincipalID)
-    /// Offers a waiting case to an agent, using a reservation from the coordinator's epoch. Returns
-    /// 1 if the agent now has the case.
+    /// Offers a waiting case to an agent, using capacity that the coordinator has reserved in its
+    /// current epoch. Returns 1 if the agent now has the case.
     case offer(epoch: Epoch, CaseID, to: AgentFacts, reservation: UInt64, lasting: TimeSpan?)
     /// Invalidates all of the coordinator's reservations up to this number.
     case endReservations(epoch: Epoch, through: UInt64)
-    /// Closes a queue to incoming cases before its removal, and returns the number of its cases that
-    /// have not ended. The queue reopens automatically at `until`, in case the removing node
-    /// crashes. A nil `until` reopens it immediately.
+    /// Stops a queue from accepting cases, in preparation for removing the queue. Returns the number
+    /// of its cases that have not ended.
+    ///
+    /// The queue reopens automatically at `until`, because the node that is removing it may crash. A
+    /// nil `until` reopens it immediately.
     case closeQueue(QueueID, until: Timestamp?)
-    /// Claims a numbered attempt to send a mail. Returns 1 if the node may send it. No other node
-    /// makes an attempt until `lasting` has elapsed.
+    /// Requests the exclusive right to make the given attempt to send a mail. Returns 1 if the node
+    /// may send it. No other node makes an attempt until `lasting` has elapsed.
     case beginDelivery(CaseID, entry: UInt64, copy: UInt32, attempt: UInt32, lasting: TimeSpan)
     /// Records the result of a delivery attempt.
     case endDelivery(DeliveryResult)
@@ -87,7 +92,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     case raiseVersion(ClusterVersion)
     /// Stores one chunk of a file. A file that no command attaches within a day is removed.
     case putChunk(file: SHA256Digest, number: UInt64, bytes: [UInt8])
-    /// A sweep that skips closings and reminders: the customer's reply may be in a mailbox that is not read yet.
+    /// Like `sweep`, but closes no cases and sends no reminders. A customer's reply may be waiting
+    /// in a mailbox that has not been fetched yet.
     case sweepBeforeMail(epoch: Epoch, asOf: Timestamp, limit: UInt32)
 
     /// The number of the member that is set.
@@ -576,8 +582,8 @@ package struct DeliveryResult: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A mail that created no case, recorded for the mail administrator. It may name a mail system but
-/// never a person, because an erasure would not find this record.
+/// A mail that created no case, recorded for the mail administrator. The record may name a mail
+/// system, but never a person, because erasing a person's data does not cover this record.
 package struct RefusedMail: Hashable, Sendable, ProtoMessage {
     /// The sender's address. May be empty.
     package var from: String

@@ -63,8 +63,8 @@ package enum CaseMachine {
         }
     }
 
-    /// Refuses to assign a case to a removed principal. Their cases are released only once, so a
-    /// case assigned later would be stranded.
+    /// Refuses to assign a case to a removed principal. The principal's cases are released only
+    /// once, at removal, so a case assigned later would never be released.
     private static func check(_ events: [CaseEvent], _ facts: ShardFacts) throws(CaseRefusal) {
         guard facts.candidateIsGone else { return }
         for case .ownerChanged(_, let owner?, _) in events {

@@ -83,7 +83,7 @@ package final class CaseStep: Equatable, Sendable {
         self.row = row
     }
 
-    /// Compares only `record` and `row`, because `row` covers all other properties.
+    /// Compares only `record` and `row`, because `row` determines all other properties.
     package static func == (left: CaseStep, right: CaseStep) -> Bool {
         left.record == right.record && left.row == right.row
     }

@@ -227,11 +227,12 @@ extension Situation {
         return events
     }
 
-    /// Returns the new requester principal after staff edit the contact details, or nil to keep the
-    /// current one.
+    /// Returns the requester's new principal ID after staff edit the contact details, or nil to
+    /// keep the current ID.
     ///
-    /// A changed mail address becomes the principal. Adding a first address does so only if the
-    /// name changes too. A new phone number replaces only a `tel:` or `unverified:` principal.
+    /// If the mail address changes, the new address becomes the ID. If the requester had no address
+    /// before, the name must change as well. A new phone number becomes the ID only if the current
+    /// ID starts with `tel:` or `unverified:`.
     private func correctedRequester(_ update: FieldUpdate) -> String? {
         let old = record.requester
         let isRenamed = !(update.requesterName ?? old.name).hasSameBytes(as: old.name)
@@ -312,8 +313,9 @@ extension Situation {
     /// agent's queue.
     private var placeWithTaker: QueueFacts? {
         if case .team(let team) = record.escalation?.target {
-            // If a timer or the customer opens the case, an owning agent must be in the target
-            // team, because only that team gets offers.
+            // Check whether the owner is in the team that the case was escalated to. If the actor
+            // is a timer or the customer, the owner's teams are unknown. But an owner who is an
+            // agent must be in that team, because no other agents are offered the case.
             let isTheirs =
                 actor.role.isStaff ? actor.teams.contains(team) : record.ownerRole == .agent
             return isTheirs && team != record.team ? QueueFacts(id: record.queue, team: team) : nil
@@ -335,8 +337,8 @@ extension Situation {
         case (.escalated, .escalate(let reason, let target, _)):
             events.append(handedUp(reason, to: target))
         case (.assigned, _) where record.assignedFrom == nil:
-            // A case assigned away from an owner has no earlier waiting status, so a decline makes
-            // it `new`.
+            // If the new agent declines, the case returns to the status `from`. For a case taken
+            // from another owner, that status is `new`.
             let time = record.waitsForPickUp ? command.assignment?.offerTime : nil
             let from = record.status.hasOwner ? CaseStatus.new : record.status
             events.append(.assignedFrom(from, until: time.map { at + $0 }))
@@ -368,8 +370,8 @@ extension Situation {
 }
 
 extension CaseEvent {
-    /// True if the event speaks to the customer: a public comment, call or chat. Assumes that the
-    /// actor is staff.
+    /// True if the event is communication with the customer: a public comment, a call or a chat.
+    /// Assumes that the actor is staff.
     fileprivate var isWordOfStaff: Bool {
         switch self {
         case .commentAdded(_, byThirdParty: false): true

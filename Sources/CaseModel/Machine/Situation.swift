@@ -165,7 +165,7 @@ struct Situation {
         switch (rule, command.action) {
         case (.dueAtSweep, .closeByTimer(let asOf)):
             try demand(record.dueAt, by: asOf)
-            // The shard's own time must also have reached the sweep's time.
+            // Also require that the shard's clock has reached `asOf`, the timestamp of the sweep.
             try demand(asOf, by: at)
         case (.closedBeforeBoundary, .archive(let boundary)):
             guard let closedAt = record.closedAt, closedAt < boundary else {
@@ -206,8 +206,8 @@ struct Situation {
         }
         guard !record.links.contains(where: { $0.kind == link.kind && $0.other == link.other })
         else { throw .alreadyDone(action: .link) }
-        // Follow-up links are counted separately, so links added by staff cannot use up their
-        // limit.
+        // Links to follow-up cases have their own limit, so that links added by staff cannot
+        // prevent a follow-up from being linked.
         let count = record.links.count { ($0.kind == .followedUpBy) == isFollowUp }
         guard count < CaseLimits.linksMax else {
             throw .tooLong(field: "links", limit: UInt32(CaseLimits.linksMax))
@@ -220,9 +220,9 @@ extension CaseCommand {
     /// actor.
     package var candidate: PrincipalID { action.agent?.id ?? actor.id }
 
-    /// Whether the coordinator must first reserve a slot with `candidate`. Returning a case to its
-    /// former owner, or a supervisor's reassignment, may exceed the agent's maximum and needs no
-    /// slot.
+    /// Whether the coordinator must first reserve capacity for one more case with the new owner. No
+    /// reservation is needed when a case returns to its former owner or a supervisor reassigns it.
+    /// Both may exceed the agent's case limit.
     package var needsRoom: Bool {
         switch action {
         case .assign, .assignToMe, .transferToAgent: true

@@ -6,30 +6,30 @@ package struct Standing: OptionSet, Hashable, Sendable {
     package let rawValue: UInt16
     package init(rawValue: UInt16) { self.rawValue = rawValue }
 
-    /// R: the case's requester.
+    /// The case's requester.
     package static let requester = Standing(rawValue: 1 << 0)
-    /// A: a human agent in the case's team, or the case's owner from another team.
+    /// A human agent who is in the case's team or owns the case.
     package static let teamAgent = Standing(rawValue: 1 << 1)
-    /// O: the owner, if a human agent or a supervisor.
+    /// The human agent or supervisor who owns the case.
     package static let owner = Standing(rawValue: 1 << 2)
-    /// AIO: the owner, if an AI agent.
+    /// The AI agent that owns the case.
     package static let aiOwner = Standing(rawValue: 1 << 3)
-    /// S: any supervisor.
+    /// Any supervisor.
     package static let supervisor = Standing(rawValue: 1 << 4)
-    /// AI: any AI agent of the queue.
+    /// Any AI agent of the case's queue.
     package static let aiAgent = Standing(rawValue: 1 << 5)
     /// An AI agent that may reply without review in this queue, provided that the case has no other
     /// owner.
     package static let aiSender = Standing(rawValue: 1 << 6)
-    /// SYS: timers, rules and the dispatcher.
+    /// The system itself: timers, rules and the dispatcher.
     package static let system = Standing(rawValue: 1 << 7)
     /// An intake channel that delivers a message from an unknown third party.
     package static let intake = Standing(rawValue: 1 << 8)
     /// An intake channel that delivers a reply from the external party that the case is waiting
     /// for.
     package static let awaitedParty = Standing(rawValue: 1 << 9)
-    /// The holder of a link from a mail to the requester. This is separate from `requester` because
-    /// mail is easily forwarded.
+    /// A user who signed in through the link in a mail sent to the requester. The user may not be
+    /// the requester, because mail is easily forwarded.
     package static let link = Standing(rawValue: 1 << 11)
     /// An intake channel that delivers a third party's reply to one of our mails on the case.
     package static let correspondent = Standing(rawValue: 1 << 10)
@@ -39,7 +39,7 @@ package struct Standing: OptionSet, Hashable, Sendable {
     /// A reviewer of the case's team.
     package static let reviewer = Standing(rawValue: 1 << 13)
 
-    /// Returns every standing that the actor could have on any case.
+    /// Returns every relationship that the actor could have to a case.
     static func possible(for actor: Actor) -> Standing {
         switch actor.role {
         case .requester: actor.isByLink ? .link : .requester
@@ -53,8 +53,8 @@ package struct Standing: OptionSet, Hashable, Sendable {
         }
     }
 
-    /// Returns the actor's standing on a case that they may see. For intake, it depends on the
-    /// message in `action`.
+    /// Returns the actor's relationships to a case that they may see. For an intake channel, the
+    /// result depends on the message in `action`.
     static func of(_ actor: Actor, in record: CaseRecord, saying action: CaseAction) -> Standing {
         guard actor.role == .intake else { return of(actor, in: record, doing: action.name) }
         var standing = Standing.intake
@@ -63,7 +63,8 @@ package struct Standing: OptionSet, Hashable, Sendable {
         return standing
     }
 
-    /// Returns the actor's standing from the action's name alone, without looking at its content.
+    /// Returns the actor's relationships to a case, using only the action's name and not its
+    /// content.
     static func of(_ actor: Actor, in record: CaseRecord, doing action: ActionName) -> Standing {
         let owns = record.owner == actor.id
         let mover: Standing = record.moved?.by == actor.id ? .mover : []
@@ -87,9 +88,10 @@ package struct Standing: OptionSet, Hashable, Sendable {
         }
     }
 
-    /// Whether an agent counts as a member of the case's team for this action. Agents of another
-    /// addressed team may only read the case, take it or reply to it. Having moved the case here
-    /// does not make an agent a member.
+    /// Whether an agent counts as a member of the case's team for this action.
+    ///
+    /// If the case was also addressed to another team, that team's agents may only read it, take it
+    /// or reply to it. An agent does not become a member by moving the case to the team's queue.
     private static func isOfTeam(
         _ actor: Actor,
         in record: CaseRecord,
@@ -102,7 +104,7 @@ package struct Standing: OptionSet, Hashable, Sendable {
         return CaseMachine.maySee(actor, own)
     }
 
-    /// Returns the actor's standing on a case that they are creating.
+    /// Returns the actor's relationships to a case that they are creating.
     static func of(_ actor: Actor, creating new: NewCase) throws(CaseRefusal) -> Standing {
         switch actor.role {
         case .requester:

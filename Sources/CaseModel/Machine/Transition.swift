@@ -4,7 +4,7 @@ package struct Transition: Hashable, Sendable {
     /// The statuses in which the row applies. Empty for rows that create a case.
     package let from: [CaseStatus]
     package let on: ActionName
-    /// The actor must have at least one of these standings.
+    /// The actor must have at least one of these relationships to the case.
     package let by: Standing
     /// The resulting status.
     package let to: Destination
@@ -71,8 +71,8 @@ package struct Transition: Hashable, Sendable {
         case carries(TextField)
         /// The comment has non-blank text or an attached mail, chat or call.
         case carriesMessage
-        /// A message is required, unless the customer already has a reply and has not just rejected
-        /// a solution.
+        /// The action includes a message to the customer. The message is optional if staff have
+        /// already replied and the customer has not just rejected a solution.
         case carriesMessageOrAnswered
         /// The agent is available, and is a supervisor or in the case's team. For an escalated
         /// case, the agent must match the escalation's target.
@@ -92,8 +92,8 @@ package struct Transition: Hashable, Sendable {
         case notForSupervisors
         /// The due time has been reached, according to the shard's clock.
         case due
-        /// The reopen window ended by the sweep's time, and the shard's clock has reached that
-        /// time.
+        /// The period for reopening the case ended at or before the sweep's timestamp. The shard's
+        /// clock must also have reached that timestamp.
         case dueAtSweep
         /// The case closed before the nightly sweep's cutoff time.
         case closedBeforeBoundary
@@ -112,11 +112,11 @@ package struct Transition: Hashable, Sendable {
         case once
         /// The customer's final message is still unread.
         case unread
-        /// The case has no help call for this reason yet.
+        /// Supervisors have not yet been alerted about this case for this reason.
         case notCalledYet
-        /// The case has an open help call.
+        /// The case has an open alert that asks supervisors for help.
         case needsHelp
-        /// The action has no close notes, which only staff may write.
+        /// The action includes no closing notes. Only staff may write such notes.
         case noNotes
         /// The case has not been erased.
         case notErased

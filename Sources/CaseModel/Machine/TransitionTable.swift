@@ -410,8 +410,9 @@ extension CaseMachine {
             to: .same,
             guards: [.carriesMessage]
         ),
-        // Replying to an unowned case takes ownership, even above the agent's maximum. Otherwise
-        // the next agent to be offered the case would reply again.
+        // An agent who replies to an unowned case becomes its owner, even if that exceeds their
+        // case limit. Otherwise the case would be offered to another agent, who would reply a
+        // second time.
         Transition(
             unowned,
             .comment,
@@ -448,8 +449,9 @@ extension CaseMachine {
         Transition(ended, .automaticReply, by: .intake, to: .same, effects: .staysInside),
     ]
 
-    /// Transitions for the delivery results of mail to the customer. An undelivered reply reopens
-    /// the case for its owner. For a bounce, intake must have verified that it refers to that mail.
+    /// Transitions that record whether a mail reached the customer. If a reply was not delivered,
+    /// the case reopens for its owner. Before reporting a bounce, mail intake must verify that the
+    /// bounce refers to the mail that was sent.
     private static let delivery: [Transition] = [
         Transition(beforeClosed + ended, .delivered, by: .system, to: .same),
         Transition(

@@ -14,8 +14,8 @@ package struct NodeConfiguration: Equatable, Sendable {
     package var operationsListenHost = "127.0.0.1"
     /// The port that probes and metrics are served on.
     package var operationsListenPort = SidePort.derived
-    /// The host that serves the desk. A loopback address uses plain HTTP; any other uses TLS with
-    /// the node's certificate.
+    /// The host to listen on for the desk (the agents' web UI). A loopback address uses plain HTTP.
+    /// Any other address uses TLS with the node's certificate.
     package var consoleListenHost = "127.0.0.1"
     /// The port that the desk is served on.
     package var consoleListenPort = SidePort.derived
@@ -66,12 +66,13 @@ package struct NodeConfiguration: Equatable, Sendable {
     package var clusterVersionMax = Int(ClusterVersion.newest.rawValue)
     /// Size of a log segment in bytes.
     package var logSegmentBytes = 64 << 20
-    /// The number of entries applied to a shard that triggers its next checkpoint.
+    /// A shard starts a checkpoint after it has applied this many entries since the previous one.
     package var checkpointEntries = 20_000
     /// The maximum time before applied entries are checkpointed. It bounds the replay at start-up.
     package var checkpointMilliseconds = 30_000
-    /// The total bytes of already checkpointed log that the replicas keep in memory for lagging
-    /// followers. A follower that is further behind gets a snapshot.
+    /// How many bytes of log entries the replicas keep in memory, in total, after checkpointing
+    /// them. Lagging followers catch up from these entries. A follower that is further behind gets
+    /// a snapshot.
     package var retainedLogBytes = 128 << 20
     /// The maximum number of commands in flight per shard. Further commands fail with
     /// RESOURCE_EXHAUSTED.
@@ -82,12 +83,13 @@ package struct NodeConfiguration: Equatable, Sendable {
     package var loopThreads = Self.threadsDefault
     /// The minimum log level.
     package var logLevel = "info"
-    /// A file in which the node counts log and checkpoint phases, for crash tests. Empty disables
-    /// it.
+    /// A file in which the node counts how often each phase of log writing and checkpointing has
+    /// run. Crash tests read it. If the path is empty, no file is written.
     package var phaseReportPath = ""
 
-    /// Half the cores, because the event loops and SQLite are about equally busy. More threads than
-    /// cores only add context switches, and there is not enough work for more than eight of each.
+    /// The default number of threads for the event loops and for SQLite. Each gets half the cores,
+    /// because both are about equally busy and extra threads only add context switches. Neither has
+    /// enough work for more than eight threads.
     static var threadsDefault: Int { min(8, max(1, System.coreCount / 2)) }
 
     /// Creates the default configuration.

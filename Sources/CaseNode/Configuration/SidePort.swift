@@ -1,4 +1,5 @@
-/// The port setting of a secondary listener: probes and metrics, or the desk.
+/// The port setting of a secondary listener, which serves either health probes and metrics, or the
+/// web UI.
 package enum SidePort: Equatable, Sendable, LosslessStringConvertible {
     /// Uses the client port plus a fixed offset. If that port is in use, the node reports it and
     /// runs without this listener.
@@ -13,7 +14,7 @@ package enum SidePort: Equatable, Sendable, LosslessStringConvertible {
     package static let operationsOffset = 90
     /// The offset from the client port to a single node's peer port (7400 to 7410).
     package static let peerOffset = 10
-    /// The offset from the client port to the desk's port (7400 to 7480).
+    /// The offset from the client port to the web UI's port (7400 to 7480).
     package static let consoleOffset = 80
 
     /// Parses `derived`, `off` or a port number.
@@ -56,7 +57,7 @@ extension NodeConfiguration {
         operationsListenPort.number(beside: listenPort, offset: SidePort.operationsOffset)
     }
 
-    /// The port that the desk is served on: 0 for any free one, nil for none.
+    /// The port of the web UI: 0 for any free port, or nil if the web UI is disabled.
     package var consolePort: Int? {
         consoleListenPort.number(beside: listenPort, offset: SidePort.consoleOffset)
     }

@@ -44,7 +44,7 @@ final class CallMeters: RPCCallObserver {
     func callEnded(_ path: String, _ code: RPCStatusCode, nanoseconds: UInt64) {
         let method = method(path)
         method.ended.observe(nanoseconds: nanoseconds)
-        // A code of a newer protocol counts as UNKNOWN.
+        // Count an unrecognized status code, as from a newer gRPC version, as UNKNOWN (2).
         let known = method.codes.indices.contains(code.rawValue) ? code.rawValue : 2
         method.codes[known].add()
     }

@@ -3,7 +3,8 @@ import ClusterPrimitives
 import ShardRuntime
 
 extension MetricSources {
-    /// Returns the subset of `/metrics` that operators read directly.
+    /// Returns the node's main load statistics for display to an operator. They are a subset of
+    /// `/metrics`.
     func load() async throws -> PBLoadResponse {
         let groups = try await context.figures()
         let (commit, sync) = (meters.commit.value, meters.logSync.value)

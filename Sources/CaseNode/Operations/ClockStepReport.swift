@@ -18,8 +18,8 @@ struct ClockStepReport: Sendable {
         logger = parts.logger
     }
 
-    /// Reports a clock jump that has appeared or been resolved since the last call. Safe to call
-    /// from any thread.
+    /// Reports if the clock has jumped since the last call, or if an earlier jump has been
+    /// resolved. Safe to call from any thread.
     func look() {
         let (step, hasChanged) = clock.changedStep()
         guard hasChanged else { return }

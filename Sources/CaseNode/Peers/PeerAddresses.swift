@@ -5,12 +5,12 @@ import RPC
 
 /// Determines at startup where this node listens for peers and where its known peers are.
 ///
-/// The members' recorded addresses take precedence. Configured addresses are tried too, because if
-/// all machines get new addresses, no node could otherwise announce its own.
+/// The addresses recorded in the cluster take precedence. Configured addresses are tried too, so
+/// that the nodes can still find each other if all machines get new addresses.
 ///
-/// This node's own address is taken from `--join`, and recorded, only if the option has changed
-/// since the last start. An unchanged option may be a leftover that is older than the record. The
-/// list of initial members applies only while there is no record.
+/// If `--join` has changed since the last start, this node takes its own address from that option
+/// and records it. An unchanged option is ignored, because it may be older than the recorded
+/// address. The list of initial members applies only until addresses are recorded.
 struct PeerAddresses {
     /// The addresses of the other nodes.
     let others: [NodeID: String]

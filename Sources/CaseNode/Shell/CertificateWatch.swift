@@ -8,8 +8,8 @@ import Synchronization
 /// Watches certificate files while the node runs. Reloads renewed certificates without a restart,
 /// and warns before they expire.
 ///
-/// If a new file is unusable, the node logs the error once and keeps the old certificate. A
-/// certificate and its key can't be replaced atomically, so the next check may succeed.
+/// If a new file is unusable, the node logs the error once and keeps the old certificate. The error
+/// may be temporary: a check can run after the certificate was replaced but before its key was.
 final class CertificateWatch: Sendable {
     /// The interval between checks of the files, in seconds. A new certificate takes effect within
     /// this time.
@@ -83,8 +83,9 @@ final class CertificateWatch: Sendable {
     private func reload(_ contexts: [TLSContext]) -> Bool {
         var isRenewed = false
         var complaint = ""
-        // The desk's client trusts the node's own certificate. If the server can't load a new
-        // certificate yet (its key is still old), the client must not load it either.
+        // The web UI's RPC client trusts the node's own certificate, so both must use the same file
+        // contents. If the server can't load a new certificate because the key file is still old,
+        // the client must not load it either.
         var unusable: Set<String> = []
         for role in [HTTP2Handler.Role.server, .client] {
             for context in contexts where context.role == role {

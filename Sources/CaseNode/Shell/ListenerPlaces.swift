@@ -13,16 +13,16 @@ struct DescriptorShares: Equatable, Sendable {
     static let replicaMax = 9
     /// Descriptors per event loop: its selector, timer and wake-up event.
     static let loopMax = 3
-    /// Descriptors reserved for log segments, peer links, outgoing mail, the desk's RPCs, snapshot
-    /// transfers and DNS lookups.
+    /// Descriptors reserved for log segments, peer links, outgoing mail, the web UI's RPCs,
+    /// snapshot transfers and DNS lookups.
     static let othersMax = 128
     /// Descriptors reserved for probes and metrics, which are served before the stores are opened.
     static let probes = 64
     /// The maximum number of client connections. It bounds memory use: an idle connection takes
     /// about 20 KiB.
     static let callsMax = 4_096
-    /// The maximum number of desk connections, which bounds memory use. It allows 2,000 browsers
-    /// with three connections each, one of them for live updates.
+    /// The maximum number of connections to the web UI, which bounds memory use. It allows 2,000
+    /// browsers with three connections each, one of them for live updates.
     static let deskMax = 8_192
     /// The maximum number of peer connections. Each node opens three to every other node.
     static let peersMax = 256
@@ -65,8 +65,9 @@ struct DescriptorShares: Equatable, Sendable {
 
 /// The connection slots of each of a node's listeners.
 struct ListenerPlaces: Sendable {
-    /// The idle timeouts of the desk's connections; browsers reconnect automatically. A request
-    /// must also arrive completely within the timeout, so that a slow client can't hold a slot.
+    /// The idle timeouts for connections to the web UI. Browsers reconnect automatically. A request
+    /// must also arrive completely within the timeout, so that a slow client can't occupy a
+    /// connection slot.
     static let deskPatience = ConnectionTable.Patience(
         strangers: .seconds(15),
         known: .seconds(120)

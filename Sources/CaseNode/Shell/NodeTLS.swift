@@ -69,8 +69,8 @@ enum NodeTLS {
         }
     }
 
-    /// Issues the node's certificate. `node.names` is written last, so that the next start issues
-    /// the certificate and key again after an interruption.
+    /// Issues the node's certificate. The file `node.names` is written last. If the process is
+    /// interrupted before that, the next start issues the certificate and key again.
     private static func issue(
         _ authority: CertificateAuthority,
         _ path: String,

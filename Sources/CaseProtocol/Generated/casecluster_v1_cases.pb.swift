@@ -205,7 +205,8 @@ public nonisolated struct PBCreateRequest: Sendable {
   /// agent does.
   public var asOwner: Bool = false
 
-  /// Tokens from `Upload`, made for this idempotency key: at most 20 files, of 25 MiB in all.
+  /// The files to attach, as tokens from `Upload` calls that used this idempotency key. At most 20
+  /// files and 25 MiB in total.
   public var files: [String] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -246,17 +247,20 @@ public nonisolated struct PBExecuteRequest: Sendable {
   /// The addresses to remove from the CC list.
   public var without: [String] = []
 
-  /// Tokens from `Upload`, for an action with a text: at most 20 files, of 25 MiB in all.
+  /// The files to attach to the action's text, as tokens from `Upload`. At most 20 files and 25 MiB
+  /// in total.
   public var files: [String] = []
 
-  /// The action. Required. This is the table of actions: casectl's verbs, the desk's buttons, the Swift
-  /// client's functions and the nodes' checks are generated from it (see `Action` in options.proto).
+  /// The action to perform. Required.
+  ///
+  /// The casectl commands, the web UI's buttons, the Swift client's functions and the server's
+  /// validation are all generated from this list. See `Action` in options.proto.
   public var action: PBExecuteRequest.OneOf_Action? = nil
 
   /// Write a comment that the customer reads.
   ///
-  /// Answering a waiting case takes it, even above the agent's maximum. The mail also goes to
-  /// everyone whom the customer had in copy.
+  /// If the case waits in a queue, you become its owner, even above your case limit. The mail also
+  /// goes to everyone on the customer's CC list.
   public var comment: PBTextAction {
     get {
       if case .comment(let v)? = action {return v}
@@ -371,9 +375,9 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .escalate(newValue)}
   }
 
-  /// Move a case to another queue, where it is new.
+  /// Move a case to another queue, with the status new.
   ///
-  /// `take-back` undoes this for ten minutes, unless work on the case has begun.
+  /// `take-back` can undo the move within ten minutes, unless work on the case has begun.
   public var transferToQueue: PBQueueAction {
     get {
       if case .transferToQueue(let v)? = action {return v}
@@ -391,7 +395,7 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .transferToAgent(newValue)}
   }
 
-  /// As a supervisor, give a case to any agent, even above their maximum.
+  /// As a supervisor, give a case to any agent, even above their case limit.
   public var reassign: PBAgentAction {
     get {
       if case .reassign(let v)? = action {return v}
@@ -412,7 +416,7 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .takeBack(newValue)}
   }
 
-  /// As a supervisor, end a case's call for help.
+  /// As a supervisor, clear the alert that a case needs help.
   public var helped: PBEmptyAction {
     get {
       if case .helped(let v)? = action {return v}
@@ -479,8 +483,9 @@ public nonisolated struct PBExecuteRequest: Sendable {
 
   /// Treat the customer's last message as a thank-you.
   ///
-  /// A solved case is solved again and keeps the rest of its reopen window, at least a day. A
-  /// follow-up case that began with the thank-you closes.
+  /// If the case was solved before the message, it is marked solved again. The customer can still
+  /// reopen it for the remaining time, at least a day. If the message created a follow-up case,
+  /// that case closes.
   public var thanks: PBEmptyAction {
     get {
       if case .thanks(let v)? = action {return v}
@@ -489,7 +494,7 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .thanks(newValue)}
   }
 
-  /// Mark the comment that came with the customer's "It works" as read.
+  /// Mark the customer's comment on an accepted solution as read.
   public var markRead: PBEmptyAction {
     get {
       if case .markRead(let v)? = action {return v}
@@ -527,8 +532,9 @@ public nonisolated struct PBExecuteRequest: Sendable {
 
   /// Put a case into the bin.
   ///
-  /// Only supervisors see it there, and can restore it for 30 days; then it is erased. Agents may
-  /// delete their own cases and those on which work has not begun, supervisors any case.
+  /// Only supervisors see the bin. They can restore the case for 30 days, after which it is
+  /// erased. Agents may delete their own cases and cases on which work has not begun. Supervisors
+  /// may delete any case.
   public var delete: PBReasonAction {
     get {
       if case .delete(let v)? = action {return v}
@@ -548,11 +554,11 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .restore(newValue)}
   }
 
-  /// As a supervisor, permanently erase a case's contents and its customer.
+  /// As a supervisor, permanently erase a case's contents and customer data.
   ///
-  /// The audit trail and the statistics stay. After a minute no running node has the contents; a
-  /// node that is down erases them when it returns. A message that was split off exists in both
-  /// cases: erase both.
+  /// The audit trail and the statistics are kept. Running nodes erase the contents within a
+  /// minute; a node that is down does so when it returns. If a message was split off into another
+  /// case, erase that case too.
   public var erase: PBReasonAction {
     get {
       if case .erase(let v)? = action {return v}
@@ -599,9 +605,10 @@ public nonisolated struct PBExecuteRequest: Sendable {
 
   /// Set the role of another sender in a case.
   ///
-  /// Mail from a `customer` (the customer at another address) or a `participant` moves the case,
-  /// and participants get answers in copy. Mail from a `machine` is kept as notes. `other` removes
-  /// the mark. A mark holds for the case and its follow-ups, and gives no access.
+  /// Mail from a `customer` (the customer at another address) or a `participant` can change the
+  /// case's status. Participants also get a copy of each reply. Mail from a `machine` is stored as
+  /// notes. `other` clears the role. The role applies to the case and its follow-ups, and gives no
+  /// access.
   public var markSender: PBSender {
     get {
       if case .markSender(let v)? = action {return v}
@@ -610,9 +617,9 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .markSender(newValue)}
   }
 
-  /// Make a new, linked case of one incoming message.
+  /// Create a new, linked case from one incoming message.
   ///
-  /// The message's sender is the new case's customer. The receipt is the new case's.
+  /// The message's sender becomes the new case's customer. The result refers to the new case.
   public var split: PBSplitAction {
     get {
       if case .split(let v)? = action {return v}
@@ -621,7 +628,7 @@ public nonisolated struct PBExecuteRequest: Sendable {
     set {action = .split(newValue)}
   }
 
-  /// As a reviewer, leave a mark and remarks. The customer sees neither.
+  /// As a reviewer, grade a case and add remarks. The customer sees neither.
   public var review: PBReview {
     get {
       if case .review(let v)? = action {return v}
@@ -632,13 +639,15 @@ public nonisolated struct PBExecuteRequest: Sendable {
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
-  /// The action. Required. This is the table of actions: casectl's verbs, the desk's buttons, the Swift
-  /// client's functions and the nodes' checks are generated from it (see `Action` in options.proto).
+  /// The action to perform. Required.
+  ///
+  /// The casectl commands, the web UI's buttons, the Swift client's functions and the server's
+  /// validation are all generated from this list. See `Action` in options.proto.
   public nonisolated enum OneOf_Action: Equatable, Sendable {
     /// Write a comment that the customer reads.
     ///
-    /// Answering a waiting case takes it, even above the agent's maximum. The mail also goes to
-    /// everyone whom the customer had in copy.
+    /// If the case waits in a queue, you become its owner, even above your case limit. The mail also
+    /// goes to everyone on the customer's CC list.
     case comment(PBTextAction)
     /// As a supervisor, answer a waiting case and leave it in its queue.
     case answerWithoutTaking(PBTextAction)
@@ -669,20 +678,20 @@ public nonisolated struct PBExecuteRequest: Sendable {
     case assignToMe(PBTakeAction)
     /// Escalate a case to a queue, a team or a supervisor.
     case escalate(PBEscalateAction)
-    /// Move a case to another queue, where it is new.
+    /// Move a case to another queue, with the status new.
     ///
-    /// `take-back` undoes this for ten minutes, unless work on the case has begun.
+    /// `take-back` can undo the move within ten minutes, unless work on the case has begun.
     case transferToQueue(PBQueueAction)
     /// Offer your case to another agent.
     case transferToAgent(PBAgentAction)
-    /// As a supervisor, give a case to any agent, even above their maximum.
+    /// As a supervisor, give a case to any agent, even above their case limit.
     case reassign(PBAgentAction)
     /// Undo your move of a case to another queue.
     ///
     /// The case gets its status and owner back. Works for ten minutes, unless work on the case has
     /// begun.
     case takeBack(PBEmptyAction)
-    /// As a supervisor, end a case's call for help.
+    /// As a supervisor, clear the alert that a case needs help.
     case helped(PBEmptyAction)
     /// Put a case on hold for an internal reason.
     case park(PBParkAction)
@@ -700,10 +709,11 @@ public nonisolated struct PBExecuteRequest: Sendable {
     case rejectSolution(PBReasonAction)
     /// Treat the customer's last message as a thank-you.
     ///
-    /// A solved case is solved again and keeps the rest of its reopen window, at least a day. A
-    /// follow-up case that began with the thank-you closes.
+    /// If the case was solved before the message, it is marked solved again. The customer can still
+    /// reopen it for the remaining time, at least a day. If the message created a follow-up case,
+    /// that case closes.
     case thanks(PBEmptyAction)
-    /// Mark the comment that came with the customer's "It works" as read.
+    /// Mark the customer's comment on an accepted solution as read.
     case markRead(PBEmptyAction)
     /// Reopen a resolved case.
     case reopen(PBReasonAction)
@@ -713,18 +723,19 @@ public nonisolated struct PBExecuteRequest: Sendable {
     case withdraw(PBEmptyAction)
     /// Put a case into the bin.
     ///
-    /// Only supervisors see it there, and can restore it for 30 days; then it is erased. Agents may
-    /// delete their own cases and those on which work has not begun, supervisors any case.
+    /// Only supervisors see the bin. They can restore the case for 30 days, after which it is
+    /// erased. Agents may delete their own cases and cases on which work has not begun. Supervisors
+    /// may delete any case.
     case delete(PBReasonAction)
     /// As a supervisor, restore a case from the bin.
     ///
     /// If its owner has left meanwhile, the case waits in its queue.
     case restore(PBEmptyAction)
-    /// As a supervisor, permanently erase a case's contents and its customer.
+    /// As a supervisor, permanently erase a case's contents and customer data.
     ///
-    /// The audit trail and the statistics stay. After a minute no running node has the contents; a
-    /// node that is down erases them when it returns. A message that was split off exists in both
-    /// cases: erase both.
+    /// The audit trail and the statistics are kept. Running nodes erase the contents within a
+    /// minute; a node that is down does so when it returns. If a message was split off into another
+    /// case, erase that case too.
     case erase(PBReasonAction)
     /// Change a case's fields; the others keep their values.
     case update(PBUpdateAction)
@@ -736,15 +747,16 @@ public nonisolated struct PBExecuteRequest: Sendable {
     case link(PBCaseLink)
     /// Set the role of another sender in a case.
     ///
-    /// Mail from a `customer` (the customer at another address) or a `participant` moves the case,
-    /// and participants get answers in copy. Mail from a `machine` is kept as notes. `other` removes
-    /// the mark. A mark holds for the case and its follow-ups, and gives no access.
+    /// Mail from a `customer` (the customer at another address) or a `participant` can change the
+    /// case's status. Participants also get a copy of each reply. Mail from a `machine` is stored as
+    /// notes. `other` clears the role. The role applies to the case and its follow-ups, and gives no
+    /// access.
     case markSender(PBSender)
-    /// Make a new, linked case of one incoming message.
+    /// Create a new, linked case from one incoming message.
     ///
-    /// The message's sender is the new case's customer. The receipt is the new case's.
+    /// The message's sender becomes the new case's customer. The result refers to the new case.
     case split(PBSplitAction)
-    /// As a reviewer, leave a mark and remarks. The customer sees neither.
+    /// As a reviewer, grade a case and add remarks. The customer sees neither.
     case review(PBReview)
 
   }
@@ -765,7 +777,7 @@ public nonisolated struct PBEmptyAction: Sendable {
   public init() {}
 }
 
-/// A message to split off.
+/// Identifies a message from which to create a separate case.
 public nonisolated struct PBSplitAction: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -928,8 +940,8 @@ public nonisolated struct PBSolutionAction: Sendable {
   /// The resolution note, for staff. Required.
   public var note: String = String()
 
-  /// The message to the customer. It is optional only if the customer has already had a reply, in
-  /// writing or by phone, and their last message did not reject a solution.
+  /// The message to the customer. It is required if the customer has had no reply yet, in writing or
+  /// by phone. It is also required if their last message rejected a solution.
   public var message: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1019,10 +1031,12 @@ public nonisolated struct PBListRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The statuses to match. Empty matches all except deleted, and in a work list also excludes
-  /// archived cases. A work list filters by queue, team or owner, or uses queue or due order, and
-  /// has no filter for words or requester. Only supervisors can list deleted cases, while these can
-  /// still be restored.
+  /// The statuses to match. Empty matches all except deleted. Only supervisors can list deleted
+  /// cases, and only while those cases can be restored.
+  ///
+  /// In a work list, an empty value also excludes archived cases. A request is a work list if it
+  /// filters by queue, team or owner, or sorts in queue or deadline order. A request with `words` or
+  /// `requester` is never a work list.
   public var statuses: [PBCaseStatus] = []
 
   /// Matches only cases in this queue.
@@ -1034,9 +1048,11 @@ public nonisolated struct PBListRequest: Sendable {
   /// Matches only cases with this owner. "me" means the caller.
   public var owner: String = String()
 
-  /// Matches only cases of this requester, given as a principal. An agent who can see one of the
-  /// requester's cases also gets outlines of their cases in other teams, if no other filter than
-  /// `words` is set. This also applies if `words` is an address, a phone number or a case ID.
+  /// Matches only cases of the requester with this principal ID.
+  ///
+  /// An agent who can see one of these cases also gets summaries of the requester's cases in other
+  /// teams, provided that no other filter except `words` is set. The agent also gets such summaries
+  /// when `words` is an address, a phone number or a case ID.
   public var requester: String = String()
 
   /// Matches only cases with this tag.
@@ -1062,7 +1078,8 @@ public nonisolated struct PBListRequest: Sendable {
   /// Matches only cases changed at or after this time.
   public var changedSince: Int64 = 0
 
-  /// Matches only cases that call for this supervisor's help. "me" means the caller. Staff only.
+  /// Matches only cases that have alerted this supervisor because they need help. "me" means the
+  /// caller. Staff only.
   public var needsHelpFrom: String = String()
 
   /// Search words or a case ID, at most 256 bytes. Staff only. Every word must occur as a substring
@@ -1238,14 +1255,14 @@ public nonisolated struct PBFigures: @unchecked Sendable {
     set {_uniqueStorage()._channel = newValue}
   }
 
-  /// The number of cases created, excluding cases that were only a thank-you.
+  /// The number of cases created, excluding those created by a customer's thank-you message.
   public var created: UInt64 {
     get {_storage._created}
     set {_uniqueStorage()._created = newValue}
   }
 
-  /// The number of times that cases were resolved, including again after a reopen. A phone call that
-  /// ends its case also counts.
+  /// The number of times that a case was resolved. A case that is reopened and resolved again counts
+  /// twice. A phone call that ends its case also counts.
   public var resolved: UInt64 {
     get {_storage._resolved}
     set {_uniqueStorage()._resolved = newValue}
@@ -1263,8 +1280,8 @@ public nonisolated struct PBFigures: @unchecked Sendable {
     set {_uniqueStorage()._reopened = newValue}
   }
 
-  /// The number of ended cases that had no transfer, second question or second staff reply. A phone
-  /// call that ended its case counts as a reply.
+  /// The number of cases solved at first contact: they ended without a transfer, a second question
+  /// or a second staff reply. A phone call that ended its case counts as a reply.
   public var solvedAtOnce: UInt64 {
     get {_storage._solvedAtOnce}
     set {_uniqueStorage()._solvedAtOnce = newValue}
@@ -1332,7 +1349,8 @@ public nonisolated struct PBFigures: @unchecked Sendable {
     set {_uniqueStorage()._pending = newValue}
   }
 
-  /// The number of replies to resolved or ended cases that were only thank-yous.
+  /// The number of thank-you messages that customers sent after their case was resolved or had
+  /// ended.
   public var thanks: UInt64 {
     get {_storage._thanks}
     set {_uniqueStorage()._thanks = newValue}
@@ -1420,8 +1438,8 @@ public nonisolated struct PBListReach: Sendable {
   /// True if all active cases and some of the ended cases have been scanned.
   public var ended: Bool = false
 
-  /// The scan has covered the cases created at or after this time. If `ended` is true, this is their
-  /// end time instead.
+  /// The search has scanned all cases created at or after this time. If `ended` is true, it has
+  /// scanned all cases that ended at or after this time.
   public var since: Int64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1444,8 +1462,8 @@ public nonisolated struct PBHistoryRequest: Sendable {
   /// The page size, from 1 to 500. 0 selects the default of 100.
   public var pageSize: UInt32 = 0
 
-  /// If true, returns the full text of mails. Otherwise quoted text is collapsed, and the
-  /// interaction reports the number of collapsed lines.
+  /// If true, returns the full text of mails. Otherwise quoted text is omitted, and each message
+  /// reports the number of omitted lines.
   public var wholeTexts: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1499,7 +1517,7 @@ public nonisolated struct PBVerifyResponse: Sendable {
   /// The first version that fails verification, or 0 if the chain is valid.
   public var brokenVersion: UInt64 = 0
 
-  /// The chain's head, 32 bytes.
+  /// The latest hash of the audit chain, 32 bytes.
   public var head: Data = Data()
 
   /// The number of chain links whose content was erased. Their hashes remain, but their content
@@ -1585,8 +1603,8 @@ public nonisolated struct PBWatchRequest: @unchecked Sendable {
     set {_uniqueStorage()._gatherMs = newValue}
   }
 
-  /// True if the watch belongs to an open desk. A user counts as absent one minute after closing
-  /// their last desk.
+  /// True if the watch comes from the agents' web UI. An agent counts as absent one minute after
+  /// closing their last tab of that UI.
   public var desk: Bool {
     get {_storage._desk}
     set {_uniqueStorage()._desk = newValue}
@@ -1679,8 +1697,8 @@ public nonisolated struct PBWatchEvent: @unchecked Sendable {
     set {_uniqueStorage()._team = newValue}
   }
 
-  /// True if the case needs the caller's help. Together with the action call-for-help, this alerts a
-  /// supervisor.
+  /// True if the case needs help from the calling supervisor. The supervisor is alerted if `action`
+  /// is also `call-for-help`.
   public var needsYourHelp: Bool {
     get {_storage._needsYourHelp}
     set {_uniqueStorage()._needsYourHelp = newValue}
@@ -1730,28 +1748,30 @@ public nonisolated struct PBWatchPlace: Sendable {
   public init() {}
 }
 
-/// The parts of a desk's page.
+/// Selects the data to read for one page of the agents' web UI.
 public nonisolated struct PBDeskRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// At most 2 lists.
+  /// The case lists to read, at most 2.
   public var lists: [PBListRequest] = []
 
-  /// At most 10 lists to count. With any, the response also counts the cases waiting in the caller's queues.
+  /// The case lists to count, at most 10. If this field is not empty, the response also counts the
+  /// cases waiting in the caller's queues.
   public var counts: [PBListRequest] = []
 
-  /// Include the directory's people.
+  /// If true, the response lists the people in the directory.
   public var principals: Bool = false
 
-  /// The opened case; empty for none. As with `Look`, colleagues learn that the caller is viewing it.
+  /// The ID of the case to display, or empty for none. As with `Look`, colleagues see that the
+  /// caller is viewing the case.
   public var caseID: String = String()
 
-  /// The number of the opened case's latest entries to read.
+  /// How many of the latest history entries to read for the displayed case.
   public var entries: UInt64 = 0
 
-  /// The page size for the list of that customer's cases.
+  /// The maximum number of cases to list for the customer of the displayed case.
   public var customersCases: UInt32 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1759,25 +1779,27 @@ public nonisolated struct PBDeskRequest: Sendable {
   public init() {}
 }
 
-/// A desk's page. If the whole exceeds one message, fields 5 to 10 are absent: read them by their own calls.
+/// The data for one page of the agents' web UI. If the response would exceed the message size limit,
+/// fields 5 to 10 are omitted. The client must then read them with separate calls.
 public nonisolated struct PBDeskResponse: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// In the order of the request's `counts`.
+  /// The number of cases for each list in the request's `counts`, in the same order.
   public var counts: [UInt64] {
     get {_storage._counts}
     set {_uniqueStorage()._counts = newValue}
   }
 
-  /// The queues of the caller's teams (a supervisor's: of all teams), at most 40.
+  /// The number of waiting cases in each queue of the caller's teams, for at most 40 queues. A
+  /// supervisor gets the queues of all teams.
   public var waiting: [PBQueueCount] {
     get {_storage._waiting}
     set {_uniqueStorage()._waiting = newValue}
   }
 
-  /// The opened case.
+  /// The case named in the request's `case_id`.
   public var opened: PBCase {
     get {_storage._opened ?? PBCase()}
     set {_uniqueStorage()._opened = newValue}
@@ -1793,7 +1815,7 @@ public nonisolated struct PBDeskResponse: @unchecked Sendable {
     set {_uniqueStorage()._viewers = newValue}
   }
 
-  /// In the order of the request's `lists`.
+  /// One result for each of the request's `lists`, in the same order.
   public var lists: [PBListResponse] {
     get {_storage._lists}
     set {_uniqueStorage()._lists = newValue}
@@ -1809,7 +1831,7 @@ public nonisolated struct PBDeskResponse: @unchecked Sendable {
   /// Clears the value of `history`. Subsequent reads from it will return its default value.
   public mutating func clearHistory() {_uniqueStorage()._history = nil}
 
-  /// Cases of the opened case's customer, live ones first.
+  /// The cases that have the same customer as `opened`, active cases first.
   public var customersCases: PBListResponse {
     get {_storage._customersCases ?? PBListResponse()}
     set {_uniqueStorage()._customersCases = newValue}
@@ -1839,7 +1861,7 @@ public nonisolated struct PBDeskResponse: @unchecked Sendable {
   /// Clears the value of `principals`. Subsequent reads from it will return its default value.
   public mutating func clearPrincipals() {_uniqueStorage()._principals = nil}
 
-  /// The first page of standard replies, if a case is opened.
+  /// The first page of canned replies. Set only if the request has a `case_id`.
   public var replies: PBListRepliesResponse {
     get {_storage._replies ?? PBListRepliesResponse()}
     set {_uniqueStorage()._replies = newValue}
@@ -1865,7 +1887,7 @@ public nonisolated struct PBQueueCount: Sendable {
   /// The queue's name.
   public var queue: String = String()
 
-  /// New and escalated cases.
+  /// The number of new and escalated cases in the queue.
   public var count: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1902,13 +1924,14 @@ public nonisolated struct PBUploadRequest: Sendable {
   /// The case that gets the file; empty for a case that is yet to be created.
   public var caseID: String = String()
 
-  /// For a new case: the idempotency key that `Create` will use. It chooses the shard.
+  /// If the case does not exist yet, the idempotency key that `Create` will use. The key determines
+  /// which shard stores the file.
   public var createKey: String = String()
 
   /// The name that readers see. Required.
   public var fileName: String = String()
 
-  /// At most 25 MiB.
+  /// The file's contents, at most 25 MiB.
   public var content: Data = Data()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1922,7 +1945,8 @@ public nonisolated struct PBUploadResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// For `files` of the caller's own command.
+  /// The token to pass in a command's `files` field to attach the file. Only the uploader can use
+  /// it.
   public var token: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1930,13 +1954,13 @@ public nonisolated struct PBUploadResponse: Sendable {
   public init() {}
 }
 
-/// A chunk of a file.
+/// A request for one chunk of a file.
 public nonisolated struct PBGetFileRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 13 characters. Required.
+  /// The 13-character case ID. Required.
   public var caseID: String = String()
 
   /// The entry's number. Required.
@@ -1945,7 +1969,7 @@ public nonisolated struct PBGetFileRequest: Sendable {
   /// The index into the entry's attachments, from 0.
   public var index: UInt32 = 0
 
-  /// The chunk's number, from 0. Each but the last has 1 MiB.
+  /// The chunk's number, starting at 0. Every chunk except the last is 1 MiB.
   public var chunk: UInt32 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1959,7 +1983,7 @@ public nonisolated struct PBGetFileResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The file's name, size and digest. Its media type is the sender's claim.
+  /// The file's name, size and digest. The media type comes from the sender and is not verified.
   public var file: PBAttachment {
     get {_file ?? PBAttachment()}
     set {_file = newValue}
@@ -1972,10 +1996,11 @@ public nonisolated struct PBGetFileResponse: Sendable {
   /// The chunk's bytes.
   public var content: Data = Data()
 
-  /// Another chunk follows.
+  /// True if another chunk follows.
   public var more: Bool = false
 
-  /// With chunk 0: the type of a picture or PDF, checked against its bytes. Empty: offer only a download.
+  /// The media type of an image or PDF, verified against the file's contents. Set only in chunk 0.
+  /// If it is empty there, offer the file for download and do not display it.
   public var viewableType: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()

@@ -78,7 +78,7 @@ public nonisolated enum PBReplicaRole: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
-/// No options yet.
+/// A request for the cluster's status. It has no options yet.
 public nonisolated struct PBStatusRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -121,7 +121,7 @@ public nonisolated struct PBGroupStatus: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 0 is the system group; shard s is s + 1.
+  /// The Raft group's ID: 0 for the system group, or the shard number plus 1.
   public var group: UInt32 = 0
 
   /// The leader's node ID, or 0 if unknown.
@@ -139,7 +139,7 @@ public nonisolated struct PBGroupStatus: Sendable {
   /// The last index that a completed checkpoint has made durable in SQLite.
   public var checkpointIndex: UInt64 = 0
 
-  /// The group's time: the last timestamp applied, or a later one that has been issued.
+  /// The group's current time: the latest timestamp that it has applied or issued.
   public var time: Int64 = 0
 
   /// The time at which the group's next timer is due, or 0 if there is none.
@@ -154,8 +154,8 @@ public nonisolated struct PBGroupStatus: Sendable {
   /// The node IDs of the learners, which replicate the log but do not vote.
   public var learners: [UInt64] = []
 
-  /// True if the responding node has a replica of the group. Otherwise it reports only the members,
-  /// and the leader if recently contacted; the other fields are 0.
+  /// True if the responding node has a replica of the group. If false, the node reports only the
+  /// group's members and, if it had recent contact with it, the leader. The other fields are then 0.
   public var held: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -169,7 +169,7 @@ public nonisolated struct PBStatusResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 32 hexadecimal digits.
+  /// The cluster's ID, as 32 hexadecimal digits.
   public var clusterID: String = String()
 
   /// The responding node.
@@ -184,7 +184,7 @@ public nonisolated struct PBStatusResponse: Sendable {
   /// The node that runs the coordinator, or 0 if unknown.
   public var coordinator: UInt64 = 0
 
-  /// The epoch's incarnation.
+  /// The cluster's incarnation number, which increases with every restore from backup.
   public var incarnation: UInt64 = 0
 
   /// The program's version.
@@ -250,11 +250,11 @@ public nonisolated struct PBJudgeClockRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The machine's clock is right.
+  /// True to confirm that the machine's clock is correct, false to reject the jump.
   public var right: Bool = false
 
-  /// The ahead_ms of the jump that the admin saw, so that the decision cannot apply to a different
-  /// jump. Required.
+  /// The value of `ClockStep.ahead_ms` that the admin saw. It prevents the decision from applying to
+  /// a different clock jump. Required.
   public var aheadMs: Int64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -276,7 +276,7 @@ public nonisolated struct PBJudgeClockResponse: Sendable {
   public init() {}
 }
 
-/// No options yet.
+/// A request for all settings. It has no options yet.
 public nonisolated struct PBGetSettingsRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -445,7 +445,7 @@ public nonisolated struct PBAddNodeResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 32 hexadecimal digits.
+  /// The cluster's ID, as 32 hexadecimal digits.
   public var clusterID: String = String()
 
   /// All members, including the new node.
@@ -544,7 +544,7 @@ public nonisolated struct PBGroupProgress: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 0 is the system group; shard s is s + 1.
+  /// The Raft group's ID: 0 for the system group, or the shard number plus 1.
   public var group: UInt32 = 0
 
   /// The node's current role. Unspecified if the group's leader could not be reached.
@@ -580,7 +580,8 @@ public nonisolated struct PBNodeProgressResponse: Sendable {
   /// removed.
   public var done: Bool = false
 
-  /// The member that this node replaces, until that member is removed. Otherwise 0.
+  /// The ID of the member that this node is replacing. 0 if there is none, or once that member has
+  /// been removed.
   public var replacing: UInt64 = 0
 
   /// True if the node will become a voter only once a third member joins. A two-member cluster has
@@ -643,7 +644,7 @@ public nonisolated struct PBNightsResponse: Sendable {
   public init() {}
 }
 
-/// No options yet.
+/// A request for a node's metrics. It has no options yet.
 public nonisolated struct PBLoadRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -660,7 +661,7 @@ public nonisolated struct PBGroupLoad: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 0 is the system group; shard s is s + 1.
+  /// The Raft group's ID: 0 for the system group, or the shard number plus 1.
   public var group: UInt32 = 0
 
   /// The leader's node ID, or 0 if unknown.
@@ -837,7 +838,7 @@ public nonisolated struct PBUpgradeRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// At most 1,000 bytes.
+  /// The idempotency key, at most 1,000 bytes.
   public var idempotencyKey: String = String()
 
   /// The new cluster version. It must not be lower than the current one.

@@ -30,7 +30,7 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
 
 /// Whether a person is present and accepts new cases. A person is present if they typed, clicked,
 /// changed data or were in a call or chat in the last 10 minutes. They become absent one minute
-/// after closing their last desk.
+/// after closing their last window of the web UI.
 public nonisolated enum PBPresence: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
@@ -101,11 +101,11 @@ public nonisolated enum PBObstacle: SwiftProtobuf.Enum, Swift.CaseIterable {
   /// All available agents have reached their case limit.
   case full // = 4
 
-  /// Every remaining agent is already being offered a call or chat.
+  /// Every agent who could take the cases is already being offered a call or chat.
   case offers // = 5
 
-  /// Every remaining agent recently declined the cases or could not be assigned them. The offers are
-  /// repeated after a minute.
+  /// Every eligible agent recently declined the cases, or assigning the cases to them failed. The
+  /// cases are offered again after a minute.
   case declined // = 6
   case UNRECOGNIZED(Int)
 
@@ -165,7 +165,7 @@ public nonisolated enum PBTokenKind: SwiftProtobuf.Enum, Swift.CaseIterable {
   /// An access token that a node created and keeps in its data directory.
   case node // = 2
 
-  /// A one-time token for signing in at the desk. It is revoked after use.
+  /// A one-time token for signing in to the web UI. It is revoked after use.
   case signIn // = 3
 
   /// The session token of a signed-in browser.
@@ -261,7 +261,8 @@ public nonisolated struct PBPrincipal: Sendable {
   /// True if the principal accepts new cases while present. Output only; change it with SetPresence.
   public var takesCases: Bool = false
 
-  /// The person who last changed takes_cases, or "system" after a missed call or chat. Output only.
+  /// The person who last changed takes_cases. The value is "system" if the change was automatic,
+  /// because the agent missed a call or chat. Output only.
   public var switchedBy: String = String()
 
   /// The time at which takes_cases last changed, or 0 if never. Output only.
@@ -289,7 +290,7 @@ public nonisolated struct PBPutPrincipalRequest: @unchecked Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// See CreateRequest.
+  /// Makes retries safe. See CreateRequest.idempotency_key.
   public var idempotencyKey: String {
     get {_storage._idempotencyKey}
     set {_uniqueStorage()._idempotencyKey = newValue}
@@ -333,7 +334,7 @@ public nonisolated struct PBHereRequest: Sendable {
   // methods supported on all messages.
 
   /// The case on which the caller is typing, or empty. The caller keeps that case for 10 minutes,
-  /// even after closing the desk.
+  /// even after closing the web UI.
   public var caseID: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -358,7 +359,7 @@ public nonisolated struct PBSetPresenceRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// See CreateRequest.
+  /// Makes retries safe. See CreateRequest.idempotency_key.
   public var idempotencyKey: String = String()
 
   /// The principal's name. "me" or empty means the caller.
@@ -478,7 +479,7 @@ public nonisolated struct PBVerifyChangesResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// How many changes there were.
+  /// The number of changes in the chain.
   public var count: UInt64 = 0
 
   /// The hash of the last change. Keep it to verify later that no earlier change was altered.
@@ -498,10 +499,10 @@ public nonisolated struct PBRestoreRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// See CreateRequest.
+  /// Makes retries safe. See CreateRequest.idempotency_key.
   public var idempotencyKey: String = String()
 
-  /// team, queue or principal. Required.
+  /// The kind of entry: "team", "queue" or "principal". Required.
   public var subject: String = String()
 
   /// The entry's name. Required.
@@ -518,7 +519,7 @@ public nonisolated struct PBNameRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// See CreateRequest.
+  /// Makes retries safe. See CreateRequest.idempotency_key.
   public var idempotencyKey: String = String()
 
   /// A principal's, team's or queue's name, or a token's id. Required.
@@ -603,7 +604,7 @@ public nonisolated struct PBPutTeamRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// See CreateRequest.
+  /// Makes retries safe. See CreateRequest.idempotency_key.
   public var idempotencyKey: String = String()
 
   /// The complete team. Required.
@@ -679,7 +680,7 @@ public nonisolated struct PBQueue: @unchecked Sendable {
     set {_uniqueStorage()._addresses = newValue}
   }
 
-  /// An owner's public comment makes the case pending.
+  /// If true, a case becomes pending when its owner adds a public comment.
   public var commentPends: Bool {
     get {_storage._commentPends}
     set {_uniqueStorage()._commentPends = newValue}
@@ -712,8 +713,8 @@ public nonisolated struct PBQueue: @unchecked Sendable {
     set {_uniqueStorage()._offerTime = newValue}
   }
 
-  /// If true, new cases are reserved for the queue's AI agents for offer_time, while one is
-  /// available. Requires ai_sends_unseen.
+  /// If true, a new case is first reserved for the queue's AI agents, provided that one is
+  /// available. The reservation lasts for offer_time. Requires ai_sends_unseen.
   public var aiFirst: Bool {
     get {_storage._aiFirst}
     set {_uniqueStorage()._aiFirst = newValue}
@@ -747,17 +748,18 @@ public nonisolated struct PBQueue: @unchecked Sendable {
     set {_uniqueStorage()._zone = newValue}
   }
 
-  /// If true, a case calls for help when a reply or solution is late. It then appears in a separate
-  /// list for supervisors and is served first within its priority. The owner keeps the case. An
-  /// urgent case calls for help immediately in every queue.
+  /// If true, a case alerts supervisors ("calls for help") when a reply or solution is late. The
+  /// case then appears in a separate list for supervisors and is served first within its priority.
+  /// The owner keeps the case. Urgent cases always raise the alert immediately, regardless of this
+  /// setting.
   public var callsForHelp: Bool {
     get {_storage._callsForHelp}
     set {_uniqueStorage()._callsForHelp = newValue}
   }
 
-  /// How long an absent owner keeps a case whose customer is waiting or whose parking has ended. The
-  /// case then returns to the front of the queue. Only opening hours count. Examples: 30m, 2h. The
-  /// range is 1s to 90d; empty means 30m.
+  /// How long a case that needs attention stays with an absent owner before it returns to the front
+  /// of the queue. A case needs attention if its customer is waiting or its parking time has ended.
+  /// Only opening hours count. Examples: 30m, 2h. The range is 1s to 90d; empty means 30m.
   public var absentTime: String {
     get {_storage._absentTime}
     set {_uniqueStorage()._absentTime = newValue}
@@ -771,9 +773,11 @@ public nonisolated struct PBQueue: @unchecked Sendable {
     set {_uniqueStorage()._aiSendsUnseen = newValue}
   }
 
-  /// The delay before the single reminder to a customer who has not answered a question, for example
-  /// 3d or "never". Empty means 3d. It starts when the question is delivered. Whole days count as
-  /// the queue's working days, and the remainder counts in opening hours.
+  /// How long to wait before reminding a customer who has not answered a question, for example 3d or
+  /// "never". Empty means 3d. Only one reminder is sent.
+  ///
+  /// The wait starts when the question is delivered. Days are counted in the queue's working days,
+  /// and any remaining hours in its opening hours.
   public var remindAfter: String {
     get {_storage._remindAfter}
     set {_uniqueStorage()._remindAfter = newValue}
@@ -786,8 +790,9 @@ public nonisolated struct PBQueue: @unchecked Sendable {
     set {_uniqueStorage()._reminder = newValue}
   }
 
-  /// The delay until a case returns to its owner after an unanswered question, or after parking
-  /// without an end time. It is counted like remind_after. The range is 1s to 90d; empty means 7d.
+  /// How long a case waits for an answer before it becomes active again for its owner. This also
+  /// applies to a case parked without an end time. The time is counted as for remind_after. The
+  /// range is 1s to 90d; empty means 7d.
   public var silenceAfter: String {
     get {_storage._silenceAfter}
     set {_uniqueStorage()._silenceAfter = newValue}
@@ -807,8 +812,8 @@ public nonisolated struct PBQueue: @unchecked Sendable {
     set {_uniqueStorage()._silenceMessage = newValue}
   }
 
-  /// The supervisors who receive calls for help, at most 32. Empty means all supervisors of the
-  /// team.
+  /// The supervisors who are alerted about late or urgent cases, at most 32. Empty means all
+  /// supervisors of the team.
   public var helpers: [String] {
     get {_storage._helpers}
     set {_uniqueStorage()._helpers = newValue}
@@ -845,7 +850,7 @@ public nonisolated struct PBPutReplyRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// See CreateRequest.
+  /// Makes retries safe. See CreateRequest.idempotency_key.
   public var idempotencyKey: String = String()
 
   /// The complete reply. An empty text removes the reply. Required.
@@ -936,7 +941,7 @@ public nonisolated struct PBBoardAgent: Sendable {
   public init() {}
 }
 
-/// The waiting cases of one queue that the same group of agents can take.
+/// A group of waiting cases that share a queue and the same eligible agents.
 public nonisolated struct PBBoardLine: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -968,7 +973,7 @@ public nonisolated struct PBPutQueueRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// See CreateRequest.
+  /// Makes retries safe. See CreateRequest.idempotency_key.
   public var idempotencyKey: String = String()
 
   /// The complete queue. Required.
@@ -1030,7 +1035,7 @@ public nonisolated struct PBIssueTokenRequest: Sendable {
   /// token.
   public var lifetime: String = String()
 
-  /// If true, the token is valid only for a single sign-in at the desk.
+  /// If true, the token is valid only for a single sign-in to the web UI.
   public var signsInOnce: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1064,9 +1069,9 @@ public nonisolated struct PBSignInRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// A repeated call returns the same session, so a lost response does not waste a one-time sign-in
-  /// token. Use at least 16 random bytes, because that token and this key together give access to
-  /// the session.
+  /// A retry with the same key returns the same session, so a lost response does not waste a
+  /// one-time sign-in token. Use at least 16 random bytes: anyone who has the used token and guesses
+  /// this key can obtain the session.
   public var idempotencyKey: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1083,8 +1088,8 @@ public nonisolated struct PBSignInResponse: Sendable {
   /// The session's token: the client sends it from now on.
   public var secret: String = String()
 
-  /// The expiry time. A session ends after 30 days, or with the token that started it. A session
-  /// from a mail link ends after 12 hours.
+  /// The expiry time. A session ends after 30 days, or earlier if the token that started it expires.
+  /// A session started from a mail link ends after 12 hours.
   public var expiresAt: Int64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1092,13 +1097,13 @@ public nonisolated struct PBSignInResponse: Sendable {
   public init() {}
 }
 
-/// No options yet.
+/// A request to end the caller's session.
 public nonisolated struct PBSignOutRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// See CreateRequest.
+  /// Makes retries safe. See CreateRequest.idempotency_key.
   public var idempotencyKey: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()

@@ -102,8 +102,8 @@ public nonisolated struct PBSubmitRequest: Sendable {
   /// The contact. Exactly one field must be set.
   public var contact: PBSubmitRequest.OneOf_Contact? = nil
 
-  /// An RFC 5322 message of at most 25 MiB. Above 4 MiB, it is stored without its largest
-  /// attachments.
+  /// An RFC 5322 message of at most 36 MiB. If the message exceeds 4 MiB, its largest attachments
+  /// are stored separately.
   public var mail: Data {
     get {
       if case .mail(let v)? = contact {return v}
@@ -137,8 +137,8 @@ public nonisolated struct PBSubmitRequest: Sendable {
 
   /// The contact. Exactly one field must be set.
   public nonisolated enum OneOf_Contact: Equatable, Sendable {
-    /// An RFC 5322 message of at most 25 MiB. Above 4 MiB, it is stored without its largest
-    /// attachments.
+    /// An RFC 5322 message of at most 36 MiB. If the message exceeds 4 MiB, its largest attachments
+    /// are stored separately.
     case mail(Data)
     /// A web chat as JSON (Protocol/intake.md).
     case chat(Data)

@@ -28,10 +28,11 @@ public nonisolated struct PBMailbox: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Its mail address. Required.
+  /// The mailbox's mail address. Required.
   public var address: String = String()
 
-  /// The queue that gets its mail. Empty: the queue that has the address, else the default queue.
+  /// The queue that receives the mailbox's mail. Empty selects the queue that already lists the
+  /// address, or the default queue if none does.
   public var queue: String = String()
 
   /// `imaps://HOST[:PORT]`, or `imap://` for STARTTLS. A bare host means port 993.
@@ -40,19 +41,21 @@ public nonisolated struct PBMailbox: Sendable {
   /// `smtps://HOST[:PORT]`, or `smtp://` for STARTTLS. A bare host means port 587.
   public var smtp: String = String()
 
-  /// The user name; empty for the address.
+  /// The user name for signing in. If empty, the mail address is used.
   public var user: String = String()
 
-  /// The OAuth provider, which also names the servers; empty for a password.
+  /// The name of the OAuth provider, which also determines the IMAP and SMTP servers. Empty if the
+  /// mailbox uses a password.
   public var provider: String = String()
 
-  /// In responses: when it was first connected, in milliseconds since 1970.
+  /// The time at which the mailbox was first connected, in milliseconds since 1970. Output only.
   public var connectedAt: Int64 = 0
 
-  /// In responses: why it can't be read; empty if it can.
+  /// The reason why the mailbox cannot be read, or empty if reading works. Output only.
   public var problem: String = String()
 
-  /// In responses: a test mail showed that it receives `name+tag@domain`.
+  /// True if a test mail showed that the mailbox receives mail sent to `name+tag@domain`. Output
+  /// only.
   public var takesTags: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -66,10 +69,11 @@ public nonisolated struct PBMailProvider: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// `google` and `microsoft` are predefined, and lack only the application. Required.
+  /// The provider's name. Required. `google` and `microsoft` are predefined and need only a client
+  /// ID and secret.
   public var name: String = String()
 
-  /// The authorization endpoint, `https://…`; it may have a query.
+  /// The URL of the authorization endpoint, `https://…`. It may include a query string.
   public var authorizeURL: String = String()
 
   /// The token endpoint, `https://…`.
@@ -78,10 +82,10 @@ public nonisolated struct PBMailProvider: Sendable {
   /// Scopes, separated by spaces.
   public var scopes: String = String()
 
-  /// As `Mailbox.imap`.
+  /// The IMAP server, in the format of `Mailbox.imap`.
   public var imap: String = String()
 
-  /// As `Mailbox.smtp`.
+  /// The SMTP server, in the format of `Mailbox.smtp`.
   public var smtp: String = String()
 
   /// The application's id.
@@ -126,7 +130,7 @@ public nonisolated struct PBPutMailboxRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Required.
+  /// The mailbox's settings. Required.
   public var mailbox: PBMailbox {
     get {_mailbox ?? PBMailbox()}
     set {_mailbox = newValue}
@@ -136,10 +140,10 @@ public nonisolated struct PBPutMailboxRequest: Sendable {
   /// Clears the value of `mailbox`. Subsequent reads from it will return its default value.
   public mutating func clearMailbox() {self._mailbox = nil}
 
-  /// Required without a provider.
+  /// The mailbox's password. Required unless the mailbox uses an OAuth provider.
   public var password: String = String()
 
-  /// With a provider: the address to which it sends the browser back.
+  /// The URL to which the OAuth provider redirects the browser after sign-in. Used only with OAuth.
   public var redirectUri: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -149,7 +153,7 @@ public nonisolated struct PBPutMailboxRequest: Sendable {
   fileprivate var _mailbox: PBMailbox? = nil
 }
 
-/// The next step, if there is one.
+/// The result of connecting a mailbox. It says whether an OAuth sign-in is still needed.
 public nonisolated struct PBPutMailboxResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -172,7 +176,7 @@ public nonisolated struct PBAuthorizeRequest: Sendable {
   /// The authorization code.
   public var code: String = String()
 
-  /// Valid for 15 minutes after `Put`.
+  /// The OAuth `state` parameter. It is valid for 15 minutes after the `Put` call.
   public var state: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -186,7 +190,7 @@ public nonisolated struct PBPutProviderRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Required.
+  /// The provider's settings. Required.
   public var provider: PBMailProvider {
     get {_provider ?? PBMailProvider()}
     set {_provider = newValue}
@@ -206,7 +210,7 @@ public nonisolated struct PBPutProviderRequest: Sendable {
   fileprivate var _provider: PBMailProvider? = nil
 }
 
-/// A test mail from a mailbox to itself. It becomes a case.
+/// A request to send a test mail from a mailbox to itself. The mail creates a case when it arrives.
 public nonisolated struct PBTestMailboxRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -215,10 +219,11 @@ public nonisolated struct PBTestMailboxRequest: Sendable {
   /// The mailbox. Required.
   public var address: String = String()
 
-  /// The case's customer, who gets the agent's answer. Required.
+  /// The address to use as the customer of the resulting case. An agent's reply is sent there.
+  /// Required.
   public var replyTo: String = String()
 
-  /// Names this test: a new key sends a new mail. Required.
+  /// Identifies this test. A call with a new key sends a new mail. Required.
   public var key: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -252,7 +257,7 @@ public nonisolated struct PBTestStep: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// `signed-in`, `sent`, `arrived`, `tags` or `no-tags`, `case`.
+  /// The step's name: `signed-in`, `sent`, `arrived`, `tags`, `no-tags` or `case`.
   public var name: String = String()
 
   /// Time since the test began.

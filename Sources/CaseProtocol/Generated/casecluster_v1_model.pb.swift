@@ -62,7 +62,7 @@ public nonisolated enum PBCaseStatus: SwiftProtobuf.Enum, Swift.CaseIterable {
   /// Finished.
   case closed // = 8
 
-  /// Moved to the archive in the night after closing.
+  /// The case was moved to the archive during the night after it was closed.
   case archived // = 9
 
   /// The case is in the bin, visible only to supervisors. At due_at its content is erased, but the
@@ -141,7 +141,7 @@ public nonisolated enum PBRole: SwiftProtobuf.Enum, Swift.CaseIterable {
   /// Sees and manages every case.
   case supervisor // = 3
 
-  /// Reads everything in its teams, changes nothing.
+  /// A reviewer can read all cases of their teams, but cannot change them.
   case reviewer // = 4
 
   /// A program that handles incoming cases. It never makes the final decision.
@@ -371,7 +371,8 @@ public nonisolated enum PBLinkKind: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
-/// The role that a sender other than the customer has in one case. No such role grants any access.
+/// Classifies a mail sender other than the requester, within one case. The classification never
+/// grants access to the case.
 public nonisolated enum PBSenderKind: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
@@ -431,7 +432,7 @@ public nonisolated enum PBSenderKind: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
-/// Why a case calls for help.
+/// The reason why supervisors are alerted about a case.
 public nonisolated enum PBHelpReason: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
@@ -611,7 +612,8 @@ public nonisolated struct PBRequester: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// A directory entry's name, or mailto:…, tel:…, visitor:…
+  /// The customer's identity: a name from the directory, or a URI that starts with `mailto:`, `tel:`
+  /// or `visitor:`.
   public var principal: String = String()
 
   /// The name that the customer gave. May be empty.
@@ -640,7 +642,8 @@ public nonisolated struct PBCaseLink: Sendable {
   /// The other case's id, 13 characters.
   public var caseID: String = String()
 
-  /// The number of this case's entry that was split off to create the other case, or 0. Output only.
+  /// If the other case was split off from a history entry of this case, the number of that entry.
+  /// Otherwise 0. Output only.
   public var entry: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -686,7 +689,7 @@ public nonisolated struct PBEscalationTarget: Sendable {
   /// Exactly one field must be set.
   public var target: PBEscalationTarget.OneOf_Target? = nil
 
-  /// Any human of this queue's team.
+  /// Escalates to any human in the team that serves this queue.
   public var queue: String {
     get {
       if case .queue(let v)? = target {return v}
@@ -695,7 +698,7 @@ public nonisolated struct PBEscalationTarget: Sendable {
     set {target = .queue(newValue)}
   }
 
-  /// Any human of this team.
+  /// Escalates to any human in this team.
   public var team: String {
     get {
       if case .team(let v)? = target {return v}
@@ -704,7 +707,7 @@ public nonisolated struct PBEscalationTarget: Sendable {
     set {target = .team(newValue)}
   }
 
-  /// A supervisor; the value must be true.
+  /// Escalates to a supervisor. The value must be true.
   public var supervisor: Bool {
     get {
       if case .supervisor(let v)? = target {return v}
@@ -717,11 +720,11 @@ public nonisolated struct PBEscalationTarget: Sendable {
 
   /// Exactly one field must be set.
   public nonisolated enum OneOf_Target: Equatable, Sendable {
-    /// Any human of this queue's team.
+    /// Escalates to any human in the team that serves this queue.
     case queue(String)
-    /// Any human of this team.
+    /// Escalates to any human in this team.
     case team(String)
-    /// A supervisor; the value must be true.
+    /// Escalates to a supervisor. The value must be true.
     case supervisor(Bool)
 
   }
@@ -735,7 +738,7 @@ public nonisolated struct PBExternalWait: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The party, as an address if one is known.
+  /// Identifies the external party, by address if one is known.
   public var party: String = String()
 
   /// The reason for waiting. Shown to staff only.
@@ -1054,15 +1057,15 @@ public nonisolated struct PBCase: @unchecked Sendable {
   }
 
   /// The rank among waiting cases of equal priority; higher ranks are served first. The rank is 4 if
-  /// the case calls for help, 3 if it returned from an absent owner, 2 if it is escalated, and 1
-  /// otherwise. Staff only.
+  /// the case has an active supervisor alert, 3 if it returned from an absent owner, 2 if it is
+  /// escalated, and 1 otherwise. Staff only.
   public var turn: UInt32 {
     get {_storage._turn}
     set {_uniqueStorage()._turn = newValue}
   }
 
-  /// The active calls for help, oldest first. A call ends when the awaited reply or solution is
-  /// given, or when a supervisor ends it. Staff only.
+  /// The active alerts to supervisors, oldest first. An alert ends when the awaited reply or
+  /// solution is sent, or when a supervisor dismisses it. Staff only.
   public var helpCalls: [PBHelpCall] {
     get {_storage._helpCalls}
     set {_uniqueStorage()._helpCalls = newValue}
@@ -1079,15 +1082,15 @@ public nonisolated struct PBCase: @unchecked Sendable {
   /// Clears the value of `draft`. Subsequent reads from it will return its default value.
   public mutating func clearDraft() {_uniqueStorage()._draft = nil}
 
-  /// True for another team's case, shown because the caller serves the same customer. Only the ID,
-  /// title, requester, and creation and end times are set.
+  /// True if this is only a summary of another team's case. The caller sees it because they serve
+  /// the same customer. Only the ID, title, requester, creation time and end time are set.
   public var isOutline: Bool {
     get {_storage._isOutline}
     set {_uniqueStorage()._isOutline = newValue}
   }
 
-  /// True if the case became active again because no answer arrived, and there has been no message
-  /// since. Staff only.
+  /// True if the case became active again because its wait for an answer timed out. The next message
+  /// clears the flag. Staff only.
   public var noAnswer: Bool {
     get {_storage._noAnswer}
     set {_uniqueStorage()._noAnswer = newValue}
@@ -1105,8 +1108,9 @@ public nonisolated struct PBCase: @unchecked Sendable {
     set {_uniqueStorage()._mayBeOver = newValue}
   }
 
-  /// True if a solution needs no message, because the customer has had a reply and their last
-  /// message did not reject a solution. Staff only.
+  /// True if an agent may resolve the case without writing a message. This requires that the
+  /// customer has already had a reply, and that their last message did not reject a solution. Staff
+  /// only.
   public var messageIsOptional: Bool {
     get {_storage._messageIsOptional}
     set {_uniqueStorage()._messageIsOptional = newValue}
@@ -1135,16 +1139,16 @@ public nonisolated struct PBCase: @unchecked Sendable {
   fileprivate var _storage = _StorageClass.defaultInstance
 }
 
-/// A call for a supervisor's help, raised by a rule.
+/// An automatic alert that asks supervisors to help with a case.
 public nonisolated struct PBHelpCall: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The reason for the call.
+  /// The reason for the alert.
   public var reason: PBHelpReason = .unspecified
 
-  /// The time at which the call was raised.
+  /// The time at which the alert was raised.
   public var since: Int64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1181,8 +1185,8 @@ public nonisolated struct PBLastMessage: Sendable {
   /// The start of the message, as one line of at most 160 bytes.
   public var text: String = String()
 
-  /// The author: a principal, the bare address for a third party's mail, or the chat name for staff
-  /// in a chat. Empty if staff wrote down the customer's words.
+  /// The author, usually as a principal name. A third party appears by mail address, and staff in a
+  /// chat appear by chat name. Empty if staff recorded the message on the customer's behalf.
   public var from: String = String()
 
   /// True if the message counts as coming from the customer rather than from staff.
@@ -1373,8 +1377,8 @@ public nonisolated struct PBEntry: @unchecked Sendable {
     set {_uniqueStorage()._chat = newValue}
   }
 
-  /// The text with its formatting, safe to embed; empty for plain text. An `img` has no `src`, but
-  /// `data-file` (an index into `attachments`) or `data-src` (a remote address).
+  /// The text as HTML that is safe to embed. Empty for a plain-text message. Instead of `src`, each
+  /// `img` element has `data-file` (an index into `attachments`) or `data-src` (a remote URL).
   public var html: String {
     get {_storage._html}
     set {_uniqueStorage()._html = newValue}
@@ -1399,7 +1403,7 @@ public nonisolated struct PBChatLine: Sendable {
   /// The speaker's name in the chat.
   public var name: String = String()
 
-  /// ROLE_REQUESTER, ROLE_AGENT or ROLE_AI_AGENT for a program.
+  /// The speaker's role: ROLE_REQUESTER, ROLE_AGENT, or ROLE_AI_AGENT if the speaker is a program.
   public var role: PBRole = .unspecified
 
   /// The text of the line.

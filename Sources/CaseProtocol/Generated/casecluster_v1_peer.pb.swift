@@ -34,7 +34,7 @@ public nonisolated struct PBPeerHello: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 16 bytes.
+  /// The cluster's ID, 16 bytes.
   public var clusterID: Data = Data()
 
   /// The sending node. Over TLS, its certificate must name this node.
@@ -129,13 +129,13 @@ public nonisolated struct PBSnapshotHead: Sendable {
   /// Clears the value of `hello`. Subsequent reads from it will return its default value.
   public mutating func clearHello() {self._hello = nil}
 
-  /// The group: 0 for the system group, shard s is s + 1.
+  /// The Raft group's number: 0 for the system group, otherwise the shard number plus 1.
   public var group: UInt32 = 0
 
-  /// The replica's message, of kind snapshot, in its canonical form.
+  /// The Raft snapshot message, in its canonical encoding.
   public var message: Data = Data()
 
-  /// Bytes of the whole file.
+  /// The size of the whole file, in bytes.
   public var size: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -175,7 +175,8 @@ public nonisolated struct PBProposeRequest: Sendable {
   /// The group.
   public var group: UInt32 = 0
 
-  /// The command in canonical stamped form, with the timestamp unset. The leader sets it.
+  /// The command in its canonical encoding. Its timestamp field is left unset for the leader to fill
+  /// in.
   public var command: Data = Data()
 
   /// The time limit for proposing the command, in milliseconds. After that, the receiver does not
@@ -503,8 +504,8 @@ public nonisolated struct PBMemberProgress: Sendable {
   /// True if the member is a voter.
   public var votes: Bool = false
 
-  /// True if the member responded recently and lags so little that it would not delay commits as a
-  /// voter.
+  /// True if the member responded recently and its log is nearly up to date, so making it a voter
+  /// would not delay commits.
   public var caughtUp: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()

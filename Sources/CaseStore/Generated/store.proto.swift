@@ -41,7 +41,8 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage {
     package var requesters: [PrincipalID]
     /// The priorities to match. Empty matches all.
     package var priorities: [Priority]
-    /// Matches only cases that call for help in one of these queues. Nil disables the filter.
+    /// Matches only cases that are in one of these queues and have an active alert to supervisors. Nil
+    /// disables the filter.
     package var needsHelpIn: QueueList?
     /// Matches only cases whose first contact arrived through this channel.
     package var channel: Channel?
@@ -169,7 +170,8 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A case's position in a list. Page tokens carry it, and the merge across shards compares it.
+/// A case's position in a sorted list. It is used in page tokens and to merge the results of several
+/// shards.
 ///
 /// Keys ascend in every sort order, because descending components are stored negated.
 package struct CaseSortKey: Hashable, Sendable, ProtoMessage {
@@ -306,7 +308,8 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage {
     package var entryCount: UInt32
     /// The number of created entries that a requester may read.
     package var publicEntryCount: UInt32
-    /// The previous outline, if the command changed it. Nil if the command created the case.
+    /// The case's previous status, owner and other outline fields, if the command changed any of them.
+    /// Nil if the command created the case.
     package var before: CaseOutline?
     package var after: CaseOutline
     /// The time at which the coordinator must next act on the case, as of this command.
@@ -495,8 +498,8 @@ package struct FigureQuery: Hashable, Sendable, ProtoMessage {
 
 /// Identifies a row of statistics: one period, and one value for each dimension of the query.
 package struct FigureGroup: Hashable, Sendable, ProtoMessage {
-    /// The zero-based index of the query's period. The index after the last period denotes the present
-    /// and holds the current backlog.
+    /// The zero-based index of the period in the query. One extra index, after the last period,
+    /// identifies the row with the current backlog.
     package var period: Int
     /// Nil unless the query groups by queue.
     package var queue: QueueID?

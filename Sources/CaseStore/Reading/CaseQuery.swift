@@ -30,9 +30,10 @@ extension CaseSortKey: Comparable {
     /// True if this `liveFirst` key belongs to a case that has ended.
     var isEnded: Bool { parts.first == 1 }
 
-    /// How far a `liveFirst` list has been read at this key. If `hasEnded` is false, it covers the
-    /// live cases created since `since`. If true, it covers all live cases and the cases that ended
-    /// since `since`.
+    /// Describes which cases a `liveFirst` list has covered up to this key.
+    ///
+    /// If `hasEnded` is false, the list has covered the active cases created from `since` onward.
+    /// If true, it has covered all active cases, plus the cases that ended from `since` onward.
     package var reach: (hasEnded: Bool, since: Timestamp) {
         guard !isEnded else { return (true, Timestamp(rawValue: -parts[1])) }
         let id = parts.count > 1 ? CaseID(rawValue: UInt64(bitPattern: -parts[1])) : nil
@@ -50,7 +51,8 @@ extension CaseSortKey: Comparable {
 }
 
 extension CaseQuery {
-    /// Returns whether a case matches the query, checking only the fields that an outline has.
+    /// Returns whether a case matches the query, checking only the fields available in
+    /// `CaseOutline`.
     package func admits(_ outline: CaseOutline) -> Bool {
         (statuses.isEmpty || statuses.contains(outline.status))
             && (priorities.isEmpty || priorities.contains(outline.priority))
@@ -69,8 +71,9 @@ extension CaseQuery {
         words != nil && sort == .liveFirst && requesters.isEmpty && scope?.role != .requester
     }
 
-    /// True if SQL columns alone decide whether a case matches. The exceptions are cases shared
-    /// with or escalated to other teams, and cases withdrawn by their requesters.
+    /// True if the query can be evaluated in SQL, without decoding the case records. Even then, the
+    /// record is needed for a case that was shared with another team, escalated to another team, or
+    /// withdrawn by its requester.
     package var isByColumns: Bool {
         tag == nil && words == nil && !mayBeOver && scope?.onlyCase == nil
             && scope?.role != .requester

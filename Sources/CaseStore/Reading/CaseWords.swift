@@ -52,7 +52,8 @@ package struct CaseWords: Hashable, Sendable {
         let phone = text[((text.lastIndex(of: UInt8(ascii: "\n")) ?? -1) + 1)...]
         let digits = Array(phone.filter(Self.isDigit).drop { $0 == UInt8(ascii: "0") })
         guard digits.count >= Self.digitsMin else { return false }
-        // Either number may lack the country code.
+        // Also compare the trailing digits, because the stored number or the search term may lack
+        // the country code.
         return digits.hasPart(number) || number.suffix(digits.count).elementsEqual(digits)
     }
 

@@ -2,8 +2,8 @@ import CaseModel
 import ClusterPrimitives
 import CoordinatorCore
 
-/// Reads for the dispatcher. It first scans all cases that are waiting or being worked on, then
-/// follows their changes in the feed.
+/// The reads that the dispatcher needs to assign cases. The dispatcher first scans all cases that
+/// are waiting or in progress, then follows the change feed.
 extension ShardReader {
     /// The maximum number of cases or feed items per page.
     private static let dispatchPageMax = 500
@@ -21,7 +21,8 @@ extension ShardReader {
         let records = try dispatchable(after: id, limit: Self.dispatchPageMax)
         let cases = records.map { DispatchCase($0) }
         guard records.count == Self.dispatchPageMax, let last = records.last else {
-            // Changes made during the scan are read from the feed next.
+            // The scan is complete. Continue with the change feed, to pick up changes made during
+            // the scan.
             let isLast = try state().feedPosition == feed
             return DispatchPage(cases: cases, next: .feed(through: feed), isLast: isLast)
         }
@@ -91,8 +92,8 @@ extension DispatchCase {
     }
 
     fileprivate init(_ item: AuditEntry) {
-        // An expired offer does not count as declined: the agent may be offered the case again
-        // after returning.
+        // An expired offer does not count as declined, so the same agent may be offered the case
+        // again later.
         let (owner, isMissed) = (item.before?.owner, item.role == .system)
         let isBack = item.action == .decline
         self.init(

@@ -84,7 +84,8 @@ extension ShardReader {
         return heads
     }
 
-    /// Checks a case's audit chain up to its head, and the contents and raw messages that were not erased.
+    /// Verifies a case's whole audit chain. Also verifies the stored contents and raw messages,
+    /// unless they were erased.
     /// - Returns: nil if the shard has no such case.
     package func verify(_ id: CaseID) throws(StoreError) -> AuditVerdict? {
         guard let record = try record(id) else { return nil }

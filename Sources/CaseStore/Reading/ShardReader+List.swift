@@ -149,8 +149,8 @@ extension ShardReader {
     /// The maximum number of records decoded for one page (about 50 ms).
     private static let examinedMax = 10_000
 
-    /// Merges the pages of the two tables. Records after the earliest `next` cursor are left for
-    /// the next page.
+    /// Merges pages from the `cases` and `archived` tables. The result ends at the earliest of
+    /// their `next` cursors, and later records are left for the next page.
     private static func merge(_ pages: [CasePage], sort: CaseSort, limit: Int) -> CasePage {
         var keyed: [(key: CaseSortKey, record: CaseRecord)] = []
         for page in pages {
@@ -222,8 +222,9 @@ struct CaseSelection {
         var table: String { self == .archived ? "archived" : "cases" }
     }
 
-    /// Selects rows by their visibility to an agent. For `sure` rows, the columns prove visibility.
-    /// For `doubtful` rows, the record must be checked.
+    /// Selects rows by how an agent's access is checked. `sure` selects rows whose columns prove
+    /// that the agent may see the case. `doubtful` selects rows whose record must be decoded to
+    /// decide.
     enum Rows {
         case all
         case sure
@@ -288,8 +289,8 @@ struct CaseSelection {
         } else {
             add("status", query.statuses.map(\.rawValue))
         }
-        // The bin lists deleted cases. Exclude erased cases, which have no requester and can't be
-        // restored.
+        // When listing deleted cases, omit the permanently erased ones, which can't be restored. An
+        // erased case has an empty requester.
         if query.statuses.contains(.deleted) { conditions.append("requester <> ''") }
         if query.isUnread { conditions.append("unread = 1") }
         if !query.priorities.isEmpty { add("priority", query.priorities.map(\.rawValue)) }
@@ -328,8 +329,8 @@ struct CaseSelection {
         values += texts.map { .text($0) }
     }
 
-    /// Adds the actor's visibility conditions. They must never be stricter than
-    /// `CaseMachine.maySee`, which makes the final decision for each record.
+    /// Adds SQL conditions that filter out cases the actor may not see. `CaseMachine.maySee` makes
+    /// the final decision, so these conditions must not exclude any case that it allows.
     private mutating func addScope(isArchived: Bool, _ rows: Rows) {
         guard let actor = query.scope else { return }
         if query.statuses.contains(.deleted), ![.supervisor, .system, .intake].contains(actor.role)
@@ -341,8 +342,8 @@ struct CaseSelection {
         case .requester:
             addAny("requester", ([actor.id] + actor.aliases).map(\.rawValue))
         case .agent:
-            // An agent may also see another team's case: an escalated case while it waits or is
-            // offered, and a shared case while it is new.
+            // An agent may also see two kinds of cases from other teams: escalated cases that are
+            // still waiting or on offer, and shared cases that are still new.
             let places = actor.teams.map { _ in "?" }.joined(separator: ", ")
             // This must match the partial index's condition, so that SQLite can use the index.
             let others = "(status IN (2, 3)\(isArchived ? "" : " OR shared = 1"))"
@@ -372,7 +373,8 @@ struct CaseSelection {
         case .queue: conditions.append("(-priority, -turn, queued_at, id) > (?, ?, ?, ?)")
         case .due: conditions.append("(promised_at, id) > (?, ?)")
         case .liveFirst:
-            // Ended cases sort after all live cases, so a cursor applies only to its own part.
+            // Active and ended cases are queried separately. Apply the cursor only to the group
+            // that it points into.
             guard after.isEnded == (part != .live) else { return }
             parts.removeFirst()
             conditions.append(after.isEnded ? "(\(endedAt), id) < (?, ?)" : "id < ?")

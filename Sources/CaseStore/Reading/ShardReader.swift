@@ -31,7 +31,7 @@ package struct ShardReader {
         return nil
     }
 
-    /// Returns the time of the shard's earliest timer, when the coordinator must sweep next.
+    /// Returns when the shard's earliest timer is due. The coordinator must fire it at that time.
     package func nextDueAt() throws(StoreError) -> Timestamp? {
         let select = try PreparedStatement(db, TimerTable.firstSQL)
         defer { select.reset() }
@@ -40,7 +40,7 @@ package struct ShardReader {
     }
 
     /// Looks up the result stored for an idempotency key. If `byIntake` is true, searches the keys
-    /// of contacts, which never expire.
+    /// of incoming mails, chats and calls, which never expire.
     package func keyResult(
         _ scope: IdempotencyScope,
         byIntake: Bool = false
@@ -51,7 +51,7 @@ package struct ShardReader {
         return try KeyTable.lookUp(select, scope.digest, scope.requestHash)
     }
 
-    /// Returns a contact's claim, which maps a key such as a Message-ID to its case.
+    /// Returns the record that maps an incoming message's key, such as its Message-ID, to a case.
     package func claim(key: String, channel: PrincipalID) throws(StoreError) -> Claim? {
         let select = try PreparedStatement(db, ClaimTable.selectSQL)
         defer { select.reset() }

@@ -47,9 +47,9 @@ package struct SnapshotInstaller: Sendable {
 
     /// Checks the received file and makes it durable under a name that contains its index and term.
     ///
-    /// `applied` is the current store's applied index. A snapshot that is not newer is removed.
-    /// Otherwise a duplicate of an installed snapshot would get the name that the log still refers
-    /// to, and after a crash `recover` would install it over newer data.
+    /// The snapshot is removed unless it is newer than `applied`, the current store's applied
+    /// index. This guards against a duplicate of an installed snapshot. The log still refers to
+    /// that snapshot, so after a crash `recover` would install the duplicate over newer data.
     /// - Returns: the snapshot's metadata, including its membership, or nil if the snapshot was
     ///   removed as outdated.
     /// - Throws: `.foreignFile`, `.wrongShard`, `.otherFormat` or `.corrupt`, after which the

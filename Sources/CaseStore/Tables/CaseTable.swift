@@ -77,8 +77,8 @@ final class CaseTable {
 
     private let countQueued: PreparedStatement
 
-    /// Matches cases that have not ended or can be restored from the bin. The text must equal the
-    /// condition of `cases_of_queue`, so that SQLite uses that index.
+    /// Matches unfinished cases, and deleted cases that can still be restored. The text must equal
+    /// the condition of the partial index `cases_of_queue`, so that SQLite uses that index.
     private static let notEnded = "(status BETWEEN 1 AND 7 OR status = 10 AND requester <> '')"
     static let selectSQL = "SELECT record FROM cases WHERE id = ?"
     static let selectArchivedSQL = "SELECT record FROM archived WHERE id = ?"
@@ -154,8 +154,9 @@ final class CaseTable {
     /// Updates a case's row. `old` must be the row's current content.
     func update(_ stored: StoredCase, over old: StoredCase) throws(StoreError) {
         guard !stored.isArchived else { return try run(updateArchived, stored, columns) }
-        // SQLite rewrites the index of every column that an UPDATE sets, even if the value is
-        // unchanged. So omit these columns when none has changed, as after a comment.
+        // Leave the indexed columns out of the UPDATE if none has changed, for example after a
+        // comment. SQLite rewrites the index of every column that an UPDATE sets, even if the value
+        // is the same.
         let isUnmoved = columns.allSatisfy { $0.value(stored) == $0.value(old) }
         try run(isUnmoved ? touch : update, stored, isUnmoved ? [] : columns)
     }
@@ -185,7 +186,7 @@ final class CaseTable {
         try statement.run()
     }
 
-    /// Counts a queue's cases that have not ended or can be restored from the bin.
+    /// Counts a queue's unfinished cases, plus its deleted cases that can still be restored.
     func countLive(in queue: QueueID) throws(StoreError) -> UInt32 {
         countQueued.bind(1, queue.rawValue)
         defer { countQueued.reset() }
@@ -207,8 +208,8 @@ final class CaseTable {
         return try ids(selectOwned)
     }
 
-    /// Returns up to `limit` cases of the given queue and team that have not ended or can be
-    /// restored from the bin.
+    /// Returns up to `limit` cases of the given queue and team. Includes only unfinished cases, and
+    /// deleted cases that can still be restored.
     func live(in queue: QueueID, of team: TeamID, limit: Int) throws(StoreError) -> [CaseID] {
         selectOfQueue.bind(1, queue.rawValue)
         selectOfQueue.bind(2, team.rawValue)

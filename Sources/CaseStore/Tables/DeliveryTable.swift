@@ -7,7 +7,7 @@ package struct Delivery: Hashable, Sendable {
     package var caseID: CaseID
     /// The number of the history entry that holds the mail's text.
     package var entry: UInt64
-    /// The copy's number, or 0 for the customer's own mail. See `SentMail.copy`.
+    /// The number of the Cc recipient, or 0 for the mail to the customer. See `SentMail.copy`.
     package var copy: UInt32 = 0
     /// The time of the next attempt. While an attempt is in flight, this is its deadline.
     package var nextAt: Timestamp

@@ -2,11 +2,13 @@ import CaseModel
 import ClusterPrimitives
 import GRDB
 
-/// A shard's files, each stored once in chunks under its digest, and the cases that use them. Exists from cluster version 3.
+/// Stores a shard's attached files and records which cases use them. Each file is stored once, in
+/// chunks, keyed by its digest. The tables exist from cluster version 3.
 ///
-/// Invariant: every chunk's file has a row in `file_uses`. Until a command attaches the file, that row has case 0.
+/// Invariant: every stored file has a row in `file_uses`. That row has case ID 0 until a command
+/// attaches the file to a case.
 struct FileTable {
-    /// How long an upload waits for its command.
+    /// How long an uploaded file is kept if no command attaches it to a case.
     private static let uploadLifetime = TimeSpan.days(1)
 
     let db: Database
@@ -31,7 +33,8 @@ struct FileTable {
         return try select.step() && select.integer(0) == file.chunkCount
     }
 
-    /// Keeps a file for as long as the case. An attachment that exists only inside its raw mail needs no row.
+    /// Records that a case uses a file, so that the file is kept as long as the case. Does nothing
+    /// for an attachment that is stored only inside its raw mail.
     func use(_ file: Attachment, in id: CaseID, at time: Timestamp) throws(StoreError) {
         guard try isComplete(file) else { return }
         try run("INSERT OR IGNORE INTO file_uses VALUES (?2, ?1, ?3)", file.sha256) {

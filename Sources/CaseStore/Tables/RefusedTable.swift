@@ -2,13 +2,13 @@ import CaseModel
 import ClusterPrimitives
 import GRDB
 
-/// Lists refused incoming mails. Only the newest are kept, because an attacker who forges the
-/// centre's address can cause any number of them.
+/// Lists refused incoming mails. Only the newest are kept, because an attacker who forges the help
+/// desk's address can cause an unlimited number of bounces.
 struct RefusedTable {
     static let selectSQL = "SELECT at, mail FROM refused ORDER BY seq DESC LIMIT ?"
     /// The maximum number of rows per shard.
     static let rowsMax: Int64 = 200
-    /// How long rows are kept. The centre should not retain the addresses of unknown senders.
+    /// How long rows are kept. The help desk should not retain the addresses of unknown senders.
     static let lifetime = TimeSpan.days(30)
 
     private let select: PreparedStatement

@@ -25,8 +25,8 @@ struct TallyKey: Hashable, Comparable {
     }
 }
 
-/// Maintains the number of cases per queue, team and status. Every desk requests these counts after
-/// every change, so counting rows each time would be too slow.
+/// Maintains the number of cases per queue, team and status. Every agent's web UI requests these
+/// counts after every change, so counting rows each time would be too slow.
 struct TallyTable {
     private let add: PreparedStatement
     private let tidy: PreparedStatement
@@ -54,8 +54,8 @@ struct TallyTable {
         }
         add.bind(4, more)
         try add.run()
-        // Delete rows whose count is zero. Replicas commit at different entries, so another replica
-        // may never have written the row.
+        // Delete rows whose count is zero, to keep replicas identical. Replicas group log entries
+        // into transactions differently, so another replica may never have written such a row.
         if more < 0 { try tidy.run() }
     }
 }

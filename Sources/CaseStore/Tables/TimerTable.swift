@@ -64,7 +64,8 @@ struct TimerTable {
     ) throws(StoreError) -> [(timer: CaseTimer, id: CaseID)] {
         selectDue.bind(1, instant)
         selectDue.bind(2, Int64(limit))
-        // These timers assume that the customer has not written.
+        // Hold back these timers while incoming mail may still be unread. They should fire only if
+        // the customer has not replied.
         let held: [CaseTimer.Kind] = awaitsMail ? [.close, .remind, .silence] : []
         selectDue.bind(3, held.reduce(Int64(0)) { $0 | 1 << $1.rawValue })
         var found: [(timer: CaseTimer, id: CaseID)] = []

@@ -1,7 +1,9 @@
-/// Writes Protocol Buffers in one canonical form: fields ascending, defaults left out, shortest varints, numbers packed.
+/// Writes Protocol Buffers in one canonical form. Fields are in ascending order, default values are
+/// omitted, varints use their shortest form, and repeated numbers are packed.
 ///
-/// The writer fills its buffer from the end, so callers give it the last field first. A nested message's length is then known
-/// when it is needed, and a large mail is not moved once for each level of nesting.
+/// The writer fills its buffer backwards, so callers write the last field first. A nested message
+/// is thus written before its length prefix. This avoids moving a large mail once for each level of
+/// nesting.
 /// Source: protobuf.dev, "Encoding".
 public struct ProtoWriter: ~Copyable {
     @usableFromInline var buffer: UnsafeMutablePointer<UInt8>

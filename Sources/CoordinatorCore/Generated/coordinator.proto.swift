@@ -5,7 +5,7 @@ import ClusterPrimitives
 
 /// Whether a person is present and accepts new cases. A person is present if they typed, clicked,
 /// changed data or were in a call or chat in the last 10 minutes. They become absent one minute
-/// after closing their last desk.
+/// after closing their last window of the web UI.
 package enum Presence: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
 
@@ -30,17 +30,18 @@ package enum Obstacle: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case absent = 3
     /// All available agents have reached their case limit.
     case full = 4
-    /// Every remaining agent is already being offered a call or chat.
+    /// Every agent who could take the cases is already being offered a call or chat.
     case offers = 5
-    /// Every remaining agent recently declined the cases or could not be assigned them. The offers are
-    /// repeated after a minute.
+    /// Every eligible agent recently declined the cases, or assigning the cases to them failed. The
+    /// cases are offered again after a minute.
     case declined = 6
 }
 
 /// A node's request to the coordinator.
 package enum CoordinatorQuestion: Hashable, Sendable, ProtoMessage {
-    /// Asks whether an agent has capacity for this case. The response is `AssignmentFacts`, which
-    /// for a takeover also reports whether the current owner is present.
+    /// Asks whether an agent has capacity for this case. The response is `AssignmentFacts`. If the
+    /// agent is taking the case from a colleague, the response also says whether that colleague is
+    /// present.
     case room(PrincipalID, CaseID, from: PrincipalID? = nil)
     /// Reports that a command with a reservation was applied or refused. The response is empty.
     case used(Reservation, wasAccepted: Bool)
@@ -143,7 +144,7 @@ package struct PresenceReport: Hashable, Sendable, ProtoMessage {
     /// True if the report lists everyone on the node. False if it lists only a person who has just
     /// returned.
     package var isWhole: Bool
-    /// The node's uptime. The node knows of no earlier activity.
+    /// The node's uptime. The report cannot include activity from before the node started.
     package var age: TimeSpan
     package var people: [PresenceSign]
 
@@ -204,8 +205,8 @@ package struct PresenceSign: Hashable, Sendable, ProtoMessage {
     package var id: PrincipalID
     /// The time since the person's last activity. Nil if there was none.
     package var idle: TimeSpan?
-    /// The time since the person closed their last desk on this node. Zero while a desk is open; nil
-    /// if none was opened.
+    /// The time since the person closed their last page of the desk (the agents' web UI) on this node.
+    /// Zero while a page is open, and nil if none was ever opened.
     package var closed: TimeSpan?
     package var typing: [PresenceSign.Typing]
 
@@ -240,8 +241,8 @@ package struct PresenceSign: Hashable, Sendable, ProtoMessage {
 package struct Absence: Hashable, Sendable, ProtoMessage {
     package var id: PrincipalID
     package var since: Timestamp
-    /// The cases on which the person typed before closing the desk. The person may return to them
-    /// shortly.
+    /// The cases in which the person was typing before they closed the web UI. The person may return
+    /// to these cases shortly.
     package var typedOn: [CaseID]
 
     package init(
@@ -392,8 +393,8 @@ package struct DispatchBoard: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The dispatcher's view of a case. The case waits for an owner, is being worked on, or has left
-/// both of these states.
+/// The fields of a case that the dispatcher needs to assign cases to agents. The case may be waiting
+/// for an owner, in progress, or no longer in either state.
 package struct DispatchCase: Hashable, Sendable, ProtoMessage {
     /// The case ID, which also identifies the shard.
     package var id: CaseID
@@ -406,9 +407,9 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
     package var priority: Priority
     /// The time at which the case entered its queue.
     package var queuedAt: Timestamp
-    /// The role of the absent owner from whom the case returned to its queue.
+    /// The previous owner's role, if the case returned to its queue because that owner was absent.
     package var returnedFrom: Role?
-    /// True if the case has an active call for help.
+    /// True if the case has an active alert to supervisors.
     package var needsHelp: Bool
     /// True if the case is offered to its owner, who has not accepted it yet.
     package var isRinging: Bool
@@ -416,7 +417,7 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
     package var escalationTarget: EscalationTarget?
     /// The last agent who declined the case, if known.
     package var declinedBy: PrincipalID?
-    /// The agent whose offer expired with this change.
+    /// The agent who did not accept the case in time, if this change is the expiry of an offer.
     package var missedBy: PrincipalID?
 
     package init(
@@ -486,10 +487,11 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
 package enum DispatchPlace: Hashable, Sendable, ProtoMessage {
     /// Reading starts from the beginning. Any data read earlier is discarded.
     case start
-    /// The cases up to `through` have been read. After the remaining cases, reading continues in the
-    /// feed at position `feed`.
+    /// The initial scan has read the cases up to ID `through`. When the scan ends, the dispatcher
+    /// follows the change feed from position `feed`.
     case cases(through: CaseID, feed: UInt64)
-    /// All cases have been read, and the feed up to this position.
+    /// The initial scan of all cases is complete, and the change feed has been read up to this
+    /// position.
     case feed(through: UInt64)
 
     /// The number of the member that is set.

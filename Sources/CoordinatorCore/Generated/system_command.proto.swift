@@ -99,7 +99,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     case removeQueue(QueueID)
     /// Adds or replaces a canned reply; an empty text removes it.
     case putReply(CannedReply)
-    /// Adds or replaces a principal. Every shard is notified if a removed principal returns.
+    /// Adds or replaces a principal. If a previously removed principal is added again, every shard
+    /// is notified.
     case putPrincipal(DirectoryEntry)
     /// Removes a principal and its tokens. Every shard is notified if the principal could own cases.
     case removePrincipal(PrincipalID)
@@ -109,32 +110,36 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     case issueToken(NewToken)
     /// Revokes a token and the sessions that were started with it.
     case revokeToken(String)
-    /// Starts a desk session. A one-time sign-in token is consumed by this.
+    /// Starts a session in the web UI. If a one-time sign-in token was used, that token becomes
+    /// invalid.
     case beginSession(NewToken)
     /// Ends the session with this ID. The owner's other tokens stay valid.
     case endSession(PrincipalID, String)
     /// A leader of the system group becomes the coordinator.
     case beginEpoch(Epoch)
-    /// Starts a new incarnation after a restore from a backup, which fences off all earlier epochs.
+    /// Increases the cluster's incarnation number after a restore from a backup, so that commands
+    /// from all earlier coordinators are refused.
     case beginIncarnation(UInt64)
-    /// The coordinator starts the nightly run with this number. The boundary time must have been
-    /// reached.
+    /// The coordinator starts the nightly run with this number. The run's cutoff time (`boundary`)
+    /// must not be in the future.
     case planNight(number: UInt64, boundary: Timestamp, epoch: Epoch)
-    /// The coordinator reports that a shard has archived the cases closed before the nightly run's
-    /// boundary.
+    /// The coordinator reports that a shard has archived the cases that were closed before the
+    /// nightly run's cutoff time.
     case nightShardDone(number: UInt64, shard: ShardID, epoch: Epoch)
     /// The coordinator reports that all shards have finished the nightly run.
     case nightFinished(number: UInt64, epoch: Epoch)
-    /// The coordinator reports that a shard has recorded a principal's removal or return.
+    /// The coordinator reports that a shard now knows that a principal was removed from the
+    /// directory or added again.
     case noticeShardDone(principal: PrincipalID, generation: UInt64, shard: ShardID, epoch: Epoch)
     /// Switches to this format version, which all members must support.
     case raiseClusterVersion(ClusterVersion)
     /// Reports the highest cluster version that a member supports.
     case reportVersion(NodeID, known: ClusterVersion)
-    /// Adds or replaces a mailbox, and gives its address to the queue.
+    /// Adds or replaces a mailbox, and adds the mailbox's address to its queue.
     case putMailbox(Mailbox, queue: QueueID)
     case removeMailbox(String)
-    /// A node records a renewed token, a problem or a test's result, unless the record has changed since it read `old`.
+    /// Stores a mailbox's renewed token, error or test result. Has no effect if the mailbox has
+    /// changed since the node read it as `old`.
     case updateMailbox(old: Mailbox, new: Mailbox)
     case putProvider(MailProvider)
 
@@ -515,7 +520,8 @@ package enum SystemCondition: Hashable, Sendable, ProtoMessage {
     case isNew
     /// The directory has not changed since the caller read this version.
     case directoryVersion(UInt64)
-    /// An entry with this name was removed and does not exist now. Used to restore the entry.
+    /// Requires that an entry with this name was removed and has not been added again. Used when
+    /// restoring the entry.
     case wasRemoved
 
     /// The number of the member that is set.

@@ -11,7 +11,7 @@ package enum TokenKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case access = 1
     /// An access token that a node created and keeps in its data directory.
     case node = 2
-    /// A one-time token for signing in at the desk. It is revoked after use.
+    /// A one-time token for signing in to the web UI. It is revoked after use.
     case signIn = 3
     /// The session token of a signed-in browser.
     case session = 4
@@ -195,7 +195,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
 package struct SystemMeta: Hashable, Sendable, ProtoMessage {
     /// The latest timestamp of any command.
     package var now: Timestamp
-    /// The highest coordinator epoch so far.
+    /// The highest epoch that any coordinator has had so far.
     package var epoch: Epoch
     /// Grows with every change of the directory.
     package var directoryVersion: UInt64
@@ -253,8 +253,8 @@ package struct ClusterIdentity: Hashable, Sendable, ProtoMessage {
     package var incarnation: UInt64
     /// The version of the replicated formats in use.
     package var version: ClusterVersion
-    /// 32 random bytes known only to the nodes. They protect the tokens given to callers against
-    /// tampering.
+    /// 32 random bytes known only to the nodes. The nodes use this secret so that callers cannot
+    /// tamper with the tokens they receive.
     package var secret: [UInt8]
 
     package init(
@@ -383,7 +383,8 @@ package struct ShardPlacement: Hashable, Sendable, ProtoMessage {
     package var voters: [NodeID]
     /// The learners, in the order of the shard's Raft configuration.
     package var learners: [NodeID]
-    /// The log index of the reported configuration, or zero at bootstrap. Older reports are ignored.
+    /// The log index of the Raft configuration that the shard last reported, or zero at bootstrap.
+    /// Reports with a lower index are ignored.
     package var configurationIndex: LogIndex
     /// The voters that the coordinator wants. The shard's leader changes the membership to match.
     package var target: [NodeID]
@@ -463,12 +464,12 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
     package var recipients: [String]
     /// The skills that an agent needs for this queue's cases. Sorted and unique.
     package var requiredSkills: [String]
-    /// A public comment by the owner of an open case makes it pending.
+    /// If true, an open case becomes pending when its owner writes a public comment.
     package var commentPends: Bool
     /// If true, AI agents take new cases and reply to customers without human review.
     package var aiSendsUnseen: Bool
-    /// If true, the dispatcher reserves new cases for AI agents for `offerTime`, provided that AI
-    /// agents may reply in this queue.
+    /// If true, new cases are reserved for AI agents until `offerTime` has passed. This applies only
+    /// if AI agents may reply in this queue.
     package var isAIFirst: Bool
     /// How long an agent has to accept an offer.
     package var offerTime: TimeSpan
@@ -478,10 +479,11 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
     package var signature: String
     /// The queue's service levels and opening hours.
     package var service: QueueService
-    /// How long an absent owner keeps a case whose customer is waiting. Only opening hours count.
+    /// How long a case stays with an absent owner while the customer waits for a reply. Only opening
+    /// hours count.
     package var absentTime: TimeSpan
-    /// The supervisors who receive calls for help, sorted and unique. Empty means all supervisors of
-    /// the team.
+    /// The supervisors to alert when a case needs help, sorted and unique. Empty means all supervisors
+    /// of the team.
     package var helpers: [PrincipalID]
 
     package init(
@@ -601,7 +603,8 @@ package struct CannedReply: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A principal of the directory: staff, an AI agent, an admin, a channel, or a requester.
+/// An account in the directory: a staff member, an AI agent, an admin, an intake channel or a
+/// requester.
 package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
     /// The name that identifies the principal in commands.
     package var id: PrincipalID
@@ -676,7 +679,7 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// An explicitly set presence.
+/// An agent's availability, stored when it is set explicitly.
 package struct PresenceRecord: Hashable, Sendable, ProtoMessage {
     package var principal: PrincipalID
     package var presence: Presence
@@ -730,7 +733,7 @@ package struct AccessToken: Hashable, Sendable, ProtoMessage {
     /// The time at which the token was revoked or consumed, if it was.
     package var revokedAt: Timestamp?
     package var kind: TokenKind
-    /// For a session, the ID of the token that started it.
+    /// If this is a session token, the ID of the token that was used to sign in.
     package var begunWith: String
 
     package init(
@@ -793,14 +796,16 @@ package struct AccessToken: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Notifies every shard that an owner was removed from the directory or has returned. Once all
-/// shards are notified, a `back` notice is deleted. A `gone` notice is kept, so that a later return
-/// is announced too.
+/// A notice to all shards that a case owner was removed from the directory (`gone`) or added again
+/// (`back`).
+///
+/// A `back` notice is deleted once all shards have received it. A `gone` notice is kept, so that the
+/// shards are notified if the owner is added again later.
 package struct OwnerNotice: Hashable, Sendable, ProtoMessage {
     package enum Kind: UInt8, CaseIterable, Sendable, ProtoWrapper {
         package typealias RawValue = UInt8
 
-        /// The principal was removed. Shards must release their cases.
+        /// The principal was removed. Each shard must release the cases that this principal owns.
         case gone = 1
         /// The principal is in the directory again.
         case back = 2
@@ -841,10 +846,10 @@ package struct OwnerNotice: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The progress of one nightly run.
+/// The progress of one nightly archiving run.
 ///
-/// Invariants: run numbers are consecutive, boundaries increase, and only the last run may be
-/// unfinished.
+/// Invariants: run numbers are consecutive, `boundary` increases with each run, and only the last
+/// run may be unfinished.
 package struct NightRecord: Hashable, Sendable, ProtoMessage {
     /// The run's number, starting at 1.
     package var number: UInt64
@@ -893,11 +898,11 @@ package struct NightRecord: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A caller's change to the directory or the settings. It is one link in the directory's audit
-/// chain.
+/// An audit record of a change to the directory or the settings. The records form a hash chain.
 ///
-/// Only the store holds the chain; the state holds its length and last hash (`SystemMeta`). Changes
-/// to customers omit the name and contents, so that a customer's record can be erased.
+/// The records are kept only on disk. The in-memory state holds their count and the last hash
+/// (`SystemMeta`). A record about a customer omits the name and contents, so that the customer's
+/// data can be erased.
 package struct DirectoryChange: Hashable, Sendable, ProtoMessage {
     /// The kind of entry that was changed. The raw values are those of `RecordKind`.
     package enum Subject: UInt8, CaseIterable, Sendable, ProtoWrapper {
@@ -1020,7 +1025,7 @@ package struct DirectoryChange: Hashable, Sendable, ProtoMessage {
 
 /// A result stored under its idempotency key.
 package struct RememberedResult: Hashable, Sendable, ProtoMessage {
-    /// `IdempotencyScope.digest`.
+    /// The hash that identifies the idempotency key. See `IdempotencyScope.digest`.
     package var digest: SHA256Digest
     package var requestHash: SHA256Digest
     package var at: Timestamp
@@ -1053,7 +1058,8 @@ package struct RememberedResult: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The result of a system command. It is stored if the command has an idempotency scope.
+/// The result of a system command. If the command has an idempotency key, the result is stored for
+/// retries.
 package enum SystemResult: Hashable, Sendable, ProtoMessage {
     /// The command was applied, either now or in an earlier attempt.
     case accepted(SystemReceipt)
@@ -1141,7 +1147,7 @@ package enum SystemRefusal: Hashable, Sendable, ProtoMessage {
     case notFound(field: String, id: String)
     /// The directory has changed since the caller read it. Read it again before retrying.
     case directoryChanged(current: UInt64)
-    /// The value is already used by `id`. Choose another value.
+    /// The entry named in `id` already uses this value. Choose another value.
     case exists(field: String, id: String)
     /// A field has an invalid value. Correct it.
     case invalid(field: String, reason: String)
@@ -1149,7 +1155,7 @@ package enum SystemRefusal: Hashable, Sendable, ProtoMessage {
     case tooLong(field: String, limit: UInt32)
     /// There would be more than `limit` items. Remove some first.
     case tooMany(field: String, limit: UInt32)
-    /// The entry is still referenced by `by`. Remove that reference first.
+    /// Another entry, named in `by`, still refers to this entry. Remove that reference first.
     case inUse(field: String, id: String, by: String)
     /// The change would remove the last admin or the last valid admin token. Issue another admin
     /// token first.
@@ -1160,13 +1166,14 @@ package enum SystemRefusal: Hashable, Sendable, ProtoMessage {
     case keyReused
     /// The sender is a coordinator of an older epoch and must stop coordinating.
     case staleEpoch(current: Epoch)
-    /// The boundary is still in the future. Plan the run again at that time.
+    /// The nightly run's cutoff time is still in the future. Plan the run again at that time.
     case notDue(boundary: Timestamp)
-    /// The number is not that of the next nightly run. Read the record and plan again.
+    /// The command has the wrong number for the next nightly run. Read the latest run's record and
+    /// plan again.
     case wrongNight(expected: UInt64)
     /// The previous nightly run is unfinished. Finish it first.
     case nightRunning(number: UInt64)
-    /// Not all shards are done. Finish them first.
+    /// Some shards have not finished the nightly run. Finish those shards first.
     case nightIncomplete(shardsMissing: UInt32)
 
     /// The number of the member that is set.
@@ -1412,14 +1419,15 @@ package struct SettingValues: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A connected mailbox; `v1.Mailbox` explains the fields. Its queue is the one that has its address.
+/// A connected mailbox. Its mail goes to the queue that lists its address as a recipient. See
+/// `v1.Mailbox` for the fields.
 package struct Mailbox: Hashable, Sendable, ProtoMessage {
     package var address: String
     package var imap: String
     package var smtp: String
     package var user: String
     package var provider: String
-    /// The password or refresh token, sealed with a key of the nodes.
+    /// The password or refresh token, encrypted with a key that the nodes hold.
     package var secret: [UInt8]
     package var connectedAt: Timestamp
     package var problem: String
@@ -1494,7 +1502,7 @@ package struct MailProvider: Hashable, Sendable, ProtoMessage {
     package var imap: String
     package var smtp: String
     package var clientID: String
-    /// The application's secret, sealed with a key of the nodes; empty for none.
+    /// The OAuth client secret, encrypted with a key that the nodes hold. Empty if there is none.
     package var secret: [UInt8]
 
     package init(

@@ -1,7 +1,7 @@
 import CaseModel
 import ClusterPrimitives
 
-/// When nightly runs happen.
+/// The schedule of the nightly job that archives closed cases.
 package enum NightSchedule: Hashable, Sendable, CustomStringConvertible {
     /// Once a day at a local time, in minutes after midnight (0...1439), in the cluster's zone.
     case daily(minute: Int)
@@ -47,7 +47,7 @@ package enum NightSchedule: Hashable, Sendable, CustomStringConvertible {
 package struct ClusterSettings: Hashable, Sendable {
     /// How long the customer can reopen a resolved case before it closes.
     package private(set) var reopenWindow = TimeSpan.days(7)
-    /// When nightly runs happen.
+    /// The schedule of the nightly job that archives closed cases.
     package private(set) var night = NightSchedule.daily(minute: 120)
     /// The cluster's time zone, by its name in the zone database.
     package private(set) var zone = "Etc/UTC"
@@ -55,10 +55,11 @@ package struct ClusterSettings: Hashable, Sendable {
     package private(set) var keyRetention = TimeSpan.days(1)
     /// How long a shard keeps feed items available to consumers.
     package private(set) var feedRetention = TimeSpan.days(7)
-    /// The queue for contacts that match no queue's addresses.
+    /// The queue for incoming mails, chats and calls whose recipient address belongs to no queue.
     package private(set) var defaultQueue = QueueID("default")
 
-    /// The calling code assumed for national phone numbers in contacts, or empty if none is set.
+    /// The country calling code that is assumed for incoming phone numbers without one. Empty if
+    /// not set.
     package private(set) var countryCode = ""
 
     /// The rate limit for each staff member or channel, in calls per second per node.
@@ -69,7 +70,7 @@ package struct ClusterSettings: Hashable, Sendable {
     /// The URL of the SMTP relay for all outgoing mail, without a password. If empty, no mail is
     /// sent.
     package private(set) var mailRelay = ""
-    /// The desk's public URL, without a path. If empty, mails contain no link to the desk.
+    /// The web UI's public URL, without a path. If empty, mails contain no link to the web UI.
     package private(set) var deskAddress = ""
     /// The centre's name as shown to customers.
     package private(set) var centreName = ""

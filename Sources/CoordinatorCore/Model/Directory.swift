@@ -14,7 +14,7 @@ extension Role {
 }
 
 extension TokenKind {
-    /// True for long-lived, reusable tokens, which keep their holder from being locked out.
+    /// True for long-lived, reusable tokens. A user who has such a token can always sign in again.
     var isLasting: Bool { self == .access || self == .node }
 }
 

@@ -126,7 +126,8 @@ extension SystemState {
         case .queue: queue(QueueID(name)).map { .queue($0) }
         case .principal: principal(PrincipalID(name)).map { .principal($0) }
         case .token: token(name).map { .token($0) }
-        // The audit trail outlives a sign-in, so it keeps no secret, not even a sealed one.
+        // Remove all secrets, even encrypted ones, because the audit trail is kept after a
+        // mailbox's credentials are deleted.
         case .mailbox: mailbox(name).map { .mailbox(Self.without(\.secret, $0)) }
         case .provider: providerTable[TextKey(name)].map { .provider(Self.without(\.secret, $0)) }
         case .reply: replyTable[TextKey(name)].map { .reply($0) }
@@ -139,8 +140,8 @@ extension SystemState {
         guard let by = stamped.by else { return }
         let after = record(of: row.subject, row.name)
         guard row.before?.encodedBytes != after?.encodedBytes else { return }
-        // Omit customer data. Check both versions separately, because the role may have changed
-        // between customer and staff.
+        // Keep customer data out of the audit trail. Check the old and the new entry separately,
+        // because a customer may have become staff or the reverse.
         let sides = [row.before, after].map { side in side.flatMap { isOfCustomer($0) ? nil : $0 } }
         let isStaffs = sides.contains { $0 != nil }
         let change = DirectoryChange(

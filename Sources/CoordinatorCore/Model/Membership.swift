@@ -9,10 +9,11 @@ extension MemberRecord {
 }
 
 extension ShardPlacement {
-    /// True if the voters match the target and there are no learners.
+    /// True if the shard's current voters are exactly its planned nodes (`target`), and it has no
+    /// learners.
     package var isSettled: Bool { hasArrived && learners.isEmpty }
 
-    /// True if the voters match the target.
+    /// True if the shard's current voters are exactly its planned nodes (`target`).
     package var hasArrived: Bool { voters.sorted() == target.sorted() }
 }
 

@@ -1,10 +1,10 @@
 import CaseModel
 
-/// Validates the ids of directory entries.
+/// Validates the ids of directory entries. Display names belong in an entry's title, not in its id.
 ///
 /// An id may contain printable ASCII except space, and letters of some scripts, but no combining
-/// marks. Different ids are therefore never canonically equivalent in Unicode, so shards can safely
-/// compare owners with `String`'s `==`. Display names belong in titles.
+/// marks. Two ids with different bytes are therefore never equivalent in Unicode, so shards can
+/// safely compare ids with `String`'s `==`.
 enum IDText {
     /// The allowed Unicode scalars. They are all unaffected by normalisation or already in composed
     /// form.

@@ -29,11 +29,12 @@ package enum Placement {
         return (stay + others).prefix(count).sorted()
     }
 
-    /// Returns new targets for the shards that should move. Empty if no move is needed.
+    /// Returns a new target (the planned list of nodes) for each shard that should move. Empty if
+    /// no move is needed.
     ///
     /// A leaving node is replaced by its successor immediately. Other moves wait until the shard's
-    /// voters have reached their current target. This guarantees that a node has left a shard if it
-    /// is in neither the target nor the leader's last report.
+    /// voters match its current target. As a result, a node has certainly left a shard if it is in
+    /// neither the target nor the membership that the leader last reported.
     package static func changes(_ state: SystemState) -> [ShardTarget] {
         let eligible = state.nodesForReplicas
         guard !eligible.isEmpty else { return [] }
@@ -47,8 +48,9 @@ package enum Placement {
             targets[position] = loads.fill(targets[position], from: position)
         }
         for (position, placement) in state.shardMap.enumerated() where eligible.count == 2 {
-            // A third node was removed again before the shards moved. Use one voter, because with
-            // two, losing either stops the shard.
+            // The planned voters drop to two if a third node was added and then removed before the
+            // shard moved. Keep only one voter, because a shard with two voters stops if either
+            // fails.
             guard targets[position].count == 2, placement.target.count > 2 else { continue }
             let stays = placement.voters.first { targets[position].contains($0) }
             targets[position] = [stays ?? targets[position][0]]
@@ -81,9 +83,10 @@ private struct Loads {
         counts = nodes.map { node in targets.count { $0.contains(node) } }
     }
 
-    /// Fills a target with the least loaded nodes. Ties and the result's order follow the node list
-    /// rotated by `start`, so that shards get different first nodes. The first node is the
-    /// preferred leader.
+    /// Adds the least loaded nodes to `target` until it has enough replicas.
+    ///
+    /// The node list, rotated by `start`, breaks ties and orders the result. The first node is the
+    /// preferred leader, so the rotation spreads leaders across nodes.
     mutating func fill(_ target: [NodeID], from start: Int) -> [NodeID] {
         let turned = nodes.indices.map { ($0 + start) % nodes.count }
         var chosen = Set(target)
@@ -145,9 +148,10 @@ extension SystemState {
         return member(next)?.mayHoldReplicas == true ? next : nil
     }
 
-    /// Returns the nodes that should be learners of a shard. In a cluster of fewer than
-    /// `SystemLimits.replicasTarget` nodes, all non-voters are learners, so that only the new node
-    /// needs a copy when the cluster grows.
+    /// Returns the nodes that should be learners of a shard.
+    ///
+    /// In a cluster of fewer than `SystemLimits.replicasTarget` nodes, every non-voter is a
+    /// learner. When another node joins, the data then has to be copied only to that node.
     package func learnersWanted(of placement: ShardPlacement) -> [NodeID] {
         let eligible = nodesForReplicas
         guard eligible.count < SystemLimits.replicasTarget else { return [] }

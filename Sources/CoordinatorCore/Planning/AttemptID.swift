@@ -25,13 +25,14 @@ package struct AttemptID: Hashable, Sendable {
 
 /// The outcome of a command that the coordinator sent to a shard.
 package enum ShardAnswer: Hashable, Sendable {
-    /// The command was applied. Reports the number of cases processed, whether more remain, and the
-    /// shard's next due time.
+    /// The command was applied. Reports the number of cases processed, whether more remain, and
+    /// when the shard's next timer is due.
     case page(count: UInt32, more: Bool, nextDueAt: Timestamp?)
     /// The command failed (no leader, overload, temporary refusal) or its outcome is unknown. This
     /// attempt will not be proposed later.
     case failed
-    /// The shard refused the command because its time is ahead of the shard's time.
+    /// The shard refused the command, because the shard's clock has not yet reached the time given
+    /// in the command.
     case ahead
     /// The shard has seen a newer epoch, so this coordinator must stop.
     case staleEpoch

@@ -11,8 +11,8 @@ package enum CoordinatorEvent: Sendable {
     case shardAnswered(AttemptID, ShardAnswer)
     /// The system group responded, or the proposal was lost.
     case proposalAnswered(AttemptID, ProposalAnswer)
-    /// A shard announced its next due time, because that time moved earlier or the shard has a new
-    /// leader.
+    /// A shard announced when its next timer is due. It does so when that time moves earlier, and
+    /// when it has a new leader.
     case dueAt(ShardID, Timestamp)
     /// Cases in a shard started waiting, changed owner or stopped being worked on.
     case shardChanged(ShardID)
@@ -20,7 +20,7 @@ package enum CoordinatorEvent: Sendable {
     case shardRead(AttemptID, DispatchPage?)
     /// A node reported the activity of its users.
     case presence(PresenceReport)
-    /// A command that held a reservation was accepted or refused.
+    /// A shard accepted or refused an assignment for which an agent's capacity was reserved.
     case reservationUsed(Reservation, wasAccepted: Bool)
 }
 
@@ -99,8 +99,8 @@ package struct Coordinator: Sendable {
         }
     }
 
-    /// Reserves an agent's capacity for one more case. Returns nil if the agent's load is not
-    /// certain yet. The `.reservationUsed` event releases the reservation.
+    /// Reserves an agent's capacity for one more case. Returns nil if the coordinator does not know
+    /// yet how many cases the agent has. The `.reservationUsed` event releases the reservation.
     package mutating func reserve(for agent: PrincipalID, _ caseID: CaseID) -> Room? {
         isStopped ? nil : dispatcher.reserve(for: agent, caseID)
     }

@@ -1,17 +1,20 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Assigns waiting cases to agents and tracks each agent's load.
+/// Assigns waiting cases to agents and tracks how many cases each agent has.
 ///
 /// While the dispatcher runs, an agent at the case limit gets no further case by offer,
 /// self-assignment or transfer. Cases are offered by priority, then escalated before new, then by
 /// waiting time.
 ///
-/// Loads are derived from the shards and kept only in memory. Every assignment that is subject to
-/// the limit first needs a reservation from the dispatcher, and shards refuse commands whose
-/// reservation is void. A new coordinator has every shard void its predecessor's reservations,
-/// reads all waiting, assigned and open cases, and then follows the feeds. It therefore knows of
-/// every assignment that can still happen, without replicating reservations.
+/// The case counts are read from the shards and kept only in memory. Every assignment that is
+/// subject to the limit first needs a reservation from the dispatcher. Shards refuse commands whose
+/// reservation was cancelled.
+///
+/// A new coordinator first tells every shard to cancel the previous coordinator's reservations. It
+/// then reads all waiting, assigned and open cases, and follows the shards' change feeds. It
+/// therefore knows of every assignment that can still happen, although reservations are not
+/// replicated.
 ///
 /// Two alternatives were rejected. Storing reservations in the system group's log needs two more
 /// commits per assignment, and matching feed cursors. Expiring reservations by time alone would let
@@ -19,8 +22,8 @@ import ClusterPrimitives
 struct Dispatcher: Sendable {
     /// The dispatcher's state for one shard.
     private struct Shard: Sendable {
-        /// The shard must void all reservations up to this number; nil if there are none to void.
-        /// The initial 0 voids the previous coordinator's reservations.
+        /// The shard must cancel all reservations up to this number. Nil if there are none to
+        /// cancel. The initial value, 0, cancels only the previous coordinator's reservations.
         var ending: UInt64? = 0
         /// The value of `ending` that was last sent to the shard.
         var endingTold: UInt64 = 0
@@ -29,20 +32,20 @@ struct Dispatcher: Sendable {
         var hasNews = true
         /// True once the shard has been read completely.
         var isKnown = false
-        /// `reads` counts the reads started. `readThrough` is the number of the last read that
-        /// reached the end of the feed.
+        /// `reads` counts the reads started on this shard. `readThrough` is the sequence number of
+        /// the last read that reached the end of the shard's change feed.
         var reads: UInt64 = 0
         var readThrough: UInt64 = 0
         var readAtTick: UInt64 = 0
     }
 
-    /// An outstanding reservation.
+    /// A reservation of an agent's capacity for one case.
     private struct Place: Sendable {
         var agent: PrincipalID
         var caseID: CaseID
         var sinceTick: UInt64
-        /// The number of the first shard read that will show the command's outcome. Nil until the
-        /// command has finished.
+        /// The sequence number of the first shard read that will show whether the case was
+        /// assigned. Nil until the assignment command has finished.
         var shownBy: UInt64?
     }
 
@@ -69,8 +72,9 @@ struct Dispatcher: Sendable {
     private var cases = Table<CaseID, DispatchCase>()
     /// The cases with status `assigned` or `open`, by owner.
     private var inHand = Table<TextKey, Set<CaseID>>()
-    /// Agents who appear to be at their case limit, with the shard reads that must confirm this
-    /// before a reservation is refused.
+    /// Agents who appear to have reached their case limit. Before the dispatcher refuses them
+    /// another case, it reads the shards again to confirm this. Each value lists the required
+    /// reads.
     private var doubts = Table<TextKey, Doubt>()
     /// For each tracked case, the agents who declined it and the tick at which they did.
     private var declines = Table<CaseID, [TextKey: UInt64]>()
@@ -138,7 +142,8 @@ struct Dispatcher: Sendable {
         return work(&attempts)
     }
 
-    /// Starts all pending work: voids reservations, reads from shards and offers cases.
+    /// Starts all pending work: cancelling reservations, reading from shards, and offering cases to
+    /// agents.
     private mutating func work(_ attempts: inout UInt64) -> [CoordinatorEffect] {
         for position in shards.indices where shards[position].hasNews {
             if shards[position].place != nil { reads.want(ShardID(UInt16(position))) }
@@ -214,8 +219,8 @@ struct Dispatcher: Sendable {
         for item in page.cases {
             note(item)
             if let agent = item.missedBy, state.presence(of: agent) == .available {
-                // An agent who misses a ringing call gets no further offers and is visibly set to
-                // away.
+                // An agent who misses a ringing call is offered no more cases. Their status is also
+                // set to "away", so that this is visible.
                 agents.removeAll { $0.id == agent }
                 missed[agent] = ticks + PlannerLimits.timeoutTicks
                 attempts += 1
@@ -309,9 +314,9 @@ struct Dispatcher: Sendable {
 
     // MARK: Places
 
-    /// Reserves the agent's capacity for a case. Returns nil if the agent's load is not certain
-    /// yet; the caller should retry. The caller releases the reservation with `used`; otherwise it
-    /// is voided after a timeout.
+    /// Reserves the agent's capacity for a case. Returns nil if it is not known yet how many cases
+    /// the agent has; the caller should retry. The caller releases the reservation with `used`.
+    /// Otherwise it is cancelled after a timeout.
     ///
     /// Repeated reservations for the same case, for example after a lost response, count once.
     mutating func reserve(for agent: PrincipalID, _ caseID: CaseID) -> Room? {
@@ -322,9 +327,10 @@ struct Dispatcher: Sendable {
         let others = (inHand[key] ?? []).subtracting([caseID])
         guard others.union(placed(with: agent)).subtracting([caseID]).count < Int(entry.maximum)
         else {
-            // Refuse only when certain, because the refusal is stored under the idempotency key.
-            // Assignments in flight may still fail, and the agent may have finished cases since the
-            // last read.
+            // Refuse the reservation only if the agent is certainly at the limit, because every
+            // retry with the same idempotency key gets the same refusal. The count may be too high:
+            // assignments in flight can fail, and the agent may have finished cases since the last
+            // read.
             let isFull = others.count >= Int(entry.maximum) && areStillTheirs(others, key, caseID)
             return isFull ? .full(maximum: entry.maximum) : nil
         }
@@ -342,8 +348,9 @@ struct Dispatcher: Sendable {
         return work(&attempts)
     }
 
-    /// Returns true once shard reads started after the request have confirmed the agent's cases.
-    /// The first call schedules these reads.
+    /// Returns true once fresh reads of the shards have confirmed that the agent still owns
+    /// `cases`. Only reads started after the reservation request count. The first call schedules
+    /// these reads.
     private mutating func areStillTheirs(
         _ cases: Set<CaseID>,
         _ key: TextKey,
@@ -394,8 +401,9 @@ struct Dispatcher: Sendable {
         return lastPlace
     }
 
-    /// Marks a reservation's command as finished. The reservation is kept until the shard's feed is
-    /// read, because only then does the case count toward the agent's load.
+    /// Records that the command that used a reservation has finished. The assigned case counts
+    /// toward the agent's load only after the next read of the shard's feed, so the reservation is
+    /// kept until then.
     private mutating func noteThrough(_ number: UInt64) {
         #if CASECLUSTER_FAULTS
         if DeliberateFault.freesPlacesEarly.isOn { return release(number) }
@@ -422,7 +430,8 @@ struct Dispatcher: Sendable {
             $0.load < $0.agent.maximum && !hasOffer($0.agent.id) && isThere($0.agent.id)
         }
         guard !free.isEmpty else { return [] }
-        // Track each lane's first case that may be assignable.
+        // For each lane (a group of waiting cases with the same eligible agents), track the first
+        // case that might be assignable.
         var heads = waiting.sortedKeys.compactMap { lane in
             waiting[lane]?.first.map { (lane: lane, waits: $0) }
         }
@@ -435,8 +444,8 @@ struct Dispatcher: Sendable {
                 continue
             }
             guard heads[next].waits.id == item.id else {
-                // The lane's first assignable case is further back, so another lane's case may now
-                // come first.
+                // The first cases in this lane cannot be assigned. Skip them and compare the lanes
+                // again, because a case in another lane may now be next.
                 heads[next].waits = WaitingCase(item)
                 continue
             }
@@ -522,15 +531,16 @@ struct Dispatcher: Sendable {
             }
             noteThrough(number)
         case .ahead, .staleEpoch, .failed:
-            // The offer may still be applied, so keep the reservation until the shard has voided
-            // it.
+            // The shard may still apply the offer, so keep the reservation until the shard has
+            // cancelled it.
             end(number, of: place)
             endings.want(place.caseID.shard)
         }
         return work(&attempts)
     }
 
-    /// Has the shard void a reservation whose outcome is unknown.
+    /// Schedules a command that cancels the reservation on its shard. This is needed when it is
+    /// unknown whether the reservation was used.
     private mutating func end(_ number: UInt64, of place: Place) {
         let shard = Int(place.caseID.shard.rawValue)
         shards[shard].ending = max(shards[shard].ending ?? 0, number)
@@ -585,8 +595,8 @@ struct Dispatcher: Sendable {
                     hasOffer: hasOffer
                 ) { agent in line.allSatisfy { hasDeclined(agent, $0.id) } }
             )
-            // Merge a queue's lanes for new and escalated cases. They differ only in whether AI
-            // agents are eligible.
+            // Show a queue's new and escalated cases as one group. They are tracked separately only
+            // because AI agents may not take escalated cases.
             if let last = board.lanes.last, (last.queue, last.team) == (found.queue, found.team) {
                 board.lanes[board.lanes.count - 1].waiting += found.waiting
                 board.lanes[board.lanes.count - 1].oldest = min(last.oldest, oldest)

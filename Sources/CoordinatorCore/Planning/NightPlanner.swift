@@ -11,7 +11,8 @@ struct NightPlanner: Sendable {
     struct View: Sendable {
         var schedule: NightSchedule
         var zone: ZoneRules
-        /// The last run's boundary, or the cluster's creation time before the first run.
+        /// The cutoff time of the last nightly run, which archived the cases closed before it.
+        /// Before the first run, this is the cluster's creation time.
         var behind: Timestamp
         var nextNumber: UInt64
         var running: NightRecord?

@@ -1,10 +1,10 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Notifies every shard of owners who were removed from the directory or restored, and records
-/// which shards were notified.
+/// Notifies every shard when an agent is removed from the directory or restored, and records which
+/// shards were notified.
 ///
-/// At most one notice per principal and shard is in flight. `ownerBack` is sent only after the
+/// At most one notification per agent and shard is in flight. `ownerBack` is sent only after the
 /// preceding `ownerGone` has completed or timed out.
 struct NoticePlanner: Sendable {
     private struct Key: Hashable, Comparable, Sendable {
@@ -24,8 +24,9 @@ struct NoticePlanner: Sendable {
         }
     }
 
-    /// The maximum number of notices processed concurrently, oldest first. More would not help,
-    /// because they share one limit on commands in flight.
+    /// The maximum number of notices about removed or restored agents that are processed
+    /// concurrently, oldest first. A higher value would not help, because all notices share one
+    /// limit on commands in flight.
     private static let noticesAtOnce = 4
 
     private let epoch: Epoch

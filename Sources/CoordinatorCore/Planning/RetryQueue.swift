@@ -107,9 +107,9 @@ struct RetryQueue<Key: Hashable & Comparable & Sendable>: Sendable {
         return key
     }
 
-    /// Ends an attempt that did part of its work. The key then waits as long as the attempt took,
-    /// at least one tick. This leaves half of the time to other writers, however large the backlog
-    /// is.
+    /// Ends an attempt that did only part of its work. The next attempt for that key is delayed by
+    /// as long as this one took, and by at least one tick. Other writers thus get half of the time,
+    /// however large the backlog is.
     mutating func pause(_ attempt: UInt64) {
         guard let key = keyByAttempt[attempt], case .out(_, let since) = entries[key]?.phase
         else { return }

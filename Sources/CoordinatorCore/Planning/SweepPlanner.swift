@@ -1,23 +1,27 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Sends a sweep command to each shard when one of its timers is due.
+/// Sends a sweep command to a shard when one of its timers is due. The command makes the shard fire
+/// its due timers.
 ///
-/// A timer is never swept early. It is swept on the next tick, unless the shard's clock has fallen
-/// further behind. A new planner knows no due times and sweeps every shard, which catches up on
-/// timers missed without a coordinator. Duplicate sweeps are harmless, because the shard checks
-/// each case again.
+/// A timer never fires early. It fires on the next tick, unless the shard's clock has fallen
+/// further behind. A new planner knows no due times, so it sweeps every shard. This also fires the
+/// timers that became due while there was no coordinator. Duplicate sweeps are harmless, because
+/// the shard checks each case again.
 ///
-/// A shard refuses a sweep time that its own clock has not reached. The planner then doubles its
-/// estimate of the shard's lag and retries with an earlier time within half a second. A shard that
-/// is 1 s behind sweeps at most 3 s late the first time, and about 1 s late afterwards. No timer is
-/// missed, because the shard's time decides what is due. To notice when the lag shrinks, the
-/// planner tries half the estimate whenever a timer is due only by the coordinator's clock.
+/// Each sweep carries a time, and a shard refuses the sweep if its own clock has not reached that
+/// time. The planner then doubles its estimate of the shard's clock lag, and retries with an
+/// earlier time within half a second. A shard that is 1 s behind sweeps at most 3 s late the first
+/// time, and about 1 s late afterwards. No timer is missed, because the shard's time decides what
+/// is due.
 ///
-/// Due times are kept only in memory, and come from sweep responses and shard announcements.
-/// Replicating them was rejected, because it would duplicate the shards' own index.
+/// The lag can also shrink. To detect this, the planner tries half the estimate whenever a timer is
+/// due only by the coordinator's clock.
+///
+/// Due times come from sweep responses and shard announcements, and are kept only in memory.
+/// Replicating them would duplicate the shards' own index.
 struct SweepPlanner: Sendable {
-    /// A shard's next due time.
+    /// The time at which a shard's next timer is due.
     private enum Due: Hashable, Sendable {
         /// The due time is unknown, so the shard is swept immediately.
         case unknown
@@ -43,12 +47,12 @@ struct SweepPlanner: Sendable {
 
     private struct Shard: Sendable {
         var due = Due.unknown
-        /// The time sent with the sweep in flight. `toldLag` is the lag that was subtracted to get
-        /// it.
+        /// The time up to which the sweep in flight fires timers. It is the coordinator's time
+        /// minus `toldLag`, the clock lag assumed for the shard.
         var asOf = Timestamp.zero
         var toldLag = TimeSpan(milliseconds: 0)
-        /// The estimated lag of the shard's clock behind the coordinator's. A shard refuses a sweep
-        /// time that it has not reached.
+        /// An estimate of how far the shard's clock is behind the coordinator's. It is needed
+        /// because a shard refuses to fire timers for a time that its own clock has not reached.
         var lag = TimeSpan(milliseconds: 0)
         /// The earliest due time announced since the last sweep was sent. The sweep's response may
         /// not include it.
@@ -87,8 +91,8 @@ struct SweepPlanner: Sendable {
         return start(&attempts)
     }
 
-    /// Handles a due time that a shard announced because the time moved earlier or the shard has a
-    /// new leader.
+    /// Handles a shard's announcement of when its next timer is due. A shard sends one when that
+    /// time moves earlier, and when it has a new leader.
     mutating func announced(
         _ shard: ShardID,
         dueAt: Timestamp,
@@ -115,8 +119,8 @@ struct SweepPlanner: Sendable {
     ) -> [CoordinatorEffect] {
         guard let shard = slots.key(of: attempt) else { return [] }
         let position = Int(shard.rawValue)
-        // Raise the lag estimate only if the refused sweep used the full estimate, not a smaller
-        // trial value.
+        // The planner sometimes tries a smaller clock lag than it estimates. Raise the estimate
+        // only if the shard refused a sweep that allowed for the full estimate.
         if case .ahead = answer, shards[position].toldLag >= shards[position].lag {
             shards[position].lag = Self.longer(shards[position].lag)
         }
@@ -192,9 +196,9 @@ struct SweepPlanner: Sendable {
         return TimeSpan(milliseconds: min(next, PlannerLimits.lagMillisecondsMax))
     }
 
-    /// Decays the lag estimate on each tick, with a half-life of about four seconds. A brief lag,
-    /// as when the shard accepts a clock jump later than the coordinator, must not delay timers
-    /// hours later.
+    /// Reduces the estimate of a shard's clock lag on each tick, with a half-life of about four
+    /// seconds. Otherwise a brief lag would still delay timers hours later. Such a lag occurs when
+    /// the shard accepts a clock jump later than the coordinator.
     private static func faded(_ lag: TimeSpan) -> TimeSpan {
         TimeSpan(milliseconds: lag.milliseconds * 63 / 64)
     }

@@ -13,9 +13,9 @@ package struct PresenceBook: Sendable {
         var activeAt = Timestamp.zero
         /// The node on which the person was last active.
         var node: NodeID
-        /// The nodes on which the person has a desk open.
+        /// The nodes on which the person has the web UI open.
         var desks: Set<NodeID> = []
-        /// The time when the person's last open desk was closed.
+        /// The time when the person closed their last window of the web UI.
         var closedAt: Timestamp?
         var typedAt: [CaseID: Timestamp] = [:]
     }
@@ -39,16 +39,16 @@ package struct PresenceBook: Sendable {
             let isLong = silence.milliseconds > 3 * times.report.milliseconds
             if isLong || report.age <= silence { forgiveOutage(of: node, at: now) }
             heardAt[node] = now
-            // Drop desks that the report does not list. A restarted node never reports its earlier
-            // desks as closed.
+            // Treat a person's web UI as closed if the report does not list it as open. A restarted
+            // node cannot report that connections from before its restart were closed.
             let open = Set(report.people.filter { $0.closed?.milliseconds == 0 }.map(\.id))
             for id in people.keys where !open.contains(id) { people[id]?.desks.remove(node) }
         }
         for sign in report.people { note(sign, at: node, now) }
     }
 
-    /// Restarts the activity and typing timeouts of people who were present at a node's last report
-    /// before an outage. The node may have lost their later activity.
+    /// Handles a node's return from an outage, in which it may have lost records of user activity.
+    /// Restarts the activity and typing timeouts of everyone who was present when the outage began.
     private mutating func forgiveOutage(of node: NodeID, at now: Timestamp) {
         for (id, person) in people where person.node == node {
             let then = time(of: person, now)
@@ -155,8 +155,9 @@ package struct PresenceBook: Sendable {
         )
     }
 
-    /// Returns the current time for a person's timeouts. It advances only with their node's
-    /// reports, but lags by at most `times.outage`.
+    /// Returns the time against which a person's timeouts are checked. This is the time of their
+    /// node's last report, so the timeouts pause while that node is down. It is never more than
+    /// `times.outage` before `now`.
     private func time(of person: Person?, _ now: Timestamp) -> Timestamp {
         guard let person, let heardAt = heardAt[person.node] else { return now }
         return max(heardAt, now + TimeSpan(milliseconds: -times.outage.milliseconds))

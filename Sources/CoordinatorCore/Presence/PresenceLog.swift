@@ -51,12 +51,12 @@ package struct PresenceLog: Sendable {
         people[id] = Person(desks: desks)
     }
 
-    /// Records that the person opened a desk.
+    /// Records that the person opened the web UI in a browser.
     package mutating func opened(_ id: PrincipalID) {
         people[id, default: Person()].desks += 1
     }
 
-    /// Records that one of the person's desks was closed or its browser disconnected.
+    /// Records that the person closed the web UI in one browser, or that the browser disconnected.
     package mutating func closed(_ id: PrincipalID, at now: Timestamp) {
         guard let desks = people[id]?.desks, desks > 0 else { return }
         people[id]?.desks = desks - 1
@@ -81,7 +81,8 @@ package struct PresenceLog: Sendable {
         people[id] = person
     }
 
-    /// Returns the activity of everyone on this node. Drops inactive people who have no open desk.
+    /// Returns the activity of everyone on this node. Forgets inactive people who do not have the
+    /// web UI open.
     package mutating func report(at now: Timestamp) -> [PresenceSign] {
         people = people.compactMapValues { person in
             var person = person

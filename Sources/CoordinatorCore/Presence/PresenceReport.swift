@@ -7,8 +7,8 @@ package struct PresenceTimes: Sendable {
     /// How long a person counts as present after the last keystroke, click, or activity in a call
     /// or chat.
     package var quiet = TimeSpan.seconds(600)
-    /// How long a person counts as present after closing their last desk. This allows for page
-    /// reloads.
+    /// How long a person counts as present after closing their last window of the web UI. This
+    /// allows for page reloads.
     package var desk = TimeSpan.seconds(60)
     /// How long a node's users still count as present during its outage. After that, they have
     /// switched nodes or gone home.

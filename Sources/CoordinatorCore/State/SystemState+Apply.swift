@@ -59,7 +59,8 @@ extension SystemState {
         return result
     }
 
-    /// Validates an idempotency scope. A refusal returned here is not stored under the key.
+    /// Checks a command's idempotency key and the principal that it belongs to. Unlike other
+    /// results, a refusal from this check is not stored for retries.
     private func refusal(of scope: IdempotencyScope, by principal: PrincipalID?) -> SystemRefusal? {
         guard let principal, TextKey(principal.rawValue) == TextKey(scope.principal.rawValue) else {
             return .invalid(field: "principal", reason: "is not the one whose key it is")

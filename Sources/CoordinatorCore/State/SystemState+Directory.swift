@@ -116,7 +116,7 @@ extension SystemState {
         return ids.map(\.rawValue).sortedOnce.map { PrincipalID($0) }
     }
 
-    /// Removes a former supervisor from the helpers of all queues.
+    /// Removes a former supervisor from every queue's list of supervisors to alert.
     private mutating func dropHelper(_ id: PrincipalID) {
         for var queue in queueTable.sorted(where: { $0.helpers.contains(id) }) {
             queue.helpers.removeAll { $0 == id }
@@ -408,7 +408,8 @@ extension SystemState {
         }
         let old = presenceRecord(of: id)
         let isNew = old?.presence ?? .offline != presence
-        // Going offline again must update the timestamp, because the person was active in between.
+        // If the person is already offline and is set offline again, still update the timestamp,
+        // because they were active in between.
         guard isNew || presence == .offline else { return id.rawValue }
         let turnsSwitch = isNew && (old?.presence == .available || presence == .available)
         let new = PresenceRecord(

@@ -34,7 +34,8 @@ extension SystemState {
             let meant = known.first { queue.recipients.contains($0) }
             for recipient in (meant.map { [$0] } ?? []) + queue.recipients {
                 guard let address = ContactURI.address(in: recipient) else { continue }
-                // Without a relay, only a mailbox can send.
+                // If no mail relay is configured, mail can be sent only from the address of a
+                // connected mailbox.
                 if !settings.mailRelay.isEmpty || mailboxTable.count == 0 || mailbox(address) != nil
                 {
                     return (queue, address)

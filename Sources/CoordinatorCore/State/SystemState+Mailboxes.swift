@@ -2,7 +2,9 @@ import CaseModel
 import ClusterPrimitives
 
 extension MailProvider {
-    /// Providers that need only the admin's application. Apply never reads this list, so a release may correct it.
+    /// The built-in OAuth providers. The admin only has to supply the credentials of their OAuth
+    /// application. A release may safely change this list, because applying log entries never reads
+    /// it.
     static let predefined = [
         MailProvider(
             name: "google",
@@ -38,7 +40,7 @@ extension SystemState {
             }
     }
 
-    /// The queue that has a mail address, else the default queue.
+    /// Returns the queue that receives mail for `address`, or the default queue if there is none.
     package func queueID(ofMailbox address: String) -> QueueID {
         queueFacts(forRecipients: [address], channel: .email)?.id ?? settings.defaultQueue
     }

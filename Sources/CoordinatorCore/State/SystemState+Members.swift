@@ -181,8 +181,8 @@ extension SystemState {
         return member.clientAddress != member.peerAddress
     }
 
-    /// Returns a shard in which the member is a voter or is about to become one. Planned moves
-    /// don't count for a member that has never started.
+    /// Returns a shard in which the member is a voter or is planned to become one. If the member
+    /// has never started, only shards in which it is already a voter count.
     package func shardNeeding(_ node: NodeID) -> ShardID? {
         shardMap.first {
             $0.voters.contains(node) || hasTakenPart(node) && $0.target.contains(node)

@@ -4,8 +4,8 @@ import ClusterPrimitives
 extension SystemState {
     package var nextNightNumber: UInt64 { (lastNight?.number ?? 0) + 1 }
 
-    /// The last nightly run's boundary, or the cluster's creation time before the first run. The
-    /// next boundary must be later.
+    /// The cutoff time of the last nightly run, or the cluster's creation time if there has been no
+    /// run. The next run's cutoff must be later than this time.
     package var nightsBehind: Timestamp { lastNight?.boundary ?? cluster?.createdAt ?? .zero }
 
     mutating func plan(
@@ -39,8 +39,8 @@ extension SystemState {
         return "\(number)"
     }
 
-    /// Returns the nightly run with this number if it is in progress. Nil for a finished run, whose
-    /// commands are duplicates.
+    /// Returns the nightly run with this number if it is in progress. Returns nil if the run has
+    /// finished, which means that the current command is a duplicate.
     private func open(_ number: UInt64) throws(SystemRefusal) -> NightRecord? {
         guard number > 0, number < nextNightNumber else {
             throw .wrongNight(expected: lastNight?.number ?? 0)

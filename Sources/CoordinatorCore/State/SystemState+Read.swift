@@ -148,9 +148,10 @@ extension SystemState {
         return Dictionary(known) { first, _ in first }
     }
 
-    /// Returns the queues whose calls for help go to this supervisor. A queue calls its configured
-    /// helpers. Without helpers it calls its team's supervisors, or all supervisors if the team has
-    /// none.
+    /// Returns the queues that alert this supervisor when a case needs help.
+    ///
+    /// A queue alerts the supervisors in its `helpers` list. If that list is empty, it alerts its
+    /// team's supervisors. If the team has none, it alerts all supervisors.
     package func queuesCalling(_ id: PrincipalID) -> [QueueID] {
         let supervisors = principalTable.sorted { $0.role == .supervisor }
         return queues.filter { queue in
@@ -218,8 +219,8 @@ extension SystemState {
 
     // MARK: Coordination
 
-    /// All owner notices, sorted by principal. Notices of removals are kept even after every shard
-    /// has applied them.
+    /// The notices that inform shards that a principal lost or regained the right to own cases,
+    /// sorted by principal. A notice of a lost right is kept even after every shard has applied it.
     package var notices: [OwnerNotice] { noticeTable.sorted }
 
     /// The notices that at least one shard has not applied yet, sorted by principal.

@@ -44,8 +44,9 @@ extension SystemState {
         let held = tokens(of: entry.id).filter { $0.kind != .session }
         var dropped = held.filter { !$0.isLive(at: meta.now) }
         if held.count - dropped.count >= SystemLimits.tokensPerPrincipalMax {
-            // A node issues a recovery token when an admin is locked out. The existing tokens'
-            // secrets are lost, so the oldest token can be dropped.
+            // At the token limit, only a recovery token may replace the oldest token. A node issues
+            // a recovery token when an admin has lost all their tokens, so the oldest one is no
+            // longer in use.
             guard token.kind == .node, let oldest = held.oldest(at: meta.now) else {
                 throw .tooMany(
                     field: "tokens of the principal",
@@ -97,9 +98,9 @@ extension SystemState {
         }
     }
 
-    /// Prevents locking out all admins. Refuses to give up an admin token unless another one is
-    /// still valid tomorrow. Sessions don't count, because they expire and signing in again needs a
-    /// token.
+    /// Refuses to invalidate an admin token unless another one is still valid tomorrow, so that the
+    /// admins are not all locked out. Sessions don't count, because they expire and signing in
+    /// again needs a token.
     func checkAdmins(losing isLost: (AccessToken) -> Bool) throws(SystemRefusal) {
         func opens(_ token: AccessToken, at time: Timestamp) -> Bool {
             token.role == .admin && token.kind.isLasting && token.isLive(at: time)
@@ -121,15 +122,15 @@ extension SystemState {
     }
 }
 
-// Sessions change no permissions, so they don't increase the directory version. A version that a
-// client has read stays valid.
+// Starting or ending a session changes no permissions, so it does not increase the directory
+// version. The version that a client read earlier therefore stays current.
 extension SystemState {
     mutating func begin(session token: NewToken) throws(SystemRefusal) -> String {
         guard token.kind == .session, let expiresAt = token.expiresAt else {
             throw .invalid(field: "token.kind", reason: "is no session that ends by itself")
         }
-        // Recognize a retry by its secret and ignore its expiry time, which is later than the
-        // original's.
+        // A command with the same secret is a retry. Do not compare expiry times, because a retry
+        // has a later one than the first attempt.
         if let known = self.token(token.id), known.secretHash == token.secretHash,
             known.isLive(at: meta.now)
         {

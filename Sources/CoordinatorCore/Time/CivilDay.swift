@@ -36,7 +36,8 @@ struct CivilDay: Hashable, Comparable, Sendable {
         let yearOfEra =
             (dayOfEra - dayOfEra / 1_460 + dayOfEra / 36_524 - dayOfEra / 146_096) / 365
         let dayOfYear = dayOfEra - (365 * yearOfEra + yearOfEra / 4 - yearOfEra / 100)
-        // The shifted year begins in March: day 306 of it is 1 January.
+        // This algorithm counts years from 1 March, so day 306 is 1 January of the next calendar
+        // year.
         return yearOfEra + era * 400 + (dayOfYear >= 306 ? 1 : 0)
     }
 

@@ -8,8 +8,8 @@ extension NightSchedule {
     /// Returns the last scheduled run time in the interval (`after`, `through`], or nil if there is
     /// none.
     ///
-    /// One run catches up on several missed runs, because the last boundary covers all cases that
-    /// they would have archived.
+    /// If several runs were missed, only the last one is needed. It archives all cases that the
+    /// earlier runs would have archived.
     package func last(
         after: Timestamp,
         through: Timestamp,

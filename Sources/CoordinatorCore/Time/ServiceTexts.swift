@@ -4,7 +4,8 @@ import ClusterPrimitives
 // Parses and formats service levels and opening hours.
 
 extension ServiceLevel {
-    /// Reads `first-answer 4h`, or for one priority `urgent first-answer 30m`; nil for anything else.
+    /// Parses a service level such as `first-answer 4h`, optionally preceded by a priority, as in
+    /// `urgent first-answer 30m`. Returns nil if the text is invalid.
     package init?(_ text: String) {
         var words = text.split(separator: " ").map(String.init)
         let priority = words.count == 3 ? Priority(label: words.removeFirst()) : nil

@@ -79,7 +79,8 @@ package struct ZoneRules: Hashable, Sendable {
     /// A skipped local time maps to the end of the gap. A repeated local time maps to its first
     /// occurrence.
     func firstInstant(atOrAfterLocal localSeconds: Int64) -> Int64 {
-        // Start early enough that even the largest offset can't give this local time yet.
+        // Start the search at an instant when the local time is before `localSeconds` for every
+        // possible UTC offset.
         var start = localSeconds - Self.offsets.upperBound - 1
         var offset = offset(at: start)
         while true {

@@ -61,7 +61,7 @@ package struct IssuedCertificate: Sendable {
 /// Nodes trust only their cluster's authority, so a node's certificate proves that it belongs to
 /// the cluster. The authority's key is needed only to add nodes or renew certificates.
 package struct CertificateAuthority: Sendable {
-    /// The authority's certificate: the `roots` of every node and client.
+    /// The authority's certificate. Every node and client uses it as the trusted root.
     package let certificatePEM: [UInt8]
     /// The authority's private key. Do not store it on the nodes.
     package let keyPEM: [UInt8]

@@ -77,8 +77,9 @@ struct HTTP2StateMachine: Sendable {
         pingSent = nil
     }
 
-    /// Admits a stream opened by the peer, or returns false if it must be refused. Also refills the
-    /// idle-frame budget, because the peer may send WINDOW_UPDATE frames for the response.
+    /// Admits a stream opened by the peer, or returns false if it must be refused. Also lets the
+    /// peer send more frames without application data, because it may need WINDOW_UPDATE frames to
+    /// receive the response.
     mutating func admitStream() -> Bool {
         idleFrames.refund(limits.idleFramesPerUse)
         guard phase != .closed, running < limits.concurrentStreamsMax,
@@ -120,8 +121,8 @@ struct HTTP2StateMachine: Sendable {
         }
     }
 
-    /// Refills the idle-frame budget after a DATA frame is sent, because the peer may respond with
-    /// WINDOW_UPDATE.
+    /// Records that a DATA frame was sent. This lets the peer send more frames without application
+    /// data, because it may respond with WINDOW_UPDATE.
     mutating func dataSent() { idleFrames.refund(limits.idleFramesPerUse) }
 
     /// Counts a received frame that carries no application data. Returns false if the rate limit is
@@ -149,9 +150,10 @@ struct HTTP2StateMachine: Sendable {
         }
     }
 
-    /// Records a PING acknowledgement. During a drain, it proves that all frames that the peer sent
-    /// before seeing the first GOAWAY have arrived. Returns true if the caller must now send the
-    /// second GOAWAY.
+    /// Records a PING acknowledgement. Returns true if the caller must now send the second GOAWAY.
+    ///
+    /// During a graceful shutdown, the acknowledgement proves that the peer has seen the first
+    /// GOAWAY and that all its earlier frames have arrived.
     mutating func pingAcknowledged() -> Bool {
         pingSent = nil
         return finishNotice()

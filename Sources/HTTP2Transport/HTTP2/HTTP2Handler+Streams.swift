@@ -14,7 +14,7 @@ extension HTTP2Handler {
         return max(0, min(Int(limit), limits.concurrentStreamsMax) - streams.count)
     }
 
-    /// False after a GOAWAY of either side, or when the stream ids are used up.
+    /// False once either side has sent GOAWAY, or when the stream IDs are exhausted.
     package var canOpenStreams: Bool {
         guard let session else { return false }
         return !hasReceivedGoAway && !state.isDraining && !state.isClosed && failure == nil
@@ -249,8 +249,8 @@ extension HTTP2Stream {
         if nghttp2_session_get_stream_remote_window_size(session, id) <= 0
             || nghttp2_session_get_remote_window_size(session) <= 0
         {
-            // Submit the trailers directly. Ending the body needs flow-control credit, but a
-            // HEADERS frame does not.
+            // Submit the trailers without waiting for the body to end. That would need flow-control
+            // credit, whereas a HEADERS frame needs none.
             connection.submitTrailers(self, fixed, trailers)
             connection.scheduleFlush()
         } else {
@@ -302,8 +302,8 @@ extension HTTP2Stream {
         connection.passCredit(to: self)
     }
 
-    /// Reports that a complete message has arrived. If credit is being withheld, the next stream
-    /// gets its turn.
+    /// Reports that a complete message has arrived. If streams are taking turns to get flow-control
+    /// credit, the turn passes to the next stream.
     package func messageCompleted() {
         connection?.yieldCredit(id)
     }

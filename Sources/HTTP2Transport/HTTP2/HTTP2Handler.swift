@@ -108,7 +108,8 @@ package final class HTTP2Handler: ChannelInboundHandler {
     }
 
     deinit {
-        // `handlerRemoved` has run for every handler that was ever in a pipeline.
+        // The session is already freed: `handlerRemoved` frees it, and runs for every handler that
+        // was added to a pipeline.
         assert(session == nil)
     }
 
@@ -232,7 +233,8 @@ package final class HTTP2Handler: ChannelInboundHandler {
         delegate.connectionClosed(self, error: error)
     }
 
-    /// Sends GOAWAY twice, lets the open streams end, then closes. Idempotent.
+    /// Shuts down gracefully: sends a warning GOAWAY and a final GOAWAY, waits for open streams to
+    /// end, then closes the connection. Idempotent.
     package func drain() {
         eventLoop.assertInEventLoop()
         guard state.drain(now: eventLoop.now) else { return }

@@ -32,8 +32,8 @@ package struct HTTP2Limits: Sendable {
     /// The memory budget shared by all connections of the server, or nil for no shared limit.
     package var memory: MemoryBudget?
 
-    /// Messages and connection queues up to this size need no free capacity in `memory`, so small
-    /// calls continue while large calls are refused.
+    /// Messages and outbound queues up to this size are allowed even if the `memory` budget is
+    /// exhausted. Small calls therefore keep working while large calls are refused.
     package var smallMessageBytes = 64 * 1024
 
     /// The maximum bytes queued for sending on one stream. It must exceed the largest message.
@@ -58,14 +58,17 @@ package struct HTTP2Limits: Sendable {
     package var receivedResetsPerSecond = 512
 
     /// The burst limit for frames without application data (PING, SETTINGS, PRIORITY,
-    /// WINDOW_UPDATE, empty DATA, unknown types). It is below nghttp2's limit of 1,000 queued
-    /// acknowledgements, so that the peer learns why it is disconnected. Each stream opened and
-    /// each DATA frame sent allows `idleFramesPerUse` more frames.
+    /// WINDOW_UPDATE, empty DATA, unknown types). Each stream opened and each DATA frame sent
+    /// allows `idleFramesPerUse` more frames.
+    ///
+    /// This limit must be reached before nghttp2's own limit of 1,000 queued acknowledgements, so
+    /// that we can tell the peer why it is disconnected.
     package var idleFramesBurst = 500
     /// The refill rate of `idleFramesBurst`.
     package var idleFramesPerSecond = 100
-    /// The extra idle frames allowed per stream opened or DATA frame sent. Clients send one window
-    /// update for the stream and one for the connection, often as soon as they open a stream.
+    /// The number of extra frames without application data that the peer may send for each stream
+    /// opened or DATA frame sent. Clients send two window updates, one for the stream and one for
+    /// the connection, often as soon as they open a stream.
     package var idleFramesPerUse = 2
 
     /// The timeout for the TLS handshake and the HTTP/2 preface. Even a silent connection uses
@@ -88,8 +91,8 @@ package struct HTTP2Limits: Sendable {
     /// The time allowed for a closing connection to flush its last bytes to the socket.
     package var closeTime: TimeAmount = .seconds(2)
 
-    /// The delay between the two GOAWAY frames of a drain if the peer does not acknowledge the PING
-    /// sent between them.
+    /// A graceful shutdown sends GOAWAY, PING and a second GOAWAY. This is the longest wait for the
+    /// PING's acknowledgement before the second GOAWAY is sent.
     package var drainNoticeTime: TimeAmount = .seconds(1)
 
     /// How often the timeouts above are checked. This determines their precision.

@@ -30,8 +30,10 @@ final class ConnectionLink {
 
 /// One stream of a connection. Confined to the connection's event loop.
 ///
-/// Invariants: `outboundBytes` is the sum of what `outbound` holds; nothing is queued after
-/// `finish`; the session holds a pointer to the stream only while the handler's table owns it.
+/// Invariants:
+/// - `outboundBytes` is the total size of the data in `outbound`.
+/// - No data is queued after `finish` is set.
+/// - The nghttp2 session points to the stream only while `HTTP2Handler.streams` retains it.
 package final class HTTP2Stream {
     /// The stream identifier on the wire.
     package internal(set) var id: Int32
@@ -70,7 +72,7 @@ package final class HTTP2Stream {
     var isAbandoned = false
     var wasSent = false
     var resetCode: HTTP2ErrorCode?
-    /// The fields received so far of the current header list.
+    /// The fields of the header list that is currently being received.
     var pendingHeaders = HTTP2Headers()
     var pendingHeaderBytes = 0
     /// The bytes received that the delegate has not released yet.

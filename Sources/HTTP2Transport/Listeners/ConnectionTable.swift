@@ -1,8 +1,8 @@
 import NIOCore
 import Synchronization
 
-/// The connections of one listener. A new connection always gets a slot: if the table is full, it
-/// evicts the unauthenticated connection that has been idle longest.
+/// Tracks and limits the connections of one listener. A new connection is always accepted. If the
+/// table is full, the unauthenticated connection that has been idle longest is evicted.
 ///
 /// Unauthenticated callers, customers and staff each have a reserved share of the slots. A flood
 /// from one class can therefore evict only connections of that class.
@@ -73,8 +73,9 @@ package final class ConnectionTable: Sendable {
         if let victim { cut(victim, "others need its place") }
     }
 
-    /// Returns false while closing connections use up all spare descriptors. `closed` then reports
-    /// when a descriptor is free again.
+    /// Returns whether a file descriptor is available for a new connection. Connections that are
+    /// still closing may hold all spare descriptors. In that case, `closed` reports when one
+    /// becomes free.
     func mayAccept() -> Bool {
         state.withLock { state in
             state.isAwaited = state.open >= descriptorsMax
@@ -122,8 +123,8 @@ package final class ConnectionTable: Sendable {
     /// Resets the connection's idle time because a request has begun.
     package func heard(_ channel: any Channel) { change(channel) { _ in } }
 
-    /// Records that a request on this connection authenticated as `caller`. A connection shared by
-    /// several callers keeps the highest class seen.
+    /// Records that a request on this connection authenticated as `caller`. If several callers
+    /// share the connection, the most privileged class is kept.
     package func isKnown(_ channel: any Channel, as caller: Caller) {
         change(channel) { entry in
             guard caller.rawValue > entry.caller.rawValue else { return }
@@ -165,7 +166,8 @@ extension ConnectionTable {
         let channel: any Channel
         var caller = Caller.stranger
         var keepsPlace = false
-        /// The stamp of this entry's latest mark. Older marks are stale.
+        /// The sequence number of this connection's newest record (`Mark`) in the LRU queues. Its
+        /// older records are ignored.
         var stamp: UInt64 = 0
 
         var line: Int { caller.rawValue * 2 + (keepsPlace ? 1 : 0) }
@@ -177,15 +179,16 @@ extension ConnectionTable {
         let time: NIODeadline
     }
 
-    /// An LRU queue of marks, oldest first. Each activity on a connection appends a new mark, so
-    /// the first valid mark belongs to the connection that has been idle longest.
+    /// An LRU queue of activity records (marks), oldest first. Each activity on a connection
+    /// appends a mark and invalidates the connection's previous mark. The first valid mark
+    /// therefore belongs to the connection that has been idle longest.
     private struct Line {
         var marks: [Mark] = []
         var first = 0
     }
 
-    /// Invariants: each entry has exactly one valid mark, in the `Line` for its caller class and
-    /// state. `counts` holds the number of entries per caller class.
+    /// Invariants: each connection has exactly one valid `Mark`, in the LRU queue for its caller
+    /// class and `keepsPlace` value. `counts` holds the number of connections per caller class.
     private struct State {
         var entries: [ObjectIdentifier: Entry] = [:]
         var counts = [Int](repeating: 0, count: Caller.allCases.count)
@@ -194,7 +197,7 @@ extension ConnectionTable {
         /// The number of open connections, including closing connections that no longer have an
         /// entry.
         var open = 0
-        /// The listener waits for a descriptor.
+        /// True while the listener is waiting for a free file descriptor.
         var isAwaited = false
 
         var count: Int { entries.count }
@@ -204,8 +207,8 @@ extension ConnectionTable {
             put(ObjectIdentifier(channel), Entry(channel: channel), now)
         }
 
-        /// Stores an entry and appends a new mark for it. The entry must not be included in
-        /// `counts` yet.
+        /// Stores an entry and appends it to its LRU queue as the most recently active. The entry
+        /// must not be included in `counts` yet.
         mutating func put(_ id: ObjectIdentifier, _ entry: Entry, _ now: NIODeadline) {
             var entry = entry
             stamp += 1
@@ -246,9 +249,9 @@ extension ConnectionTable {
             return channel
         }
 
-        /// Removes and returns a connection to evict. Picks an unauthenticated connection if that
-        /// class has filled its share, otherwise a connection of an authenticated class that
-        /// exceeds its share.
+        /// Removes and returns a connection to evict. Each class of caller has a quota of slots.
+        /// Unauthenticated connections are evicted first if they fill their quota. Otherwise the
+        /// connection comes from an authenticated class that exceeds its quota.
         mutating func takeVictim(of places: Int) -> (any Channel)? {
             let share = places / 4
             let (strangers, customers) = (counts[0], counts[1])

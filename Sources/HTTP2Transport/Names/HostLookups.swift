@@ -26,11 +26,11 @@ final class HostLookups: Sendable {
     /// The threshold doubles with each lookup in flight. On a healthy network, a lookup takes a few
     /// milliseconds.
     static let freshMillisecondsMin: Int64 = 500
-    /// The cap for doubling `freshMillisecondsMin`. A host that comes back is found within this
-    /// time.
+    /// The upper limit for the slow-lookup threshold, which starts at `freshMillisecondsMin` and
+    /// doubles. A host that becomes available again is found within this time.
     static let freshMillisecondsMax: Int64 = 4_000
-    /// The maximum number of in-flight lookups per host. Each blocks a thread. The limit covers the
-    /// lookups that can start before the first one times out after 40 s.
+    /// The maximum number of in-flight lookups per host. Each blocks a thread. The limit is high
+    /// enough that new lookups can keep starting until the first one times out after 40 s.
     static let perHostMax = 16
 
     static let shared = HostLookups()
@@ -113,8 +113,9 @@ final class HostLookups: Sendable {
             guard var host = state.hosts[key] else { return [] }
             host.running -= 1
             let isFound = if case .success = result { true } else { false }
-            // A success completes all waiters. A failure completes only the waiters of this lookup
-            // and earlier ones, unless no other lookup is in flight.
+            // A successful result goes to all waiting callers. A failure goes only to the callers
+            // that wait for this lookup or an earlier one. If no other lookup is in flight, the
+            // failure goes to all callers.
             let done = host.waiters.filter {
                 isFound || host.running == 0 || $0.value.lookup <= lookup
             }

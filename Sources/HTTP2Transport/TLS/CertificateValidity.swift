@@ -8,7 +8,7 @@ import Darwin
 
 /// A certificate's validity period and source, so that an operator can renew it in time.
 package struct CertificateValidity: Hashable, Sendable {
-    /// The file, or "memory".
+    /// The path of the certificate's file, or "memory" if it was not loaded from a file.
     package let file: String
     /// The subject's common name.
     package let subject: String

@@ -14,9 +14,10 @@ struct TLSMaterial: Equatable, Sendable {
 }
 
 extension TLSContext {
-    /// One generation of keys and certificates.
+    /// The keys and certificates from one load of the PEM sources.
     ///
-    /// `@unchecked Sendable`: an SSL_CTX is only read after `init`, and OpenSSL locks its own caches.
+    /// `@unchecked Sendable`: the SSL_CTX is never modified after `init`, and OpenSSL locks its own
+    /// caches.
     final class Loaded: @unchecked Sendable {
         let material: TLSMaterial
         let context: OpaquePointer
@@ -80,9 +81,9 @@ extension TLSContext {
             defer { for root in certificates { X509_free(root) } }
             let store = SSL_CTX_get_cert_store(context)
             if configuration.role == .client {
-                // Trust a server certificate that is pinned in the roots, regardless of its issuer
-                // and validity period. This lets a node connect to itself even if its clock is
-                // years ahead.
+                // If the server's own certificate is among the trusted roots, accept it regardless
+                // of its issuer and validity period. This lets a node connect to itself even if its
+                // clock is years ahead.
                 var flags = UInt(X509_V_FLAG_PARTIAL_CHAIN)
                 if certificates.allSatisfy({ X509_check_ca($0) == 0 }) {
                     flags |= UInt(X509_V_FLAG_NO_CHECK_TIME)

@@ -17,7 +17,7 @@ package final class RPCContext: Sendable {
     package let peer: RPCPeer
     /// When the caller stops waiting.
     package let deadline: NIODeadline?
-    /// The connection's loop; handlers of the fast path run on it.
+    /// The connection's event loop. Handlers that do not use a Task run directly on it.
     package let eventLoop: any EventLoop
     private let state = Mutex(State())
 

@@ -3,7 +3,7 @@ import Synchronization
 
 /// The queue between a stream and its reader.
 ///
-/// Invariant: at most one of "messages wait" and "a reader waits" holds.
+/// Invariant: the reader never waits while messages are queued.
 final class RPCInbox: Sendable {
     private typealias Outcome = Result<[UInt8]?, RPCStatus>
     private typealias Reader = CheckedContinuation<Outcome, Never>

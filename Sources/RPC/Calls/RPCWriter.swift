@@ -160,8 +160,8 @@ final class WriterCore: Sendable {
         for action in actions { action() }
     }
 
-    /// Detaches the stream, so that a later `finish` does not reach it. Its event loop may shut
-    /// down before the last writer is released.
+    /// Detaches the stream, so that a later `finish` does not access it. This is needed because a
+    /// writer may outlive the stream's event loop.
     func detach() { state.withLock { $0.target = nil } }
 
     func onDrained(_ action: @escaping @Sendable () -> Void) {

@@ -129,7 +129,8 @@ struct ClientLink: Sendable, PoolLink {
     let batcher: LoopBatcher
     let connection: NIOLoopBound<ClientConnection>
 
-    /// The link retains its batcher, so this identifier cannot be reused while the link exists.
+    /// The link's identity, derived from its batcher's address. The link retains the batcher, so
+    /// the address cannot be reused while the link exists.
     var id: ObjectIdentifier { ObjectIdentifier(batcher) }
 
     func start(_ call: ClientCall) {

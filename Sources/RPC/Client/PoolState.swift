@@ -38,7 +38,8 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
         /// True once the peer has sent its SETTINGS, which proves that it speaks HTTP/2 and trusts
         /// this client.
         var isProved = false
-        /// The number of failed attempts since a connection last received the peer's SETTINGS.
+        /// The number of consecutive failed connection attempts. It is reset when the peer's
+        /// SETTINGS frame arrives.
         var failures = 0
         var lastError: TransportError?
     }
@@ -220,8 +221,8 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
 
     /// Records that a connection has closed or no longer accepts calls.
     ///
-    /// If the peer has not sent its SETTINGS yet, this counts as a failed attempt. The client thus
-    /// backs off from a server that does not trust it.
+    /// If the peer has not sent its SETTINGS frame yet, this counts as a failed connection attempt.
+    /// The client therefore waits before reconnecting to a server that rejects its certificate.
     mutating func retired(
         _ index: Int,
         _ id: ObjectIdentifier,

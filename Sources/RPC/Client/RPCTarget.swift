@@ -23,8 +23,8 @@ package struct RPCTarget: Sendable, Hashable, CustomStringConvertible {
     /// Whether the host is a wildcard address, which is valid for listening but not for connecting.
     package var isEverywhere: Bool { ["0.0.0.0", "::", "0", "*"].contains(host) }
 
-    /// Whether the host is a loopback address or a common name for one. On each machine, such a
-    /// host refers to that machine itself.
+    /// Whether the host is a loopback address or a name such as `localhost`. Other machines cannot
+    /// reach a server at such a host.
     package var isEachMachinesOwn: Bool {
         isLoopback || host.hasPrefix("localhost") || host.hasSuffix(".localhost")
             || host.hasPrefix("ip6-lo")

@@ -5,8 +5,8 @@ import HTTP2Transport
 package struct RPCRouter: Sendable {
     /// The result of the access check that runs before a request body is read.
     package enum Admission: Sendable {
-        /// The request is read and passed to the handler. The connection counts towards the given
-        /// caller class.
+        /// The request is read and passed to the handler. The value is the kind of caller, such as
+        /// customer or staff, which is used for connection limits.
         case granted(ConnectionTable.Caller)
         /// The call fails with this status, and the request body is not read.
         case refused(RPCStatus)
@@ -33,9 +33,10 @@ package struct RPCRouter: Sendable {
 
     private var methods: [String: Method] = [:]
 
-    /// The access check for methods registered after it is set. Nil allows all callers.
+    /// The access check to attach to methods that are registered from now on. Nil allows all
+    /// callers.
     package var gate: Gate?
-    /// The request size limit for methods registered after it is set. Nil means
+    /// The request size limit for methods that are registered from now on. Nil means
     /// `RPCLimits.messageBytesMax`.
     package var messageBytesMax: Int?
 

@@ -1,7 +1,7 @@
 import HTTP2Transport
 import NIOCore
 
-/// One connection on the server's side. Confined to its loop.
+/// The server side of one connection. Use it only on the connection's event loop.
 final class ServerConnection: HTTP2ConnectionDelegate {
     let router: RPCRouter
     let limits: RPCLimits
@@ -41,8 +41,8 @@ final class ServerConnection: HTTP2ConnectionDelegate {
         id = registry.add(batcher, handle: NIOLoopBound(handle, eventLoop: eventLoop))
     }
 
-    /// Records the caller class of an admitted call. Several callers may share a connection, so the
-    /// highest class is kept.
+    /// Records which kind of caller uses this connection, such as customer or staff. If several
+    /// callers share the connection, the most privileged kind is kept.
     func callerIsKnown(as known: ConnectionTable.Caller) {
         guard known.rawValue > caller.rawValue, let channel = handle.handler?.channel else {
             return

@@ -1,7 +1,7 @@
 import HTTP2Transport
 import NIOCore
 
-/// One call on the server's side of a connection. Confined to the connection's loop.
+/// The server side of one call. Use it only on the connection's event loop.
 final class ServerStream: HTTP2StreamDelegate {
     private enum Phase {
         case waitingForHead
@@ -18,8 +18,8 @@ final class ServerStream: HTTP2StreamDelegate {
     private var phase = Phase.waitingForHead
     private var deframer: MessageDeframer
     private var request: [UInt8]?
-    /// Data received before the access check finished. It gets no flow-control credit, so it cannot
-    /// exceed one stream window.
+    /// The data received before the access check finished. The client gets no new flow-control
+    /// credit meanwhile, so this buffer cannot exceed the stream's window size.
     private var early: (bytes: [UInt8], hasEnded: Bool) = ([], false)
     private var inbox: RPCInbox?
     private var flow = InboundFlow()
@@ -97,7 +97,8 @@ final class ServerStream: HTTP2StreamDelegate {
     func decided(_ refusal: RPCStatus?, _ stream: HTTP2Stream) {
         guard case .atGate(let route, let context) = phase else { return }
         if let refusal { return refuse(refusal, stream) }
-        // Treat the caller as a customer for now. Its next call determines the real class.
+        // The asynchronous check does not report the kind of caller, so assume a customer. The next
+        // call corrects this if the caller is staff.
         server.callerIsKnown(as: .customer)
         open(route, context, stream)
         let early = early
@@ -239,8 +240,8 @@ final class ServerStream: HTTP2StreamDelegate {
         }
         observeEnd(.cancelled)
         phase = .over
-        // Detach only if the connection is lost. Otherwise the stream still needs the writer to
-        // report that the handler has finished.
+        // Detach the writer only if the connection is lost. Otherwise the writer must still notify
+        // the stream when the handler finishes.
         if end.isConnectionLost { writer?.detach() }
         writer = nil
         inbox = nil
@@ -402,7 +403,8 @@ struct ServerStreamTarget: WriterTarget {
     let wire: NIOLoopBound<HTTP2Stream>
 
     func decided(_ refusal: RPCStatus?) {
-        // Never run inline: the stream may still be inside the call that started the access check.
+        // Always enqueue this job instead of running it directly. The stream method that started
+        // the access check may not have returned yet.
         batcher.enqueue { [call, wire] in call.value.decided(refusal, wire.value) }
     }
 

@@ -43,7 +43,7 @@ private struct UnknownFieldFinder: Visitor {
     func visitSingularEnumField<E: Enum>(value: E, fieldNumber: Int) {}
     func visitUnknown(bytes: Data) {}
 
-    // The protocol has no maps.
+    // This method is empty because our protobuf messages have no map fields.
     func visitMapField<Key, Value: MapValueType>(
         fieldType: _ProtobufMap<Key, Value>.Type,
         value: _ProtobufMap<Key, Value>.BaseType,

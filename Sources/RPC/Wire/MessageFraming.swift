@@ -3,8 +3,8 @@ import HTTP2Transport
 /// gRPC message framing: a compression flag, a four-byte length, then the message.
 enum MessageFrame {
     static let prefixBytes = 5
-    /// Messages up to this size are copied into the prefix's buffer, which is cheaper than queueing
-    /// a second chunk.
+    /// A message up to this size is copied into the same buffer as its length prefix. Copying is
+    /// cheaper than queueing two buffers.
     private static let joinedBytesMax = 16_384
 
     /// Frames a message and returns the one or two chunks to queue.

@@ -62,9 +62,9 @@ enum TimeoutText {
     /// The maximum number of digits that gRPC allows.
     private static let digitsMax = 8
     private static let countMax: Int64 = 99_999_999
-    /// Limits `encode` to four significant digits, which extends the timeout by at most 0.1%. Calls
-    /// with the same timeout then usually send the same text, which header compression reduces to
-    /// one byte.
+    /// `encode` rounds timeouts up to four significant digits, which adds at most 0.1%. Similar
+    /// timeouts then produce the same header value, which HTTP/2 header compression sends as one
+    /// byte.
     private static let significantMax: Int64 = 9_999
     /// Sent and received timeouts are capped at ten years, so that deadline arithmetic in
     /// nanoseconds cannot overflow.

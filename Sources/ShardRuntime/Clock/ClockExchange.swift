@@ -5,12 +5,13 @@ import NIOCore
 import ReplicaDriver
 import Synchronization
 
-/// Polls the other nodes' clocks and uses the median as the cluster time. This node does not
-/// campaign until it has sampled a majority, and it transfers leadership away while its own clock
-/// is off. The responses also determine which nodes may receive leadership (`TransferTargets`).
+/// Polls the other nodes' clocks and uses the median as the cluster time. The responses also
+/// determine which nodes may receive leadership (`TransferTargets`).
 ///
-/// A node whose clock is off may still campaign. Its timestamps use the median anyway, and it may
-/// have the only complete log while another node is down.
+/// This node does not campaign until it has sampled a majority of the clocks. While its own clock
+/// is wrong, it transfers leadership to other nodes. It may still campaign then, because it may
+/// have the only complete log while another node is down. This is safe, because its timestamps use
+/// the median.
 package final class ClockExchange: Sendable {
     /// The polling interval. A node whose clock is set wrongly keeps leading for only a second or
     /// two.
@@ -98,7 +99,8 @@ package final class ClockExchange: Sendable {
     /// How far the members' median time was ahead of the local clock at the last poll.
     package var offset: TimeSpan { state.withLock { $0.offset } }
 
-    /// The members that have run at least once. Most of them vote in most groups.
+    /// The members that have started at least once. This approximates the set of voters, because
+    /// most of these members are voters in most Raft groups.
     private var voters: [NodeID] {
         let members = system.state
         return members.nodesForReplicas.filter { members.hasTakenPart($0) }
@@ -111,8 +113,8 @@ package final class ClockExchange: Sendable {
             let pause = state.hasCompared ? Self.milliseconds : Self.firstMilliseconds
             let isDue = state.lookedAt.map { now - $0 >= pause } ?? true
             if isDue { state.lookedAt = now }
-            // Call this under the lock, like `follow`, so that it cannot undo a comparison that has
-            // just completed.
+            // Hold the lock here, as when calling `follow`. Otherwise this call could mark the
+            // clock as unchecked just after a clock comparison has succeeded.
             if !state.hasCompared { clock.awaitComparison() }
             return isDue
         }
@@ -175,7 +177,8 @@ package final class ClockExchange: Sendable {
         let verdict = verdict(voters, wall, monotonic)
         let isOff = if case .off = verdict { true } else { false }
         switch verdict {
-        // No majority agrees. Keep the last known time or, if there is none, make a one-time guess.
+        // No majority of the clocks agrees on the time. Keep using the result of the last
+        // comparison. If there is none, guess the time once.
         case .unsettled(let clocks):
             transferTargets.set([])
             guard !state.withLock({ $0.hasCompared }) else { return }
@@ -206,8 +209,8 @@ package final class ClockExchange: Sendable {
         if isOff { handOver() }
     }
 
-    /// Compares the local clock with all members. If most are unreachable, falls back to the voters
-    /// of a group that still has a quorum.
+    /// Compares the local clock with the clocks of all members. If most members are unreachable,
+    /// compares it only with the voters of a Raft group that still has a quorum.
     private func verdict(
         _ voters: [NodeID],
         _ wall: Timestamp,

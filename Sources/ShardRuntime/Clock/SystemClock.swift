@@ -42,8 +42,8 @@ package struct ClockStep: Hashable, Sendable {
 /// The node's only source of time. It reads the system clocks through a `TimeKeeper`, and follows
 /// the median of the members' clocks once that is known. Thread-safe.
 package final class SystemClock: Sendable {
-    /// Smaller clock errors are corrected without an alarm, because NTP can step the clock by this
-    /// much.
+    /// The smallest clock error that raises an alarm. Smaller errors are corrected silently,
+    /// because normal NTP adjustments can cause them.
     static let alarmMin = TimeSpan(milliseconds: 500)
 
     /// The members' median time, paired with the local monotonic time (in milliseconds) at which it
@@ -153,7 +153,8 @@ package final class SystemClock: Sendable {
     /// members.
     func awaitComparison() { isTrusted.store(false, ordering: .relaxed) }
 
-    /// Adopts `wall + median` as the time at `monotonic`, a local monotonic time in milliseconds.
+    /// Sets the cluster time from a clock comparison. `wall` and `monotonic` (in milliseconds) are
+    /// simultaneous readings of the local clocks, and `median` is the offset to add to `wall`.
     /// Until the next comparison, time advances with the monotonic clock and ignores the local wall
     /// clock.
     package func follow(median: TimeSpan, wall: Timestamp, monotonic: Int64) {
@@ -167,8 +168,8 @@ package final class SystemClock: Sendable {
         isTrusted.store(true, ordering: .relaxed)
     }
 
-    /// Advances the time to at least `floor`. When following the median, time then pauses until
-    /// most clocks have reached `floor`.
+    /// Advances the time to at least `floor`. If the node uses the median of the members' clocks,
+    /// its time then stops until most of those clocks have reached `floor`.
     func raise(to floor: Timestamp) { state.withLock { $0.keeper.raise(to: floor) } }
 
     /// The latest timestamp known to be stored in a log.

@@ -4,7 +4,7 @@ import ClusterPrimitives
 /// Tracks the current viewers of each case, so that two agents do not reply at the same time. The
 /// data is lost when the coordinator changes, and is rebuilt from the viewers' next reports.
 package struct CaseLooks: Sendable {
-    /// A view expires this long after it was last reported.
+    /// A user stops counting as a viewer of a case this long after their last report.
     package static let lifetime = TimeSpan.seconds(60)
     /// The maximum number of cases tracked. No viewers are reported for further cases.
     package static let casesMax = 20_000

@@ -45,7 +45,8 @@ package final class CoordinatorHost: ShardListener {
     private let eventLoop: any EventLoop
     private let state: NIOLoopBoundBox<LoopState>
 
-    /// True while closings and reminders must wait for a mailbox to be read.
+    /// Returns true while a mailbox must be read before the coordinator may close cases or send
+    /// reminders.
     package let awaitsMail = Mutex<@Sendable () -> Bool>({ false })
 
     /// - Parameters:
@@ -108,9 +109,9 @@ package final class CoordinatorHost: ShardListener {
     /// Passes a shard's changes to the coordinator. Called on the store's thread.
     package func coordinatorNews(_ shard: ShardID, _ news: ShardNews) {
         heard(shard, news)
-        // If the coordinator's node has a replica of this shard, it learns of changes from that
-        // replica, but with a delay. Announce changes that affect case assignment anyway, so that a
-        // free agent does not wait.
+        // A coordinator whose node has a replica of this shard learns of changes from that replica,
+        // but with a delay. Still notify it directly of changes that affect case assignment, so
+        // that a free agent does not wait.
         let group = shards[Int(shard.rawValue)]
         guard group.isLeader, let leader = system.leader, leader != node,
             let placement = system.machine.state.placement(of: shard),

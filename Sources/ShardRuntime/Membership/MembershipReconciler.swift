@@ -21,8 +21,8 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
     /// only after a second.
     static var catchingUpMax: Int { PeerLimits.snapshotsMax }
 
-    /// A completion callback that receives the number of new members that may still be added in
-    /// this pass.
+    /// A completion callback. `room` is the number of members that may still be added in this
+    /// reconciliation pass.
     private typealias Next = @Sendable (_ room: Int) -> Void
     private typealias Members = (voters: [NodeID], learners: [NodeID])
 
@@ -118,8 +118,8 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
                     room,
                     { [system] _ in
                         let state = system.machine.state
-                        // Wait while placement changes are pending. A node that has just joined may
-                        // need a replica that would be removed now.
+                        // Change nothing while updates to the shard map are pending. Otherwise this
+                        // step could remove a replica that a newly joined node needs.
                         guard Placement.changes(state).isEmpty,
                             let placement = state.placement(of: shard)
                         else { return ([], []) }
@@ -178,9 +178,12 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
         }
     }
 
-    /// Reports a shard's Raft membership to the shard map, with its log index for ordering. Nodes
-    /// dropped from the map delete their replica, so the report waits for `isMembershipSettled`.
-    /// The remaining members then no longer need those nodes, even after a crash.
+    /// Records a shard's Raft membership in the shard map. The report includes a log index, so that
+    /// reports can be ordered.
+    ///
+    /// A node deletes its replica once the map no longer lists it. The report therefore waits for
+    /// `isMembershipSettled`, which guarantees that the remaining members do not need that replica,
+    /// even after a crash.
     private func report(
         _ shard: ShardID,
         _ status: RaftStatus,

@@ -220,8 +220,8 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
     }
 
     /// Whether this node may remove its replica. The group must have reached its target membership,
-    /// with no placement changes pending. Until then, the leader may have added this node without
-    /// the map showing it.
+    /// and no updates to the shard map may be pending. Before that, this node could be a member
+    /// that the map does not list yet.
     private func mayGo(_ placement: ShardPlacement, _ map: SystemState) -> Bool {
         #if CASECLUSTER_FAULTS
         if DeliberateFault.letsGoBeforeItsGroup.isOn {
@@ -248,8 +248,8 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
         }
     }
 
-    /// Runs a file operation on the manager's lane, and retries it while the disk is full. A full
-    /// disk does not stop the node.
+    /// Runs a file operation on the manager's serial queue, and retries it while the disk is full.
+    /// A full disk does not stop the node.
     private func withRoom(_ job: @escaping @Sendable () throws -> Void) {
         lane.submit { [self] in
             do {
@@ -298,7 +298,8 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
         }
     }
 
-    /// Reopens a stopped replica whose shard was assigned back before any data was deleted.
+    /// Reopens a replica that was stopped for removal. Used if the shard is assigned to this node
+    /// again before any data is deleted.
     private func takeBack(
         _ replica: ReplicaHost<Machine>,
         _ shard: ShardID,
@@ -319,8 +320,8 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
         }
     }
 
-    /// Deletes a replica's data. It first waits for the work queued on the log and on each lane, so
-    /// that the files are no longer in use.
+    /// Deletes a replica's data. First waits for all queued log and store work, so that the files
+    /// are no longer in use.
     private func remove(_ replica: ReplicaHost<Machine>, _ shard: ShardID) {
         let location = factory.location(of: shard)
         withRoom { [self] in

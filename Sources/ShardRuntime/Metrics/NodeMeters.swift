@@ -26,9 +26,10 @@ package final class NodeMeters: Sendable {
     package let sweepsTold = Counter()
     package let sweepsFailed = Counter()
     package let sweptCases = Counter()
-    /// The time from a shard's due time to the result of its sweep.
+    /// The delay from when a shard's timer is due until the sweep that handles it completes.
     package let sweepLateness = Histogram()
-    /// Failed reads of mailboxes, and mails that were moved to the folder "Refused".
+    /// The number of failed mailbox reads. The next counter is the number of mails moved to the
+    /// "Refused" folder.
     package let mailboxFailures = Counter()
     package let mailboxRefusals = Counter()
     package let mailsTaken = Counter()

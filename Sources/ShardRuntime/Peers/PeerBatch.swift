@@ -26,7 +26,7 @@ package enum PeerBatch {
         return writer.bytes
     }
 
-    /// A serialized `PeerFrame` of encoded messages.
+    /// Builds a serialized `PeerFrame` from messages that are already encoded.
     static func frame(_ messages: ArraySlice<[UInt8]>) -> [UInt8] {
         let count = messages.reduce(0) { $0 + $1.count }
         var writer = ByteWriter(reserving: count + 16)

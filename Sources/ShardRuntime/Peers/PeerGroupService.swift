@@ -18,7 +18,7 @@ package protocol GroupAnswering: Sendable {
         reply: @escaping @Sendable (Result<RemoteAnswer, ReplicaFailure>) -> Void
     ) throws(DecodingFault)
 
-    /// Replies with a read index, confirmed by a new quorum round.
+    /// Replies with a read index, after a quorum has confirmed again that this node is the leader.
     func answerReadIndex(
         reply: @escaping @Sendable (Result<LogIndex, ReplicaFailure>) -> Void
     )

@@ -12,9 +12,9 @@ package enum PeerLimits {
     /// The maximum size of a frame, unless a single message is larger. A frame takes a few
     /// milliseconds on a gigabit link, so heartbeats queued after it arrive in time.
     static let frameBytesMax = 1 << 20
-    /// The maximum bytes of entry-carrying messages queued for one peer. Further messages are
-    /// dropped, and Raft resends them. It equals the in-flight windows of two replicas. Queueing
-    /// more would not help a peer that lags further.
+    /// The maximum total size in bytes of the messages with log entries that are queued for one
+    /// peer. Further messages are dropped, and Raft resends them. The limit equals the amount that
+    /// two replicas may have in flight. A longer queue would not help a lagging peer.
     static let outboxBytesMax = 32 << 20
     /// Extra outbox capacity for messages without entries, so that a flood of entries never causes
     /// a heartbeat to be dropped.
@@ -39,7 +39,7 @@ package enum PeerLimits {
     /// The maximum number of concurrent snapshot transfers per node, in each direction. More
     /// transfers would only slow each other down.
     static let snapshotsMax = 2
-    /// Bytes of one chunk of a snapshot.
+    /// The size of a snapshot chunk in bytes.
     static let chunkBytes = 256 << 10
     /// The timeout for a whole snapshot transfer. It allows 10 GB at 10 MB/s, with a margin.
     static let snapshotSeconds: Int64 = 1_800

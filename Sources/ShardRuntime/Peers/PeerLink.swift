@@ -39,7 +39,8 @@ package final class PeerLink: Sendable {
         /// Whether outgoing messages are queued rather than dropped. True while the link is open or
         /// connecting.
         var isGathering = false
-        /// Lifetime totals of the frame bytes sent and of the times that the link was opened.
+        /// The total number of bytes sent over this link. `opened` counts how often the link was
+        /// opened.
         var sentBytes: UInt64 = 0
         var opened: UInt64 = 0
     }

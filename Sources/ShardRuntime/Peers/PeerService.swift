@@ -94,8 +94,8 @@ package final class PeerService: Sendable {
     /// The status code that tells a node that it was permanently removed from the cluster.
     static let removedCode = RPCStatusCode.notFound
 
-    /// The total number of received messages dropped for an unknown group, a forged sender or
-    /// recipient, or a kind that links do not carry.
+    /// The total number of received messages that were dropped. A message is dropped if its group
+    /// is unknown, its sender or recipient is forged, or its kind is not allowed on a peer link.
     var strayMessages: UInt64 { strays.load(ordering: .relaxed) }
 
     private func link(_ call: StreamCall) {

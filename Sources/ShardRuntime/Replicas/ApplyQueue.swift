@@ -4,17 +4,17 @@ import ReplicaDriver
 /// Tracks committed Raft entries that wait to be applied, or that are in the store's open
 /// transaction.
 ///
-/// A leader applies entries immediately, because callers wait for results, but keeps its
-/// transaction open across several batches. A follower collects entries for a while, unless a read
-/// needs them, and applies them in one transaction. Rows need not be visible until they are read,
-/// and large transactions write shared pages only once.
+/// Large transactions are cheaper, because they write each database page only once, and rows need
+/// not be visible until they are read. A leader applies entries immediately, because callers wait
+/// for results, but keeps its transaction open across several batches. A follower collects entries
+/// for a while and applies them in one transaction, or earlier if a read needs them.
 ///
-/// Measurements: a case comment costs a leader five page writes in a transaction of four, and two
-/// in a transaction of forty. The key index needs the largest batches to benefit, because its
+/// Measurements: a leader writes five pages per case comment with four comments per transaction,
+/// and two pages with forty. The key index benefits only from the largest batches, because its
 /// writes are scattered. With limits of one second and 1,024 entries, three fully loaded nodes used
-/// 9% less CPU per comment than with a quarter of each.
+/// 9% less CPU per comment than with 250 ms and 256 entries.
 ///
-/// This is a pure value. Its owner must call `mustSchedule` after each change.
+/// This type does no I/O. Its owner must call `mustSchedule` after each change.
 package struct ApplyQueue<Ticket: Sendable> {
     /// The maximum number of entries that are deferred, or held in an open transaction. It limits a
     /// newly elected leader's backlog to about 50 ms of work per shard.
@@ -24,19 +24,20 @@ package struct ApplyQueue<Ticket: Sendable> {
     /// The maximum time for which entries are deferred (one second). While a feed is being watched,
     /// the delay is at most one tick.
     static var patientTicksMax: Int { 40 }
-    /// A stale read forces deferred entries to be applied only once they are this old (250 ms).
-    /// With a lower value, frequent stale reads would defeat the batching.
+    /// A read that tolerates stale data triggers applying the deferred entries only if they are at
+    /// least this old (250 ms). With a lower value, frequent reads would prevent batching.
     static var staleTicksMax: Int { 10 }
-    /// The maximum number of entries applied before yielding to other shards on the same lane. They
-    /// take a few milliseconds.
+    /// The maximum number of entries applied before other shards on the same thread get a turn.
+    /// Applying this many takes a few milliseconds.
     static var takenMax: Int { 128 }
 
     /// The contents of the store's open transaction.
     package struct Open {
         /// The applied entries, kept so that they can be applied again after a rollback. Their
-        /// tickets have been completed and removed.
+        /// callers already have the results, so the entries no longer hold tickets.
         package var entries: [DeliveredEntry<Ticket>] = []
-        /// The number of these entries that had a ticket.
+        /// The number of entries in the transaction that had a ticket, meaning that a caller was
+        /// waiting for the result.
         var tickets = 0
         package var bytes = 0
         package var ticks = 0
@@ -71,11 +72,12 @@ package struct ApplyQueue<Ticket: Sendable> {
     var isRetired = false
     /// The store's disk is full.
     package var isFull = false
-    /// This replica leads.
+    /// True if this replica is the leader.
     package var leads = false
 
-    /// The maximum number of completed tickets in the open transaction. They count against the
-    /// shard's in-flight limit until it commits, so this is a quarter of that limit.
+    /// The maximum number of completed requests (tickets) in the open transaction. They count
+    /// against the shard's limit of in-flight requests until the transaction commits. The value is
+    /// therefore only a quarter of that limit.
     let ticketsMax: Int
 
     package init(isPatient: Bool, inFlightMax: Int = .max) {
@@ -186,7 +188,8 @@ package struct ApplyQueue<Ticket: Sendable> {
         return entries
     }
 
-    /// Records that `batch` was applied in the open transaction. The caller completes its tickets.
+    /// Records that `batch` was applied in the open transaction. The caller must deliver the
+    /// results to the waiting requests.
     package mutating func applied(_ batch: [DeliveredEntry<Ticket>]) {
         if !batch.isEmpty { ticksTaken = ticksTaken ?? 0 }
         open.entries.reserveCapacity(open.entries.count + batch.count)

@@ -8,8 +8,8 @@ import Synchronization
 /// A reference to a replica for objects that may outlive it. It is cleared when the replica stops
 /// or leaves its group.
 ///
-/// A weak reference would be slower: it moves the object's reference counts to a side table, and
-/// they change about thirty times per command.
+/// A weak reference would be slower, because Swift would move the replica's reference counts to a
+/// side table. Those counts change about thirty times per command.
 package final class ReplicaLink<Machine: StateMachine>: Sendable {
     private struct Target {
         var host: ReplicaHost<Machine>?
@@ -196,8 +196,8 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         precondition(answers.count == batch.count, "one answer for each entry")
         meters.apply.observe(nanoseconds: NodeMeters.now() - began)
         meters.applied.add(UInt64(batch.count))
-        // Record the batch before replying, so that a caller that then reads its own write triggers
-        // the commit.
+        // Record the batch before replying. If a caller then reads its own write, the read finds
+        // the batch in the open transaction and triggers the commit.
         queue.withLock { $0.applied(batch) }
         for (item, answer) in zip(batch, answers) { Self.answer(item, answer) }
     }
@@ -228,7 +228,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
             do {
                 reply(.success(try Configuration(decoding: item.entry.configuration ?? [])))
             } catch {
-                // Raft replaced the change by a no-op.
+                // Raft replaced the membership change with a no-op entry.
                 reply(.failure(.outcomeUnknown))
             }
         case .read, .readIndex, nil: break
@@ -281,8 +281,8 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         answerUnknown(waiting)
     }
 
-    /// Fails the batch's tickets with `.outcomeUnknown`. The entries were not applied here, but
-    /// they are committed and may still take effect.
+    /// Fails the requests that wait for this batch with `.outcomeUnknown`. The entries were not
+    /// applied on this node, but they are committed and may still take effect.
     private func answerUnknown(_ batch: [DeliveredEntry<Ticket>]) {
         for item in batch {
             if let ticket = item.ticket { failed(ticket, .outcomeUnknown) }

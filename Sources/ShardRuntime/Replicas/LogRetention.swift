@@ -5,9 +5,10 @@ import ReplicationLog
 /// they are all derived here.
 ///
 /// The log must keep all entries that are not yet durable in a store. It also keeps extra entries
-/// for lagging followers, in memory and on disk, so that they survive a restart. If a group pins
-/// more than `segmentsMax` segments, its on-disk log is compacted up to its checkpoint
-/// (`ReplicaHost.releaseLog`).
+/// for lagging followers. These are kept in memory, and on disk to survive a restart.
+///
+/// If a group's old entries keep more than `segmentsMax` segments in use, its on-disk log is
+/// compacted up to its checkpoint (`ReplicaHost.releaseLog`).
 package struct LogRetention: Sendable {
     /// A group starts a checkpoint after applying this many payload bytes, which bounds its
     /// in-memory log. An entry count alone would not, because one entry can hold megabytes.
@@ -19,10 +20,10 @@ package struct LogRetention: Sendable {
         bytes >= max(2 << 20, entries * (16 << 10))
     }
 
-    /// The log is sized for this many groups that each have `checkpointBytes` awaiting a
-    /// checkpoint. Load is usually spread over more groups, each with less data.
+    /// The log has enough capacity for this many groups to hold `checkpointBytes` of entries each
+    /// between checkpoints. Usually the load is spread over more groups, each with less data.
     static let groupsBehindMax = 8
-    /// The minimum segment size at which the log accepts a contact of the maximum size.
+    /// The minimum segment size at which the log can store the largest allowed mail, chat or call.
     private static let largeSegmentBytes = 32 << 20
 
     /// The configuration for `ReplicationLog`.

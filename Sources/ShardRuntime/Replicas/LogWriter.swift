@@ -18,7 +18,7 @@ import Synchronization
 /// `@unchecked Sendable`: `log`, `stalled`, `unsynced`, `looksQuiet` and `overwriting` are accessed
 /// only on `lane`. A mutex protects the other state.
 package final class LogWriter: @unchecked Sendable {
-    /// How long the log must be idle before it records its durable end in the metadata file.
+    /// How long the log must be idle before it saves its last synced position in the metadata file.
     package static let idleMarkMilliseconds: Int64 = 200
     /// The number of idle ticks after which the log is shrunk (five seconds).
     static let quietLooks = 25
@@ -43,19 +43,21 @@ package final class LogWriter: @unchecked Sendable {
 
         /// Whether a callback is waiting for this job to become durable.
         package var isAwaited: Bool { reply != nil || removed != nil }
-        /// The group whose jobs must stay in order with this one. Nil for a compaction.
+        /// The group that this job writes to or removes. Jobs of one group must run in order. Nil
+        /// for a compaction, which may run out of order.
         package var group: GroupID? { write?.group ?? remove }
     }
 
     private struct Queue {
         var jobs: [Job] = []
         var isScheduled = false
-        /// Failed or closed: nothing is written any more.
+        /// True after the writer has failed or was closed. It then writes nothing more.
         var isEnded = false
         var isFull = false
         /// The number of stores that cannot apply entries because the disk is full.
         var fullStores = 0
-        /// Something was written since the last mark.
+        /// True if the log was written to since its last synced position was saved in the metadata
+        /// file.
         var isDirty = false
 
         var lacksRoom: Bool { isFull || fullStores > 0 }
@@ -129,8 +131,8 @@ package final class LogWriter: @unchecked Sendable {
         if mustSchedule { lane.submit { [self] in writeBatch() } }
     }
 
-    /// Records the log's durable end if it has changed, and retries writes that were refused by a
-    /// full disk. Called by a timer.
+    /// Saves the log's last synced position if it has changed, and retries writes that failed
+    /// because the disk was full. Called by a timer.
     package func tick() {
         lane.submit { [self] in
             let (isDirty, isBusy, isFull) = queue.withLock {
@@ -149,8 +151,8 @@ package final class LogWriter: @unchecked Sendable {
             write {
                 _ = try log.mark()
                 queue.withLock { $0.isDirty = false }
-                // Update the groups that pin old segments even if a full disk makes retirement
-                // fail, because compaction is most urgent then.
+                // Record which groups keep old segments in use, even if `retireAll` fails on a full
+                // disk. Those groups must then compact their logs urgently.
                 defer { noteHolders(isIdle: true) }
                 try log.retireAll()
                 segments.store(log.segmentCount, ordering: .relaxed)
@@ -158,8 +160,9 @@ package final class LogWriter: @unchecked Sendable {
         }
     }
 
-    /// Requests a purge of the log's current files because data was erased. Groups are asked to
-    /// compact, and the remaining live records are copied to new segments. Thread-safe.
+    /// Requests that the log's current files be replaced, so that erased data does not remain in
+    /// them. Groups are asked to compact their logs, and the records that are still needed are
+    /// copied to new segments. Thread-safe.
     func overwrite() { lane.submit { [self] in overwriting.isWanted = true } }
 
     private func goOnOverwriting() {
@@ -214,7 +217,8 @@ package final class LogWriter: @unchecked Sendable {
         guard done == true else { throw LogError.diskFull(file: "log") }
     }
 
-    /// Writes the queued jobs, records the durable end and closes the log. Later jobs are dropped.
+    /// Writes the queued jobs, saves the last synced position and closes the log. Later jobs are
+    /// dropped.
     package func close() {
         lane.submit { [self] in
             writeBatch()
@@ -271,14 +275,15 @@ package final class LogWriter: @unchecked Sendable {
             if !unsynced.contains(where: \.isAwaited) { unsynced = [] }
             setFull(!stalled.isEmpty)
         }
-        // On a full disk, use the lower idle limit to free as many segments as possible.
+        // If the disk is full, apply the segment limit of an idle log. That limit is lower, so more
+        // segments are freed.
         noteHolders(isIdle: isFull)
         segments.store(log.segmentCount, ordering: .relaxed)
     }
 
-    /// Appends a job to the open batch, or queues it after the jobs stalled by a full disk. A
-    /// compaction may overtake its group's stalled entries, because it affects only older entries
-    /// and frees space.
+    /// Appends a job to the open batch. If a full disk has stalled earlier jobs of the same group,
+    /// queues the job after them. A compaction does not wait for stalled jobs, because it affects
+    /// only older entries and frees space.
     private func append(_ job: Job) throws(LogError) {
         let waits = job.group != nil && stalled.contains { $0.group == job.group }
         guard !waits else { return stalled.append(job) }
@@ -297,7 +302,8 @@ package final class LogWriter: @unchecked Sendable {
             let byGroup = Dictionary(uniqueKeysWithValues: receipts.map { ($0.group, $0) })
             let jobs = unsynced
             unsynced = []
-            // A replica has only one write in flight, so its group's receipt belongs to that write.
+            // The log returns one receipt per group. A replica has only one write in flight, so the
+            // group identifies the write.
             for job in jobs {
                 if let group = job.remove { observer?.forgot(group) }
                 job.removed?()
@@ -318,8 +324,8 @@ package final class LogWriter: @unchecked Sendable {
 
     // MARK: Log retention
 
-    /// Whether the log has too many segments and `group` pins the oldest one. Its replica should
-    /// then checkpoint the store and compact the log. Thread-safe.
+    /// Whether the log has too many segments and `group` still needs the oldest one. The group's
+    /// replica should then checkpoint its store and compact its log. Thread-safe.
     func isHeld(by group: GroupID) -> Bool {
         isHeldByAny.load(ordering: .relaxed) && holders.withLock { $0.contains(group) }
     }
@@ -366,8 +372,9 @@ extension LogWriter.Job {
         self.removed = removed
     }
 
-    /// Creates a job that writes a group's initial membership as its first record. It needs no
-    /// receipt: the log persists in order, so this record is durable whenever a later one is.
+    /// Creates a job that writes a group's initial membership as its first record. The job needs no
+    /// confirmation: the log is written in order, so this record is durable once any later record
+    /// is.
     package init(founding: Configuration, of group: GroupID) {
         self.init(
             write: ReplicaWrite(group: group, hardState: nil, entries: [], needsReceipt: false),

@@ -66,8 +66,9 @@ extension ReplicaHost {
         if end > .zero { log.submit(LogWriter.Job(compact: (group, end))) }
     }
 
-    /// Compacts the on-disk log up to the last checkpoint, because even an idle group can pin old
-    /// segments. Lagging followers are still served from the in-memory log.
+    /// Compacts the on-disk log up to the last checkpoint. All groups share the log's segments, so
+    /// even an idle group can prevent old segments from being freed. Lagging followers are still
+    /// served from the in-memory log.
     func releaseLog(_ state: inout LoopState) {
         hastenCheckpoint(&state)
         guard state.lastCheckpointIndex > state.releasedIndex else { return }
@@ -81,9 +82,9 @@ extension ReplicaHost {
         state.ticksSinceCheckpoint = max(state.ticksSinceCheckpoint, checkpointTicks)
     }
 
-    /// Purges erased data from the node's log once a checkpoint has removed it from the store and
-    /// its WAL. A lagging follower gets the missing entries, followed by the erasure, from the
-    /// in-memory log.
+    /// Removes erased data from the on-disk log, after a checkpoint has removed it from the store
+    /// and its WAL. Lagging followers can still catch up, because the in-memory log keeps both the
+    /// original entries and the erase command.
     func eraseFromLog(_ outcome: MachineCheckpoint, _ state: inout LoopState) {
         let erased = machine.erasedIndex
         guard !outcome.isUnfinished, erased > state.erasedIndex, erased <= state.lastCheckpointIndex

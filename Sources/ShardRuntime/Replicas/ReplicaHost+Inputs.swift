@@ -5,9 +5,10 @@ import RaftCore
 import ReplicaDriver
 import Synchronization
 
-/// The replica's inputs, which can be called from any thread. Each reply is called once: results on
-/// the store's thread, failures on the event loop, and inbox overload errors on the caller's
-/// thread.
+/// The replica's input methods, which can be called from any thread.
+///
+/// Each reply callback runs once. It runs on the store's thread for a result, and on the event loop
+/// for a failure. If the inbox is full, it runs on the caller's thread.
 extension ReplicaHost {
     /// Proposes a command. A non-leader fails with `.notLeader`, which names the node to try
     /// instead. A command that is still waiting for a leader at `deadline` is not proposed.
@@ -23,8 +24,8 @@ extension ReplicaHost {
     /// receives nil.
     package func read(reply: @escaping ReadReply) { submit(request: .read(reply)) }
 
-    /// Requests a read index, which this leader confirms with a quorum round. A follower can pass
-    /// the index to its `whenApplied` and then read linearizably.
+    /// Requests a read index. The leader first confirms with a quorum that it still leads. A
+    /// follower can pass the index to its `whenApplied` and then read linearizably.
     package func readIndex(_ reply: @escaping IndexReply) { submit(request: .readIndex(reply)) }
 
     /// Replies once this replica's store has applied `index`, or fails when the replica stops.
@@ -80,7 +81,8 @@ extension ReplicaHost {
     /// Reports that the log has made a write durable.
     func persisted(_ receipt: StorageReceipt) { submit(.persisted(receipt)) }
 
-    /// Reports that the store has applied the entries through `index` and completed their tickets.
+    /// Reports that the store has applied the entries through `index` and replied to the requests
+    /// (tickets) that waited for them.
     package func applied(through index: LogIndex, tickets: Int, bytes: Int) {
         submit(.applied(through: index, tickets: tickets, bytes: bytes))
     }

@@ -126,8 +126,8 @@ extension ReplicaHost {
         }
     }
 
-    /// Updates the store's staleness. A leader uses its own commit index, because even its store
-    /// may lag behind that index.
+    /// Updates the estimate of how stale the store is. Even a leader's store can lag, so a leader
+    /// compares the store with its own commit index.
     private func noteTime(_ state: LoopState, isTick: Bool) {
         let now = monotonic
         let leads = state.isReady && state.driver.leads
@@ -173,7 +173,8 @@ extension ReplicaHost {
             state.ticksFull = 0
             return
         }
-        // If no transfer target is available, hold the counter so that the next tick tries again.
+        // If no node can take over leadership, do not advance the counter, so that the next tick
+        // tries again.
         let isDue = (state.ticksFull + 1) % Self.fullTicks == Self.fullTicksMin
         if !isDue || state.driver.handOver() { state.ticksFull += 1 }
     }

@@ -103,9 +103,9 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
         var isScheduled = false
     }
 
-    /// Boxes the loop state so that it is mutated in place. Copying it out and back would retain
-    /// and release each of its arrays. Access is never reentrant, because new inputs wait in the
-    /// inbox.
+    /// Wraps the loop state in a class, so that it can be mutated in place. Copying the struct for
+    /// each change would retain and release all its arrays. Access is never reentrant, because new
+    /// inputs wait in the inbox.
     package final class LoopCell {
         package var state: LoopState
 
@@ -140,8 +140,8 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
         /// The index up to which `releaseLog` has compacted the on-disk log to free shared
         /// segments.
         var releasedIndex: LogIndex
-        /// The latest erasure for which a log purge was requested. It starts at zero, because an
-        /// earlier run may not have finished its purge.
+        /// The index of the last erase command whose data the log was asked to purge. It starts at
+        /// zero, so that a purge interrupted by a restart is requested again.
         var erasedIndex = LogIndex.zero
         var checkpointRuns = false
         /// True if the last checkpoint could not finish. The next one then waits for the retry
@@ -190,8 +190,8 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
         package var log: LogWriter
         package var storeLane: any Lane
         package var checkpointLane: any Lane
-        /// The lane that creates outgoing snapshots and verifies incoming ones. It runs one job at
-        /// a time for the whole node.
+        /// The serial queue that creates outgoing snapshots and verifies incoming ones. It runs one
+        /// job at a time for the whole node.
         package var snapshotLane: any Lane
         package var peers: any PeerTransport
         package var checkpointEntries: Int
@@ -326,7 +326,7 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
 
     // MARK: Views, from any thread
 
-    /// All lanes that may access the store's files.
+    /// All serial queues (lanes) whose jobs may access the store's files.
     var storeLanes: [any Lane] { [checkpointLane, ports.snapshots.lane, ports.lane] }
 
     /// The machine's monotonic time, in milliseconds.
@@ -358,9 +358,9 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
         return max(0, monotonic - heard)
     }
 
-    /// How stale a local read may be. The store may lack commits from this period, because the
-    /// leader has not reported them or they are not applied yet. Nil if the store was never known
-    /// to be up to date.
+    /// The maximum staleness of a local read, in milliseconds. More recent commits may be missing
+    /// from the store, because the leader has not reported them or they are not applied yet. Nil if
+    /// the store was never known to be up to date.
     package var ageMilliseconds: Int64? {
         let age = age.withLock { $0.milliseconds(at: monotonic) }
         // Add one tick to allow for entries committed while the leader's heartbeat was in transit.

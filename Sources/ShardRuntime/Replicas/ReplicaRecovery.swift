@@ -115,9 +115,12 @@ package struct ReplicaRecovery: Sendable {
         )
     }
 
-    /// Returns the stored hard state, with its term raised to the last entry's term if necessary. A
-    /// crash during a large write can persist the entries without their hard state. No vote was
-    /// sent in that term, because a vote is durable before it is sent.
+    /// Returns the stored hard state, with its term raised to the last entry's term if necessary.
+    /// This is needed because a crash during a large write can persist the entries but not the hard
+    /// state.
+    ///
+    /// Clearing the vote is safe. Votes are persisted before they are sent, so this node has sent
+    /// no vote in the newer term.
     private func hardState(_ found: RecoveredGroup) -> HardState {
         guard found.last.term > found.hardState.term else { return found.hardState }
         let state = HardState(

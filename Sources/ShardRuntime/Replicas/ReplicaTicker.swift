@@ -14,13 +14,15 @@ package final class ReplicaTicker: Sendable {
     package static let milliseconds: Int64 = 25
     /// Ticks between heartbeats: 100 ms, so that three in a row may be lost or late.
     package static let heartbeatTicks = 4
-    /// The minimum election timeout (400 ms). The actual timeout is less than twice as long. It is
-    /// ten times the usual heartbeat delay from a disk or a busy CPU. Thanks to pre-vote, a
-    /// follower that times out wrongly does not depose the leader.
+    /// The minimum election timeout (400 ms). The actual timeout is random, and less than twice the
+    /// minimum.
+    ///
+    /// The minimum is ten times the delay that a slow disk or busy CPU usually adds to a heartbeat.
+    /// If a follower still times out too early, pre-vote keeps it from deposing the leader.
     package static let electionTicks = 16
-    /// The interval at which the preferred leader campaigns after startup (100 ms). The links are
-    /// usually up by the first attempt, and three more attempts fit before the other replicas can
-    /// time out.
+    /// The interval at which the preferred leader starts elections after startup (100 ms). The
+    /// peers are usually connected by the first attempt. There is time for three more attempts
+    /// before the other replicas' election timers can fire.
     static let firstStandTicks = 4
 
     private struct Ticked: Sendable {

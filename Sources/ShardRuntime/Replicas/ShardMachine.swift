@@ -138,8 +138,8 @@ extension ShardMachine {
 
     package func replace(_ swap: () throws -> Void) throws {
         try stores.replace(swap)
-        // Read the next due time from the snapshot, because the commands that set it were never
-        // applied on this node.
+        // Read the earliest case timer from the snapshot. This node never applied the commands that
+        // set the timers, so it has not reported them yet.
         let due = try store.read { reader throws(StoreError) in try reader.nextDueAt() }
         tell(ShardNews(due: due, movesCases: true))
         for listener in listeners.withLock({ $0 }) { listener.shardChanged(shard) }
@@ -152,8 +152,8 @@ package protocol ShardListener: Sendable {
     var isWatching: Bool { get }
     /// Called when the shard's feed has new items.
     func shardChanged(_ shard: ShardID)
-    /// Called when an erasure has removed a person's identity from existing feed items, so that
-    /// copies read earlier are outdated.
+    /// Called when erasing a case has removed a person's name from existing items of the change
+    /// feed. Cached copies of those items are now outdated.
     func feedRewritten(_ shard: ShardID)
     /// Called when an applied change concerns the coordinator. The transaction is not committed
     /// yet, so read linearizably to see it.
@@ -169,8 +169,8 @@ extension ShardListener {
 
 /// A summary of a shard's changes for the coordinator.
 package struct ShardNews: Hashable, Sendable {
-    /// The earliest due time that was set. The coordinator may have to wake up earlier than
-    /// planned.
+    /// The earliest expiry of any case timer that the changes set. The coordinator may have to wake
+    /// up earlier than planned.
     package var due: Timestamp?
     /// True if cases were created, or changed in a way that affects their assignment.
     var movesCases = false

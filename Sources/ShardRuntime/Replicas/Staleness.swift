@@ -3,10 +3,12 @@ import ClusterPrimitives
 /// Tracks a store's staleness: the time since it was last known to contain everything that its
 /// group had committed.
 ///
-/// Each heartbeat carries the leader's commit index, and a leader uses its own. Once the store has
-/// applied that index, it is up to date as of that heartbeat. Contact with the leader is not
-/// enough: a replica that is catching up, or has a full or stalled disk, still gets heartbeats.
-/// Even a leader with a stalled disk can commit through its followers.
+/// Each heartbeat carries the leader's commit index. Once the store has applied that index, it is
+/// up to date as of that heartbeat. Receiving heartbeats is not enough: a replica also gets them
+/// while it is catching up, or while its disk is full or stalled.
+///
+/// A leader compares its store with its own commit index. Its store can lag too, because its
+/// followers can form a quorum while its disk is stalled.
 ///
 /// After a process pause, the sockets may hold old heartbeats, and a deposed leader may believe
 /// that it still leads. Commit indexes are therefore ignored until such a leader would have stepped
@@ -20,11 +22,11 @@ package struct Staleness {
     static let marksMax = 128
     /// The minimum interval between samples in `marks`, in milliseconds.
     package static let apart = ReplicaTicker.milliseconds
-    /// A longer gap between two ticks means that the process was paused. It equals the minimum
-    /// election timeout.
+    /// If two ticks are further apart than this, the process is assumed to have been paused. The
+    /// value equals the minimum election timeout.
     static let gapMax = Int64(ReplicaTicker.electionTicks) * ReplicaTicker.milliseconds
-    /// How long commit indexes are ignored after a process pause. A deposed leader steps down by
-    /// its second quorum check.
+    /// How long commit indexes are ignored after a process pause, because they may come from a
+    /// deposed leader. Such a leader steps down within two quorum checks.
     static let doubt = 2 * gapMax
 
     private struct Mark {

@@ -7,8 +7,9 @@ import Synchronization
 /// The system group's state machine. It keeps its state in memory and persists it in a separate
 /// SQLite file.
 package final class SystemMachine: StoredMachine {
-    /// The state after one batch. This is a class because copying a state retains about twenty
-    /// references, and every RPC reads the state several times.
+    /// An immutable copy of the state after a batch of entries. It is a class so that readers can
+    /// share it. Copying the struct would retain about twenty references, and every RPC reads the
+    /// state several times.
     package final class Version: Sendable {
         package let state: SystemState
         package let applied: SnapshotID

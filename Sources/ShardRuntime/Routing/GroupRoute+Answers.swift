@@ -39,7 +39,8 @@ extension GroupRoute {
         }
     }
 
-    /// Replies with the read index, which is confirmed in a separate round for this request.
+    /// Replies with the read index. The leader confirms its leadership with a quorum separately for
+    /// this request.
     package func answerReadIndex(
         reply: @escaping @Sendable (Result<LogIndex, ReplicaFailure>) -> Void
     ) {

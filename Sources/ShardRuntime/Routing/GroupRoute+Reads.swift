@@ -175,8 +175,8 @@ extension GroupRoute {
         }
     }
 
-    /// How long a read waits for the local replica to catch up. A shard read can then go to another
-    /// node, so it waits less. The system group is always read locally.
+    /// How long a read waits for the local replica to catch up. The timeout is shorter for a shard,
+    /// because another node can serve the read instead. The system group is always read locally.
     private var catchUpTime: TimeAmount {
         .milliseconds(group == .system ? Self.readMilliseconds : Self.catchUpMilliseconds)
     }

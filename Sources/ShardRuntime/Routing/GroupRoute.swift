@@ -19,9 +19,9 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
     /// The timeout for getting a read index, in milliseconds. The system group's replica then gets
     /// the same time again to apply that index.
     static var readMilliseconds: Int64 { 2_000 }
-    /// The time that a shard's replica gets to apply the read index, in milliseconds. It covers
-    /// several follower transactions. A slower replica has a stalled disk, or was paused and is
-    /// still catching up.
+    /// How long a read waits for a shard's replica to apply the read index, in milliseconds. A
+    /// healthy follower commits several transactions in this time. A replica that needs longer has
+    /// a stalled disk, or is catching up after a pause.
     static var catchUpMilliseconds: Int64 { 300 }
     /// The time that one node gets to answer a shard query before another node is tried, in
     /// milliseconds.

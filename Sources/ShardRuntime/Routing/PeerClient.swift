@@ -53,8 +53,8 @@ package protocol PeerClient: Sendable {
 package struct RemoteAnswer: Sendable, Equatable {
     /// The result in its canonical encoding.
     package let bytes: [UInt8]
-    /// The leader's applied index after the command. It includes the command only if the leader's
-    /// store does not defer commits.
+    /// The leader's applied index when it responded. If the leader's store defers commits, this
+    /// index may still be lower than the command's index.
     package let applied: LogIndex
 }
 

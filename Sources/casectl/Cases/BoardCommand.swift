@@ -17,7 +17,8 @@ struct BoardCommand: AsyncParsableCommand {
             """
     )
 
-    /// The refresh interval. No case waits longer than this when an agent is free.
+    /// The board's refresh interval. It matches the longest time that a case waits for assignment
+    /// when an agent is free.
     private static let interval = Duration.seconds(1)
 
     @Flag(help: "Refresh every second, until q or Ctrl-C.")

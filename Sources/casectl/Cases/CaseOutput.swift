@@ -158,7 +158,7 @@ extension CaseDetails {
     /// The earlier of the promised reply and solution deadlines, or 0 if the case has neither.
     var promisedAt: Int64 { [answerDue, solutionDue].filter { $0 > 0 }.min() ?? 0 }
 
-    /// The fields that the caller may see of another team's case.
+    /// The JSON for a case of another team, limited to the fields that the caller may see.
     private var outline: JSONValue {
         .object([
             .init("id", .string(id)), .init("is_outline", .bool(true)),

@@ -212,13 +212,13 @@ struct ListCommand: AsyncParsableCommand {
         )
     }
 
-    /// Whether the table shows when cases were closed. True for searches, because they find cases
-    /// of any age.
+    /// Whether the table has a column for the closing time. True for searches, because their
+    /// results can include old cases.
     private var showsEnds: Bool { !(find + filter.requester).isEmpty }
 }
 
 extension CaseListReach {
-    /// A note that says how far a truncated list reaches.
+    /// A note telling the user that the list may be incomplete, and how to see the rest.
     fileprivate var text: String {
         let day = Times.text(since).prefix(10)
         return ended
@@ -287,8 +287,8 @@ struct HistoryPages {
     let wholeTexts: Bool
     let staleness: StaleOptions
 
-    /// Calls `show` for each entry after `number`. For a stale read, also passes the age of the
-    /// data and returns the greatest age.
+    /// Calls `show` for each entry after `number`. With `--stale`, `show` also receives how out of
+    /// date the entry's page may be, and the largest such age is returned.
     func read(
         _ session: Session,
         after number: UInt64 = 0,

@@ -39,8 +39,8 @@ struct ClusterCommand: AsyncParsableCommand {
         /// The polling interval while waiting for the cluster to start.
         private static let pause = Duration.milliseconds(100)
 
-        /// Waits until the cluster responds. Each attempt reads the certificate and token files
-        /// again, because a new node writes its certificate, then its token, and only then listens.
+        /// Waits until the cluster responds. Each attempt reloads the certificate and token files,
+        /// because a node that is starting for the first time may not have written them yet.
         private func awaitAnswer() async throws {
             let end = ContinuousClock.now + (try patience())
             while ContinuousClock.now < end {

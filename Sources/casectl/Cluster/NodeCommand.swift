@@ -2,7 +2,7 @@ import ArgumentParser
 import CaseClient
 import Foundation
 
-/// Commands that add, correct, remove and replace nodes.
+/// Commands that add, remove and replace nodes, and change their addresses.
 struct NodeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "node",
@@ -77,9 +77,11 @@ struct NodeCommand: AsyncParsableCommand {
             }
         }
 
-        /// Returns the directory of the CA that the nodes trust. Called before the cluster is
-        /// changed. If a local node has created its own peer certificate (`peer.pem`), that node's
-        /// CA is used, regardless of which CA its clients trust.
+        /// Returns the directory of the CA that will sign the new node's certificate. Call this
+        /// before changing the cluster.
+        ///
+        /// If a node on this machine has created its own peer certificate (`peer.pem`), that node's
+        /// CA is used. Otherwise the CA that casectl trusts is used.
         private func signingDirectory() throws -> String {
             let own = GlobalOptions.dataDirectory + "/tls"
             let files = FileManager.default

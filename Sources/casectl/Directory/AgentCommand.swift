@@ -53,7 +53,8 @@ struct AgentCommand: AsyncParsableCommand {
                         receipts.append($0)
                     }
                 } catch { failure = error }
-                // Cases that were moved before a failure stay moved, so print their receipts.
+                // Print the receipts before throwing, because a failure does not undo the moves
+                // that succeeded.
                 for receipt in receipts { try session.show(receipt) }
                 if let failure { throw failure }
             }

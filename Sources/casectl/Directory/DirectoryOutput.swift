@@ -140,8 +140,8 @@ extension JSONValue.Member {
 }
 
 extension [String] {
-    /// The non-empty values of a repeatable `set` option. They replace the whole list, so a single
-    /// empty value clears the list.
+    /// The values of a repeatable option, without empty strings. A `set` command replaces the
+    /// stored list with these values, so passing only an empty string clears the list.
     var given: [String] { filter { !$0.isEmpty } }
 }
 

@@ -1,13 +1,14 @@
 import ArgumentParser
 import CaseClient
 
-/// The options of one kind of directory entry, which `add` and `set` share. An option that is not given changes nothing.
+/// The options that the `add` and `set` commands share for one kind of directory entry. An omitted
+/// option leaves its field unchanged.
 protocol EntryOptions: ParsableArguments {
     associatedtype Entry: ListRow, Equatable, Sendable
 
-    /// The kind with its article, for help and messages: "a queue".
+    /// The name of this kind of entry in help texts and messages, such as "a queue".
     static var noun: String { get }
-    /// Help for `remove`.
+    /// The help text of the `remove` command.
     static var removal: String { get }
 
     static func new(_ name: String) -> Entry

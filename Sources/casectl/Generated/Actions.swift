@@ -18,7 +18,7 @@ extension CommentVerb {
     static let configuration = CommandConfiguration(
         commandName: "comment",
         abstract: "Write a comment that the customer reads.",
-        discussion: "Answering a waiting case takes it, even above the agent's maximum. The mail also goes to everyone whom the customer had in copy.\n\nEXAMPLES\n  casectl case comment 0H5K2N8QT40V7 --text \"We are looking into it\"\n  casectl case comment 0H5K2N8QT40V7 --text Done --cc caretaker@example.net\n  casectl case comment 0H5K2N8QT40V7 --text - < answer.txt"
+        discussion: "If the case waits in a queue, you become its owner, even above your case limit. The mail also goes to everyone on the customer's CC list.\n\nEXAMPLES\n  casectl case comment 0H5K2N8QT40V7 --text \"We are looking into it\"\n  casectl case comment 0H5K2N8QT40V7 --text Done --cc caretaker@example.net\n  casectl case comment 0H5K2N8QT40V7 --text - < answer.txt"
     )
 }
 
@@ -180,8 +180,8 @@ extension EscalateVerb {
 struct TransferToQueueVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "transfer-queue",
-        abstract: "Move a case to another queue, where it is new.",
-        discussion: "`take-back` undoes this for ten minutes, unless work on the case has begun.",
+        abstract: "Move a case to another queue, with the status new.",
+        discussion: "`take-back` can undo the move within ten minutes, unless work on the case has begun.",
         aliases: ["transfer-to-queue"]
     )
     @Option(name: .customLong("to"), help: .init("The queue's name in the directory.", valueName: "queue"))
@@ -213,7 +213,7 @@ struct TransferToAgentVerb: CaseVerb {
 struct ReassignVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "reassign",
-        abstract: "As a supervisor, give a case to any agent, even above their maximum."
+        abstract: "As a supervisor, give a case to any agent, even above their case limit."
     )
     @Option(name: .customLong("to"), help: .init("The agent's name in the directory.", valueName: "agent"))
     var agent: String
@@ -240,7 +240,7 @@ struct TakeBackVerb: CaseVerb {
 struct HelpedVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "helped",
-        abstract: "As a supervisor, end a case's call for help."
+        abstract: "As a supervisor, clear the alert that a case needs help."
     )
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
@@ -270,7 +270,7 @@ struct WaitForExternalVerb: CaseVerb {
         abstract: "Wait for a third party.",
         aliases: ["wait-for-external"]
     )
-    @Option(name: .customLong("party"), help: .init("The party, as an address if one is known.", valueName: "party"))
+    @Option(name: .customLong("party"), help: .init("Identifies the external party, by address if one is known.", valueName: "party"))
     var party: String
     @Option(name: .customLong("reason"), help: .init("The reason for waiting. Shown to staff only. Use - for standard input.", valueName: "reason"))
     var reason: String
@@ -298,7 +298,7 @@ struct ProposeSolutionVerb: CaseVerb {
     )
     @Option(name: .customLong("note"), help: .init("The resolution note, for staff. Use - for standard input.", valueName: "note"))
     var note: String
-    @Option(name: .customLong("message"), help: .init("The message to the customer. It is optional only if the customer has already had a reply, in writing or by phone, and their last message did not reject a solution. Use - for standard input.", valueName: "message"))
+    @Option(name: .customLong("message"), help: .init("The message to the customer. It is required if the customer has had no reply yet, in writing or by phone. It is also required if their last message rejected a solution. Use - for standard input.", valueName: "message"))
     var message: String = ""
     @OptionGroup var attached: FileOptions
     var files: [String] { attached.file }
@@ -341,7 +341,7 @@ struct ThanksVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "thanks",
         abstract: "Treat the customer's last message as a thank-you.",
-        discussion: "A solved case is solved again and keeps the rest of its reopen window, at least a day. A follow-up case that began with the thank-you closes."
+        discussion: "If the case was solved before the message, it is marked solved again. The customer can still reopen it for the remaining time, at least a day. If the message created a follow-up case, that case closes."
     )
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
@@ -352,7 +352,7 @@ struct ThanksVerb: CaseVerb {
 struct MarkReadVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "mark-read",
-        abstract: "Mark the comment that came with the customer's \"It works\" as read."
+        abstract: "Mark the customer's comment on an accepted solution as read."
     )
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
@@ -401,7 +401,7 @@ extension DeleteVerb {
     static let configuration = CommandConfiguration(
         commandName: "delete",
         abstract: "Put a case into the bin.",
-        discussion: "Only supervisors see it there, and can restore it for 30 days; then it is erased. Agents may delete their own cases and those on which work has not begun, supervisors any case."
+        discussion: "Only supervisors see the bin. They can restore the case for 30 days, after which it is erased. Agents may delete their own cases and cases on which work has not begun. Supervisors may delete any case."
     )
 }
 
@@ -420,8 +420,8 @@ struct RestoreVerb: CaseVerb {
 extension EraseVerb {
     static let configuration = CommandConfiguration(
         commandName: "erase",
-        abstract: "As a supervisor, permanently erase a case's contents and its customer.",
-        discussion: "The audit trail and the statistics stay. After a minute no running node has the contents; a node that is down erases them when it returns. A message that was split off exists in both cases: erase both."
+        abstract: "As a supervisor, permanently erase a case's contents and customer data.",
+        discussion: "The audit trail and the statistics are kept. Running nodes erase the contents within a minute; a node that is down does so when it returns. If a message was split off into another case, erase that case too."
     )
 }
 
@@ -472,7 +472,7 @@ struct MarkSenderVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "mark-sender",
         abstract: "Set the role of another sender in a case.",
-        discussion: "Mail from a `customer` (the customer at another address) or a `participant` moves the case, and participants get answers in copy. Mail from a `machine` is kept as notes. `other` removes the mark. A mark holds for the case and its follow-ups, and gives no access."
+        discussion: "Mail from a `customer` (the customer at another address) or a `participant` can change the case's status. Participants also get a copy of each reply. Mail from a `machine` is stored as notes. `other` clears the role. The role applies to the case and its follow-ups, and gives no access."
     )
     @Option(name: .customLong("address"), help: .init("The address, without a display name.", valueName: "address"))
     var address: String
@@ -487,8 +487,8 @@ struct MarkSenderVerb: CaseVerb {
 struct SplitVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "split",
-        abstract: "Make a new, linked case of one incoming message.",
-        discussion: "The message's sender is the new case's customer. The receipt is the new case's."
+        abstract: "Create a new, linked case from one incoming message.",
+        discussion: "The message's sender becomes the new case's customer. The result refers to the new case."
     )
     @Option(name: .customLong("entry"), help: .init("The message's number in the case's history.", valueName: "entry"))
     var entry: UInt64
@@ -501,7 +501,7 @@ struct SplitVerb: CaseVerb {
 struct ReviewVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "review",
-        abstract: "As a reviewer, leave a mark and remarks. The customer sees neither."
+        abstract: "As a reviewer, grade a case and add remarks. The customer sees neither."
     )
     @Option(name: .customLong("mark"), help: .init("1 (poor) to 5 (excellent).", valueName: "mark"))
     var mark: UInt32

@@ -1,9 +1,10 @@
 import CaseClient
 import Foundation
 
-/// A contact to be submitted: its display name, and either its bytes or the error from reading it.
+/// A mail, chat or call record to submit. Holds its display name, and either its bytes or the error
+/// from reading it.
 struct PendingContact: Sendable {
-    /// A path, or `inbox.mbox message 17`.
+    /// The name shown to the user: a file path, or a description such as `inbox.mbox message 17`.
     let name: String
     let content: Result<[UInt8], Failure>
 }

@@ -111,12 +111,13 @@ struct IntakeOptions: ParsableArguments {
         }
     }
 
-    /// A run stops after this many consecutive contacts get no response. A single failure may be
-    /// caused by the contact itself and must not block later contacts.
+    /// The command stops after this many consecutive submissions get no response. It does not stop
+    /// at the first, because one bad message must not block the rest.
     private static let silencesMax = 3
 
-    /// Whether a contact comes from standard input, as when a mail server pipes it in. A mail
-    /// server retries only after EX_TEMPFAIL and bounces the mail on other failures.
+    /// Whether the input comes from standard input, as when a mail server pipes in a mail. The exit
+    /// code then matters: the server retries after EX_TEMPFAIL, but bounces the mail after any
+    /// other failure.
     private var isPiped: Bool { paths.contains("-") }
 
     func run(
@@ -178,7 +179,7 @@ struct IntakeOptions: ParsableArguments {
 }
 
 extension CaseClientError {
-    /// Whether every contact would fail in the same way, because the token is invalid or lacks
+    /// Whether this error would recur for every submission, because the token is invalid or lacks
     /// permission.
     var isForAll: Bool { code == .unauthenticated || code == .permissionDenied }
 

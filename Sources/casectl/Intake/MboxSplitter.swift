@@ -37,8 +37,8 @@ struct MboxSplitter {
     mutating func take(_ piece: some Sequence<UInt8>) -> [Item] {
         var found: [Item] = []
         for byte in piece {
-            // One byte past the limit proves that the line is too long. The remaining bytes are
-            // only counted.
+            // Store at most one byte more than the limit, which is enough to detect an oversized
+            // line. Count the remaining bytes without storing them.
             if line.count <= bytesMax { line.append(byte) } else { messageBytes += 1 }
             if byte == UInt8(ascii: "\n") { endLine(&found) }
         }

@@ -15,6 +15,7 @@ struct Table {
 
     mutating func add(_ cells: String...) { add(cells) }
 
+    /// Appends a row.
     /// - Precondition: `cells` has one element per header column.
     mutating func add(_ cells: [String]) {
         precondition(cells.count == header.count, "a row has a cell for each column")

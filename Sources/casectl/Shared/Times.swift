@@ -40,7 +40,8 @@ enum Times {
         )
     }
 
-    /// An option's time or span from now, in milliseconds since 1970; 0 if the option is absent.
+    /// Parses an option that holds a timestamp or a duration from now. Returns milliseconds since
+    /// 1970, or 0 if the option is absent.
     static func future(_ text: String?) throws(Failure) -> Int64 {
         guard let text else { return 0 }
         return try instant(text, now: now)

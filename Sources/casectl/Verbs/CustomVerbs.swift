@@ -1,7 +1,8 @@
 import ArgumentParser
 import CaseClient
 
-// Verbs whose options differ from their action's fields. Their help, and all other verbs, are generated from cases.proto.
+// Handwritten subcommands, whose options differ from the fields of their protocol message. Their
+// help texts are generated from cases.proto, as are all other case subcommands.
 
 struct CommentVerb: CaseVerb {
     @Option(help: "The text, or - for standard input.")
@@ -79,8 +80,8 @@ struct DeleteVerb: CaseVerb {
     @Option(help: "The reason. Use - for standard input.")
     var reason: String
 
-    /// Ignored. Scripts still pass this flag from when `delete` erased immediately. Moving a case
-    /// to the bin needs no confirmation.
+    /// This flag is ignored and exists only for older scripts. `delete` used to erase a case
+    /// immediately. It now moves the case to the bin, which needs no confirmation.
     @Flag(help: .hidden)
     var yes = false
 

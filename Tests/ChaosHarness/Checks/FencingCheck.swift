@@ -5,12 +5,12 @@ import Foundation
 
 /// Checks the coordinator epochs stored in the shard files of stopped nodes.
 ///
-/// A shard rejects any coordinator older than one that it has already obeyed. Every coordinator
-/// contacts every shard at least once per nightly run. Each stored epoch must therefore be at least
-/// the system group's term from a few nightly runs before the end. A shard with an older epoch
-/// would obey a stale coordinator.
+/// Each shard stores the newest epoch that it has seen, and rejects older coordinators. The
+/// coordinator contacts every shard in each nightly run. After a few such runs, no shard may have
+/// an epoch older than `term`. Such a shard would accept commands from a stale coordinator.
 struct FencingCheck: Sendable {
-    /// The system group's term after healing, several nightly runs before the nodes were stopped.
+    /// The system group's term after all faults were removed. The cluster then ran the nightly job
+    /// several times before it was stopped.
     let term: Term
 
     func violations(node: UInt64, epochs: [ShardID: Epoch]) -> [Violation] {

@@ -1,7 +1,8 @@
 import CaseClient
 import Foundation
 
-/// The checks that run on the whole healed cluster, regardless of the workloads.
+/// The checks that run on the whole cluster after all faults are removed, regardless of the
+/// workloads.
 struct FinalChecks: Sendable {
     let stage: Stage
 

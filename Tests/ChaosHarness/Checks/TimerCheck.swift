@@ -8,18 +8,19 @@ struct TimerHistory: Sendable {
         var isSystem: Bool
     }
 
-    /// The timestamp in the receipt of the case's last resolve, in milliseconds of shard time.
+    /// The time at which the case was last resolved, in milliseconds on the shard's clock. It comes
+    /// from the command's receipt.
     var resolvedAt: Int64
     /// When the last resolve call began, in microseconds on the harness's clock.
     var resolveBegan: Int64
     /// When the harness first saw the case closed, on the harness's clock. Nil if it did not check.
     var seenClosed: Int64?
-    /// The reopen window at the time of the resolve, in milliseconds.
+    /// How long the case could be reopened, as configured when it was resolved, in milliseconds.
     var window: Int64
 
-    /// How far the cluster's time may get ahead of the harness's clock during one reopen window.
-    /// Nodes follow the median of their clocks, of which at most one is wrong, and they tolerate
-    /// some drift.
+    /// How far the cluster's time may get ahead of the harness's clock while a resolved case waits
+    /// to close. The nodes use the median of their clocks, and at most one clock is wrong. A margin
+    /// is still needed, because the nodes tolerate some drift.
     static let aheadMillisecondsMax: Int64 = 1_000
 
     func violations(of id: String, moves: [Move]) -> [Violation] {

@@ -4,7 +4,8 @@ import ClusterPrimitives
 import HistoryChecker
 
 /// Converts the coordinator's actions on a case into operations for the linearizability check. The
-/// case's entries give each action and version, but not its time on the harness's clock.
+/// case's history records each action and its version, but not when it happened on the harness's
+/// clock.
 enum TimerSteps {
     static func steps(_ entries: [ClientEntry], from: Int64) -> [LifecycleModel.Step] {
         var owner: PrincipalID?

@@ -71,7 +71,8 @@ extension ChaosCluster {
             return (state.mayEnd, state.hadDiskFault)
         }
         if wasAsked { return }
-        // A disk fault may make a node exit, but it never excuses a crash or corrupt data.
+        // A node may exit with an error after a disk fault. A crash or corrupt data is still a
+        // violation.
         if hadDiskFault, status > 0, status != Self.damagedExit {
             if status == Self.diskFailedExit { journal.count(.stoppedByDisk) }
             // The task that injected the disk fault restarts the node.

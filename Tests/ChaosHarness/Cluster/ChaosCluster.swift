@@ -113,7 +113,7 @@ final class ChaosCluster: Sendable {
         token.withLock { $0 = found }
     }
 
-    /// Records that a node did not run or end as it must.
+    /// Records a violation for a node that failed to run or to exit as expected.
     func blame(_ slot: Slot, _ message: String) {
         let subject = "node \(slot.nodeID)"
         journal.violated(Violation(check: "nodes run", subject: subject, message: message))
@@ -178,8 +178,8 @@ final class ChaosCluster: Sendable {
 
     var adminToken: String { token.withLock { $0 } }
 
-    /// Returns a client for all slots that tries slot `first` first. If `alone` is true, the client
-    /// uses only that slot.
+    /// Returns a client that knows all nodes and starts with the node in slot `first`. If `alone`
+    /// is true, the client uses only that node.
     func client(
         token: String,
         first: Int = 0,

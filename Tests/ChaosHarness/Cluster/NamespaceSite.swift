@@ -67,8 +67,8 @@ struct NamespaceSite: Site {
         Proxy.Address(host: near(node), port: SitePorts.peers)
     }
 
-    /// Returns a slot's client address. It is derived from the slot's first node and does not
-    /// change when that node is replaced.
+    /// Returns the address at which clients reach the node in `slot`. It is derived from the slot's
+    /// original node, and stays the same when that node is replaced.
     func clientAddress(slot: Int) -> Proxy.Address {
         Proxy.Address(host: near(UInt64(slot + 1)), port: SitePorts.clients)
     }

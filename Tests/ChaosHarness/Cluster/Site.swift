@@ -4,8 +4,8 @@ import ProcessSupport
 
 /// The hosts that nodes run on: their addresses, and how to start a program there.
 ///
-/// A node listens on its own host, but clients and peers reach it through the proxy. Peer addresses
-/// belong to a node ID, so a replacement node gets new ones. Client addresses belong to a slot.
+/// A node listens on its own host, but clients and peers reach it through the proxy. A replacement
+/// node gets a new peer address, but keeps the client address of the node that it replaces.
 protocol Site: Sendable {
     /// A description of the site for the report.
     var summary: String { get }

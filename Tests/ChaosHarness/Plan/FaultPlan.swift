@@ -45,8 +45,8 @@ package struct FaultPlan: Hashable, Codable, Sendable {
     /// The percentage of faults that begin without waiting for earlier faults to end.
     static let percentTogether = 55
 
-    /// The kinds that occur twice per round. Only `suspend` lets a deposed leader respond as if it
-    /// were still the leader.
+    /// The fault kinds that are injected twice as often as the others. `suspend` is included
+    /// because no other fault lets a deposed leader respond as if it still led.
     static let twice: Set<FaultKind> = [.suspend]
 
     /// The time that a node needs after a fault to participate in the cluster again, in
@@ -98,8 +98,8 @@ private struct Drawing {
     let settings: FaultPlan.Settings
     var random: SeededGenerator
     var faults: [PlannedFault] = []
-    /// The kinds left in the current shuffled round. Each kind occurs at least once per round, so
-    /// that none is rare.
+    /// The fault kinds not yet used in the current round. A round uses every kind at least once, in
+    /// random order, so that no kind is rare.
     var hand: [FaultKind] = []
 
     init(_ settings: FaultPlan.Settings) {

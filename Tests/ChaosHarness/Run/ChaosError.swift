@@ -1,7 +1,6 @@
 /// An error that prevents a run from completing.
 enum ChaosError: Error, CustomStringConvertible {
-    /// No node has the first admin's token.
-    /// Namespaces were asked for, and this process may not make any.
+    /// Network namespaces were requested, but this process is not allowed to create them.
     case noNamespaces
     /// The cluster does not serve requests although no fault is active.
     case noService(String)

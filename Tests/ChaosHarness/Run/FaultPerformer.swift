@@ -77,8 +77,9 @@ struct FaultPerformer: Sendable {
     private func onProcesses(_ fault: PlannedFault) async throws {
         switch fault.kind {
         case .killAll, .powerCutAll:
-            // Take the replacement lock before the node locks to avoid a deadlock: a running
-            // replacement may need a node that cannot restart while its lock is held here.
+            // Acquire the replacement lock before the node locks, to avoid a deadlock. A running
+            // replacement may be waiting for a node to restart, and the restart needs that node's
+            // lock.
             await replacing.alone {
                 for slot in cluster.slots { await slot.turn.take() }
                 await noting(fault) { await endAll(fault) }

@@ -77,8 +77,8 @@ final class CreateLoad: Workload {
         return false
     }
 
-    /// Reports a changed response immediately, because a run may be configured to stop at the first
-    /// violation.
+    /// Reports a violation if a repeated request got a different response. This check does not wait
+    /// for the end of the run, because the run may be configured to stop at the first violation.
     private func reportChange(_ stage: Stage, _ creation: SetHistory.Creation) {
         guard let first = creation.answers.first, creation.answers.last != first else { return }
         stage.journal.violated(

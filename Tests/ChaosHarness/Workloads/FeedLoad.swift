@@ -16,8 +16,8 @@ final class FeedLoad: Workload {
         var seen: [String: FeedHistory] = [:]
         var latest: [String: [String: UInt64]] = [:]
         var resumes = 0
-        /// Subscribers whose stream failed. The failure is already reported, so the events they
-        /// miss afterwards are not.
+        /// The subscribers whose stream failed. That failure is already reported, so the check does
+        /// not also report their missing events.
         var ended: Set<String> = []
     }
 

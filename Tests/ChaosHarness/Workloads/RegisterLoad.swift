@@ -5,8 +5,8 @@ import ProcessSupport
 /// Tests compare-and-set on a case's version. Writers set the title if the version is unchanged,
 /// while readers read the case. Each case's history is checked for linearizability.
 final class RegisterLoad: Workload {
-    /// Several registers run concurrently, so that any isolated or paused node is likely to have
-    /// led one of their shards.
+    /// Use several registers, spread over the shards. A node that is isolated or paused is then
+    /// likely to be the leader for at least one register.
     private let registers = (0..<6).map { Register($0) }
 
     func prepare(_ stage: Stage) async throws {
@@ -32,18 +32,21 @@ final class RegisterLoad: Workload {
     }
 }
 
-/// A register that is backed by one case at a time. All its writers share that case.
+/// A compare-and-set register, stored in the title of a case. All writers use the same case, which
+/// is replaced from time to time.
 private final class Register: Sendable {
     /// The number of operations after which the register moves to a new case. The checker's cost is
     /// quadratic in this number.
     static let operationsPerCase = 120
-    /// Multiplies the pause between calls, because this workload has more workers than the others.
+    /// The factor by which these workers pause longer between calls. It compensates for this
+    /// workload having more workers than the others.
     static let rests = 6
     /// The timeouts of readers and writers. Each call picks one at random.
     ///
-    /// Short timeouts make clients keep sending to a paused node, so that on resuming it finds
-    /// requests sent after the leader changed. They also let a write follow soon after that change.
-    /// The longest timeout exceeds the delay of a slow link.
+    /// With short timeouts, clients keep sending new requests to a paused node. When the node
+    /// resumes, it must handle requests sent after it lost leadership. Short timeouts also let
+    /// writers reach the new leader quickly. The longest timeout lets calls succeed over a slow
+    /// link.
     static let patiences: [Duration] = [
         .milliseconds(150), .milliseconds(300), .milliseconds(900),
     ]
@@ -59,7 +62,7 @@ private final class Register: Sendable {
         var order: [String] = []
         /// The number of calls in flight, per case.
         var open: [String: Int] = [:]
-        /// `looked` holds the finished cases that were checked. `broken` holds the cases that
+        /// `looked` holds the cases whose history has been checked. `broken` holds the cases that
         /// failed the check.
         var looked: Set<String> = []
         var broken: Set<String> = []
@@ -102,9 +105,10 @@ private final class Register: Sendable {
         }
     }
 
-    /// Runs a writer that is pinned to one node. Clients that follow the leader would all block
-    /// while it is isolated. Only a client pinned to another node can write while the old leader
-    /// still believes that it leads.
+    /// Runs a writer that always connects to the same node.
+    ///
+    /// The test needs writes to succeed while an isolated leader still believes that it leads. If
+    /// all clients followed that leader, they would all be blocked.
     private func write(_ stage: Stage, _ slot: Int) async throws {
         var random = stage.random("register \(number) writer \(slot)")
         var (known, version, count) = ("", UInt64(1), 0)
@@ -183,8 +187,8 @@ private final class Register: Sendable {
             let output = RegisterModel.Output.seen(version: found.version, value: found.title)
             note(id, RegisterModel.Step(.read, output, from: from, to: to))
             return found.version
-        // The case existed before any worker learned its ID, so "not found" is a stale read. The
-        // client reports that error as a failed call.
+        // The case is known to exist, so "not found" means that the node served stale data. Record
+        // it as a read result, even if the client reports a failed call.
         case .refused(let error),
             .failed(let error) where error.kind == Self.notFound:
             note(id, RegisterModel.Step(.read, .other(error.kind), from: from, to: to))
@@ -223,8 +227,8 @@ private final class Register: Sendable {
         book.withLock { $0.open[id, default: 0] += 1 }
     }
 
-    /// Ends a call. After the last call on a retired case, checks its history so that violations
-    /// are reported early.
+    /// Records the end of a call. If it was the last call on a case that is no longer in use,
+    /// checks that case's history now, to report violations early.
     private func end(_ stage: Stage, _ id: String) {
         let left: ([RegisterModel.Step], RegisterModel.State)? = book.withLock { book in
             book.open[id, default: 0] -= 1

@@ -40,8 +40,8 @@ final class Stage: Sendable {
         return SeededGenerator(seed: digest.bytes.prefix(8).reduce(0) { $0 << 8 | UInt64($1) })
     }
 
-    /// Returns a user's client, cached for the whole run. The client contacts the node at index
-    /// `first` first, or only that node if `alone` is true.
+    /// Returns a user's client, cached for the whole run. `first` is the index of the node that the
+    /// client initially contacts. If `alone` is true, the client never uses another node.
     func client(
         _ name: String,
         first: Int = 0,
@@ -86,7 +86,7 @@ final class Stage: Sendable {
         await sample(isWrite: true, call)
     }
 
-    /// Makes a call of a client, and records its latency and its ending.
+    /// Performs a client call, and records its latency and outcome.
     private func sample<Value: Sendable>(
         isWrite: Bool,
         _ call: () async throws -> Value
@@ -121,8 +121,8 @@ final class Stage: Sendable {
         await sample(isWrite: false, call)
     }
 
-    /// Performs a read with retries on the healed cluster, where every read must eventually
-    /// succeed.
+    /// Retries a read until it succeeds. Use this after all faults are removed, when every read
+    /// must eventually succeed.
     func insist<Value: Sendable>(
         _ what: String,
         _ call: () async throws -> Value
@@ -135,7 +135,7 @@ final class Stage: Sendable {
         throw ChaosError.noService("\(what): \(last.map { "\($0)" } ?? "")")
     }
 
-    /// Lists the cases of every status in the healed cluster.
+    /// Lists all cases, regardless of status. Use this after all faults are removed.
     func allCases(tag: String = "") async throws -> [CaseDetails] {
         let client = try client(People.supervisor)
         var query = CaseFilter.everything
@@ -145,15 +145,15 @@ final class Stage: Sendable {
         }
     }
 
-    /// Reads a case's entries in the healed cluster.
+    /// Reads a case's history. Use this after all faults are removed.
     func history(of id: String) async throws -> [CaseEntry] {
         let client = try client(People.supervisor)
         return try await insist("case \(id)") { try await client.history(id, pageSize: 500) }
             .entries
     }
 
-    /// The maximum number of attempts in `insist`. Each may last until its deadline, and a node
-    /// that has just started needs several.
+    /// The maximum number of attempts in `insist`. A node that has just started may let several
+    /// attempts time out before it responds.
     static let insistencesMax = 15
 }
 

@@ -1,17 +1,17 @@
 import CaseClient
 import ProcessSupport
 
-/// Resolves cases and checks that the coordinator closes them after the reopen window and archives
-/// them the following night. Some solutions are rejected and proposed again, which restarts the
-/// window.
+/// Tests the timers of resolved cases. The coordinator must close each case when the period for
+/// reopening it ends, and archive it the following night. Some solutions are rejected and proposed
+/// again, which restarts that period.
 final class TimerLoad: Workload {
     /// The pause before a worker creates its next case.
     static let pace = Duration.milliseconds(400)
     static let workers = 2
     /// The interval for polling a resolved case until it is closed.
     static let lookInterval = Duration.milliseconds(250)
-    /// How long the coordinator may take to finish after the cluster is healed. Covers the last
-    /// reopen window, the next two nightly jobs and the work itself on a slow machine.
+    /// How long the coordinator may take to close and archive all cases after the faults are
+    /// removed. It allows for one reopen window, two nightly runs and a slow machine.
     static let finishLimit = Duration.seconds(45)
 
     private let cases = Locked<[String: TimerHistory]>([:])

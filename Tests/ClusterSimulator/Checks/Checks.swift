@@ -12,8 +12,8 @@ import ReplicationLog
 /// commit index that never decreases, and equal rows at equal indexes. Also, nothing is delivered
 /// or acknowledged before it is durable.
 final class Checks {
-    /// One in this many acknowledgements and votes is checked against the disk immediately. The
-    /// rest are checked when the node restarts.
+    /// On average, one in `auditEvery` acknowledgements and votes is checked for durability when it
+    /// is sent. The rest are checked when the node restarts.
     private static let auditEvery: UInt64 = 40
 
     private unowned let world: World
@@ -37,8 +37,8 @@ final class Checks {
         var acknowledged: (id: SnapshotID, inTerm: Term)?
         /// The highest term that the replica has written to its log.
         var term = Term.zero
-        /// For each time a leader overwrote entries: the first overwritten index and the leader's
-        /// term.
+        /// One record for each overwrite of log entries, with the first overwritten index and the
+        /// term of the leader that caused it.
         var replaced: [(from: LogIndex, inTerm: Term)] = []
         var wasApplied = LogIndex.zero
     }
@@ -139,8 +139,8 @@ final class Checks {
         if let snapshot = write.snapshot {
             let stood = account.log.term(at: snapshot.id.index)
             if stood.map({ $0 != snapshot.id.term }) ?? false {
-                // Pending acknowledgements to older leaders refer to the entries that this snapshot
-                // replaces.
+                // Record that the snapshot replaced conflicting entries. The replica may still send
+                // acknowledgements for those old entries to earlier leaders.
                 account.replaced.append((snapshot.id.index, account.term))
             }
             if var promise = account.acknowledged, snapshot.id.index <= promise.id.index,
@@ -242,8 +242,9 @@ final class Checks {
         world.trace.note(1, node.rawValue, status.term.rawValue, UInt64(status.group.rawValue))
     }
 
-    /// Checks leader completeness when a leader writes the first entry of its term. By then it has
-    /// written all earlier entries to its log.
+    /// Checks that a new leader's log contains all committed entries (leader completeness). Runs
+    /// when the leader writes the first entry of its term, because all earlier entries are written
+    /// by then.
     private func opensTerm(_ node: NodeID, _ term: Term, _ group: GroupID, _ log: ShadowLog) {
         guard let account = groups[group], account.leaders[term] == node else { return }
         for (place, item) in account.committed.enumerated() where item.term < term {
@@ -309,9 +310,9 @@ final class Checks {
         case .appendResponse:
             let index = min(message.index, account.log.lastIndex)
             guard let term = account.log.term(at: index) else { break }
-            // The highest acknowledgement is binding until a newer leader overwrites the entry. An
-            // acknowledgement to an older leader refers to the old entry, so it does not imply that
-            // the replacement is durable.
+            // A replica must keep its highest acknowledged entry until a newer leader overwrites
+            // it. Ignore a late acknowledgement of an overwritten entry, because it does not
+            // promise that the new entry is durable.
             let isReplaced = account.replaced.contains {
                 $0.from <= index && $0.inTerm > message.term
             }

@@ -20,10 +20,10 @@ final class TimerCheck {
     /// The time at which each case is due: a resolved case closes, a parked case resumes, or the
     /// wait for a reply ends.
     private var due: [CaseID: Timestamp] = [:]
-    /// The reopen window of each resolved case. The properties below track when it starts and how
-    /// many replies are still undelivered.
+    /// How long each resolved case can be reopened. The properties below track when that period
+    /// starts and how many replies are still undelivered.
     private var windows: [CaseID: TimeSpan] = [:]
-    /// The first entry of the latest proposed solution, per case.
+    /// For each case, the number of the history entry at which its latest proposed solution starts.
     private var solutions: [CaseID: UInt64] = [:]
     private var lastWords: [CaseID: Timestamp] = [:]
     private var undelivered: [CaseID: Int] = [:]
@@ -31,21 +31,23 @@ final class TimerCheck {
     /// The time each case started waiting for a reply, and whether a reminder may still be sent to
     /// the customer.
     private var silences: [CaseID: (since: Timestamp, isToRemind: Bool)] = [:]
-    /// The earliest time at which a resolved case may close after a thank-you message.
+    /// For each resolved case whose customer sent a thank-you message, the earliest time at which
+    /// it may close.
     private var thanked: [CaseID: Timestamp] = [:]
     private var closedAt: [CaseID: Timestamp] = [:]
-    /// The timers of cases in the bin, kept in case they are restored.
+    /// The timers of deleted cases. They are needed again if a case is restored.
     private var binned: [CaseID: (status: CaseStatus?, due: Timestamp?, closedAt: Timestamp?)] = [:]
-    /// The timers of cases moved to another queue, kept in case the move is undone.
+    /// The timers of cases that were moved to another queue. They are needed again if a move is
+    /// undone.
     private var moved: [CaseID: (due: Timestamp?, silence: (Timestamp, Bool)?)] = [:]
     private var archived: Set<CaseID> = []
-    /// Phone call cases that no agent has worked on yet.
+    /// The cases created by a phone call that no agent has worked on yet.
     private var rings: Set<CaseID> = []
     private var creates: [SHA256Digest: CaseID] = [:]
     private var epochs: [ShardID: Epoch] = [:]
     private var times: [ShardID: Timestamp] = [:]
-    /// The owners of assigned or open cases that were assigned by the coordinator or through one of
-    /// its reservations.
+    /// The owner of each assigned or open case. Includes only cases that the coordinator assigned,
+    /// or for which it reserved the agent's capacity.
     private(set) var given: [CaseID: PrincipalID] = [:]
 
     init(_ world: World) { self.world = world }
@@ -56,12 +58,12 @@ final class TimerCheck {
             && closedAt.keys.allSatisfy { archived.contains($0) }
     }
 
-    /// Describes an overdue timer, given that no fault has occurred since `calm`. Returns nil if
-    /// none is overdue.
+    /// Describes an overdue timer, or returns nil if there is none. `calm` is the time since which
+    /// no fault has occurred.
     ///
-    /// The nightly job is persisted, but a notification about a due case can be lost when the
-    /// coordinator changes. Such a case is found only by the next poll, so it is allowed extra
-    /// time.
+    /// Case timers are allowed extra time: their notifications can be lost when the coordinator
+    /// changes, and only its next poll finds them. The nightly job needs no extra time, because it
+    /// is persisted.
     func late(at now: Timestamp, calm: Timestamp) -> String? {
         let archivedBy = TimeSpan(milliseconds: world.options.nightSeconds * 1_000)
         for (id, time) in closedAt.sorted(by: { $0.key < $1.key }) where !archived.contains(id) {
@@ -250,7 +252,8 @@ final class TimerCheck {
         switch (item.action, command) {
         case (.delivered, .endDelivery(let result)):
             undelivered[item.caseID, default: 0] -= 1
-            // Delivering a message written before the solution does not restart the reopen window.
+            // If the delivered message was written before the solution, it does not extend the time
+            // in which the customer can reopen the case.
             let status = binned[item.caseID]?.status ?? item.after.status
             if status != .resolved || result.entry >= solutions[item.caseID] ?? 0 {
                 lastWords[item.caseID] = item.at
@@ -282,15 +285,16 @@ final class TimerCheck {
             settle(item)
         case (.assign, .offer(_, _, _, _, let time)):
             world.coverage[.caseOffered] += 1
-            // Only offers of phone calls time out, and only until an agent has spoken with the
-            // caller.
+            // An offer to an agent expires only if the case is a phone call that no agent has
+            // answered yet.
             due[item.caseID] = rings.contains(item.caseID) ? time.map { item.at + $0 } : nil
         case (.decline, .sweep(_, let asOf, _)):
             world.coverage[.offerEnded] += 1
             check(item, asOf)
         case (.release, .ownerGone):
             world.coverage[.ownerLeft] += 1
-            // Clear any park timer, because the case now waits for a new owner.
+            // The case now waits for a new owner, so clear any timer that would resume it from
+            // being parked.
             due[item.caseID] = nil
         case (.archive, .archivePage(_, _, let boundary, _)):
             world.coverage[.archived] += 1
@@ -315,7 +319,8 @@ final class TimerCheck {
 }
 
 extension ShardCommand {
-    /// Whether the command, if accepted, assigns a case through an offer or a reservation.
+    /// Whether this command assigns a case under the coordinator's control: it is an offer to an
+    /// agent, or it uses capacity that the coordinator reserved.
     fileprivate var isGift: Bool {
         switch self {
         case .offer: true

@@ -34,9 +34,9 @@ extension CaseBook {
 
     // MARK: Histories
 
-    /// Returns the history that the clients observed, completed from the shard's data. A command
-    /// with an unknown outcome was executed only if the shard knows its idempotency key. The
-    /// coordinator's actions come from the feed.
+    /// Returns a case's operations as the clients observed them, with the gaps filled from the
+    /// shard's data. A command that got no response counts as executed only if the shard stored its
+    /// idempotency key. The coordinator's actions are read from the change feed.
     private func history(
         of id: CaseID,
         _ reader: ShardReader

@@ -16,9 +16,11 @@ final class CaseBook {
     /// Commands that got no response, keyed by their position in the case's history. The final
     /// check looks up their outcome in the shard.
     private(set) var unknown: [CaseID: [Int: IdempotencyScope]] = [:]
-    /// Texts of comments and notes, with the case, and whether they were acknowledged.
+    /// The text of each comment or note that was sent, its case, and whether the cluster
+    /// acknowledged it.
     private(set) var words: [(text: String, id: CaseID, isAcknowledged: Bool)] = []
-    /// Commands that got a response. Their idempotency keys are now bound to their content.
+    /// The commands that got a response. Their idempotency keys can no longer be used for different
+    /// content.
     private(set) var settled: [(scope: IdempotencyScope, command: CaseCommand)] = []
     /// The time, in microseconds, at which a client first learned each version of a case. Versions
     /// and times both ascend.
@@ -91,9 +93,11 @@ final class CaseBook {
         words.append((text, id, output != nil))
     }
 
-    /// Checks a stale read that returned `version` and claimed to be at most `age` milliseconds
-    /// old. Skipped in runs with partitions or membership changes, because an isolated leader
-    /// considers itself up to date for a while.
+    /// Checks that a stale read, which returned `version`, was at most `age` milliseconds out of
+    /// date, as the node claimed.
+    ///
+    /// The check is skipped in runs with partitions or membership changes, because an isolated
+    /// leader wrongly considers itself up to date for a while.
     func sawAlone(_ id: CaseID, _ version: UInt64, age: Int64) {
         guard world.options.partitionEvery == 0, world.options.changeEvery == 0 else { return }
         // The age is measured from the arrival of the leader's message, so allow for network delay

@@ -21,7 +21,8 @@ enum Conversation {
     static let staff = ["dina", "emil"].map {
         DirectoryEntry(id: PrincipalID($0), role: .agent, teams: [team], caseMaximum: 2)
     }
-    /// The queue of all cases, with the shortest allowed timeouts for offers and for absent owners.
+    /// The queue that all simulated cases use. Its timeouts for offers and for absent owners are
+    /// the shortest allowed.
     static let shortOffers = WorkQueue(
         id: queue.id,
         team: team,

@@ -18,8 +18,8 @@ final class MailBook {
 
         var contentHash: SHA256Digest { SHA256Digest(hashing: Array(key.utf8)) }
 
-        /// The key alone identifies the request, because the claim step has already compared the
-        /// contents.
+        /// The mail's idempotency scope. It depends only on the mail's key, because intake has
+        /// already compared the contents when it registered that key.
         var scope: IdempotencyScope {
             IdempotencyScope(
                 principal: MailBook.channel,
@@ -57,7 +57,7 @@ final class MailBook {
         cases[mail.key] = id
     }
 
-    /// Checks that each mail's stored claim refers to the case that was returned to the client.
+    /// Checks that the case ID stored for each mail equals the ID that was returned to the client.
     func check() {
         for mail in mails {
             guard let id = cases[mail.key] else { continue }

@@ -74,8 +74,8 @@ extension SimulatedClient {
         }
     }
 
-    /// Asks the coordinator to reserve capacity with an agent. Passes nil to `done` if no result is
-    /// available.
+    /// Asks the coordinator to reserve one of an agent's case slots. Passes nil to `done` if no
+    /// result is available.
     func reserve(
         for agent: PrincipalID,
         _ id: CaseID,

@@ -1,9 +1,10 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Simulates a node's mail intake. A mail may arrive several times, through any client. Intake
-/// claims the mail's key, creates the case under that key, and records the case in the claim. An
-/// attempt may stop after any step, and the next attempt starts from the first step.
+/// Simulates a node's mail intake. A mail may arrive several times, through any client.
+///
+/// Intake has three steps: register the mail's key, create the case, and store the case ID under
+/// the key. An attempt may stop after any step. The next attempt starts again from the first step.
 extension SimulatedClient {
     /// The timeout for one step, in microseconds.
     private static let stepTime: Int64 = 3_000_000
@@ -12,7 +13,8 @@ extension SimulatedClient {
         let mail = world.mails.next(words: nextWords(), world)
         var command = mail.command
         command.claim = ContactClaim(key: mail.key, contentHash: mail.contentHash)
-        // Nodes of both versions take the same mail: in one command, or in three.
+        // Newer nodes submit a mail with one command, and older nodes with three. Mix both methods,
+        // because the same mail may reach either kind of node.
         guard command.versionNeeded <= command.clusterVersion, world.chance(70) else {
             return claim(mail)
         }

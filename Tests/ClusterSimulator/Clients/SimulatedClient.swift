@@ -21,7 +21,8 @@ final class SimulatedClient {
     private(set) var isBusy = false
     private var said = 0
     private let readPercent: Int
-    /// If set, the client only reads, continuously and from this node, like a connected desk.
+    /// If set, the client never writes and reads continuously from this node, like an agent's open
+    /// browser tab.
     let home: NodeID?
 
     init(_ endpoint: UInt64, _ world: World, home: NodeID? = nil) {
@@ -65,8 +66,8 @@ final class SimulatedClient {
         perform(command, key: key())
     }
 
-    /// Sends a shard the queue's rule for unresponsive customers. Each shard gets the rule before
-    /// its first case.
+    /// Sends the queue's rule for unresponsive customers to a shard. Each shard must have the rule
+    /// before a case is created on it.
     private func tellRules(to shard: ShardID) {
         let command = ShardCommand.setService(version: 1, QueueServices(Conversation.service))
         attempt(shard, until: world.now + 3_000_000, command) { [self] reply in

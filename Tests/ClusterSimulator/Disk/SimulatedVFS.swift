@@ -70,7 +70,8 @@ package enum SimulatedVFS {
             return SQLITE_OK
         }
         vfs.xRandomness = { _, count, out in
-            // Fixed bytes are enough: the only stored data that depends on them is salts.
+            // Return fixed bytes instead of random ones. In stored data, SQLite uses them only as
+            // salts.
             guard let out else { return 0 }
             for index in 0..<Int(count) { out[index] = CChar(truncatingIfNeeded: index &* 37) }
             return count

@@ -137,7 +137,8 @@ final class NodeProcess: @unchecked Sendable {
         node.isFounder ? Configuration(voters: world.founders) : Configuration()
     }
 
-    /// Returns whether the previous process was interrupted while dropping this shard.
+    /// Returns whether this node's previous process stopped while it was deleting its replica of
+    /// the shard.
     private func isLeaving(_ shard: ShardID) -> Bool {
         node.disk.names(in: node.storePath).contains("leaving-\(shard)")
     }
@@ -331,8 +332,8 @@ final class NodeProcess: @unchecked Sendable {
         }
     }
 
-    /// Periodically performs the first admin's tasks: initializing the cluster and setting the
-    /// nightly schedule.
+    /// Schedules a periodic task that does an admin's initial setup: it initializes the cluster and
+    /// sets the nightly schedule.
     private func planDuties() {
         plan(after: PlannerLimits.tickMillisecondsMax * 1_000) { [self] in
             defer { planDuties() }
@@ -355,8 +356,8 @@ final class NodeProcess: @unchecked Sendable {
         }
     }
 
-    /// Makes the node forward requests for shards of which it is not a member, even if its old
-    /// replica has not noticed the removal.
+    /// Updates the node's routes to match each shard's current membership. A node that was removed
+    /// from a shard then forwards requests, even if its replica has not yet learned of the removal.
     private func followWorld() {
         for (route, replica) in zip(shards, shardReplicas) {
             guard let leader = world.leader(of: route.group) else { continue }

@@ -25,7 +25,7 @@ protocol ReplicaEndpoint: AnyObject, ReplicaReceiver {
     func transfer(to node: NodeID)
     /// Transfers leadership to the most up-to-date voter.
     func handOver()
-    /// Gives up leadership and avoids it where possible until the process exits.
+    /// Gives up leadership. Until the process exits, the replica also avoids becoming leader again.
     func resign()
     func checksum() throws(StoreError) -> SHA256Digest
     /// Releases pending callbacks, because they retain the replica.

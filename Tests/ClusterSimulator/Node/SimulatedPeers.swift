@@ -48,7 +48,8 @@ final class SimulatedPeers: PeerTransport, PeerClient, @unchecked Sendable {
 
     // MARK: Calls
 
-    /// Sends a request to another node and calls `reply` exactly once, with `late` on timeout.
+    /// Sends a request to another node and calls `reply` exactly once. On timeout, `reply` receives
+    /// the fallback value `late`.
     private func ask<Answer: Sendable>(
         _ node: NodeID,
         within time: TimeAmount,
@@ -117,8 +118,8 @@ final class SimulatedPeers: PeerTransport, PeerClient, @unchecked Sendable {
         )
     }
 
-    /// Supports only the system group, because simulated clients read shards on the node that they
-    /// contact.
+    /// Sends a read to another node. Only the system group is supported, because the simulation
+    /// never forwards shard reads.
     func read(
         _ question: [UInt8],
         group: GroupID,

@@ -12,8 +12,8 @@ extension World {
     /// Schedules the directory changes that the options enable.
     func planDirectory() {
         if options.givesCasesOut {
-            // Configure the queue first: an offer with the default five-minute timeout would
-            // outlast the simulation.
+            // First give the queue a short timeout for accepting an offered case. The default
+            // timeout would outlast the simulation.
             change(.putQueue(Conversation.shortOffers)) { [unowned self] in
                 for entry in Conversation.staff {
                     change(.putPrincipal(entry)) { [unowned self] in
@@ -97,7 +97,8 @@ extension World {
         directory?.notices.contains { $0.principal == principal && $0.kind == .gone } ?? false
     }
 
-    /// Describes owner removals and returns that have not reached every shard. Nil if there are
+    /// The coordinator notifies every shard when a case owner is removed from the directory or
+    /// added again. Describes the notifications that are still pending, or is nil if there are
     /// none.
     var unfinishedNotices: String? {
         guard let waiting = directory?.pendingNotices else { return nil }

@@ -10,9 +10,9 @@ import RaftCore
 extension World {
     /// The interval between health checks, in microseconds.
     private static var lookTime: Int64 { 100_000 }
-    /// The timeout for the final read of all cases, in microseconds. It allows for requests to
-    /// nodes that are gone, and for the delay before a declined case is offered to the same agent
-    /// again.
+    /// The timeout for the final read of all cases, in microseconds. It includes time for requests
+    /// to dead nodes to fail. It also includes the delay before a declined case is offered to the
+    /// same agent again.
     private static var readTime: Int64 {
         60_000_000 + Int64(PlannerLimits.declineTicks) * PlannerLimits.tickMillisecondsMax * 1_000
     }
@@ -58,7 +58,8 @@ extension World {
             }
             plan(after: Self.lookTime) { [unowned self] in look(deadline) }
         } else if !book.hasFinalReads {
-            // Use a new deadline, because the last timer may have fired just before the old one.
+            // Give the final read its own deadline, because the last timer may have fired just
+            // before the previous deadline.
             let deadline = now + Self.readTime
             book.readAll(deadline)
             plan(after: Self.lookTime) { [unowned self] in look(deadline) }

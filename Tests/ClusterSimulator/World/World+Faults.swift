@@ -4,8 +4,8 @@ import ReplicaDriver
 
 /// Schedules and injects faults.
 extension World {
-    /// How long a node with a wrong clock may keep leading, in microseconds. Covers one clock check
-    /// with its response, the next check, and a few attempts to transfer leadership.
+    /// How long a node with a wrong clock may keep leading, in microseconds. This allows time for a
+    /// clock check and its response, a second check, and a few attempts to transfer leadership.
     private static let clockPatience: Int64 = 8_000_000
 
     /// How far a timestamp may be ahead of the correct clocks, in milliseconds. This is the
@@ -179,8 +179,8 @@ extension World {
         }
     }
 
-    /// Checks that a node leads no group once its clock has been wrong for a while. Valid only
-    /// without other faults.
+    /// Checks that a node leads no group once its clock has been wrong for a while. The check is
+    /// valid only if no other faults are injected.
     private func watchClock(of node: SimulatedNode, rightAt last: Int64) {
         guard !isHealing else { return }
         let isOff = abs(node.clock.offset) > 2 * ClockJudge.boundMilliseconds * 1_000

@@ -1,8 +1,8 @@
 import ClusterPrimitives
 import RaftCore
 
-/// Adds nodes, replaces members and transfers leadership. The simulator acts as the operator and as
-/// the coordinator's replica placement.
+/// Adds nodes, replaces members and transfers leadership. The simulator acts as the operator, and
+/// also places replicas instead of the coordinator.
 extension World {
     /// The interval between repair steps, in microseconds.
     private static let repairTime: Int64 = 400_000
@@ -70,15 +70,16 @@ extension World {
         }
     }
 
-    /// Partitions outgoing from incoming members right after the leader enters a joint
-    /// configuration, before most nodes know of it.
+    /// Cuts the network between departing and new members. This happens right after the leader
+    /// enters a joint configuration, before most nodes know of the change.
     func jointBegan(_ configuration: Configuration) {
         guard options.cutsAlongChanges, !isHealing, chance(75) else { return }
         let (old, new) = (configuration.voters.outgoing, configuration.voters.incoming)
         let going = old.voters.filter { !new.contains($0) }
         guard !going.isEmpty else { return }
         coverage[.cutAlongChange] += 1
-        // Members of both configurations go to a random side.
+        // Put each node that is in both the old and the new configuration on a random side of the
+        // partition.
         let side = going + old.voters.filter { new.contains($0) && chance(25) }
         for left in nodes.map(\.id) {
             for right in nodes.map(\.id) where side.contains(left) != side.contains(right) {
@@ -88,7 +89,8 @@ extension World {
         plan(after: draw(1_000_000...4_000_000)) { [unowned self] in network.openAll() }
     }
 
-    /// After healing, replaces lost nodes and completes pending membership changes.
+    /// After fault injection has stopped, replaces lost nodes and completes pending membership
+    /// changes.
     func repair() {
         if options.placesReplicas {
             replaceLost()

@@ -24,7 +24,7 @@ extension World {
         }
     }
 
-    /// After healing, replaces each lost node with a new one.
+    /// After fault injection has stopped, replaces each lost node with a new one.
     func replaceLost() {
         guard let directory else { return }
         dropRemoved(directory)

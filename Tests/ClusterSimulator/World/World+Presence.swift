@@ -5,11 +5,11 @@ import ClusterPrimitives
 import CoordinatorCore
 import ShardRuntime
 
-/// Simulates agents who type on their cases through random nodes, leave without signing out, and
-/// return, while nodes crash.
+/// Simulates agent activity while nodes crash. Agents connect to random nodes, type on their cases,
+/// leave without signing out, and come back.
 ///
 /// Invariant: an agent never loses a case on which they typed recently, provided that the
-/// coordinator was notified in time. `TimerCheck` verifies that no agent exceeds their maximum.
+/// coordinator was notified in time. `TimerCheck` verifies that no agent exceeds their case limit.
 extension World {
     /// Presence timeouts, shortened to seconds.
     static let presenceTimes: PresenceTimes = {
@@ -18,8 +18,8 @@ extension World {
         (times.report, times.outage) = (TimeSpan(milliseconds: 200), .seconds(30))
         return times
     }()
-    /// The time between the coordinator's response and the release of a case, in microseconds.
-    /// Typing during this time may not prevent the release.
+    /// The time between the coordinator reporting an owner as absent and the owner losing the case,
+    /// in microseconds. Typing during this time may be too late to keep the case.
     private static let decisionTime: Int64 = 2_500_000
 
     /// The time at which an agent typed on a case, and the time at which the coordinator learned of
@@ -29,7 +29,7 @@ extension World {
         var heardAt: Int64
     }
 
-    /// Makes an agent work at a desk for a random time and then leave.
+    /// Makes an agent work in the web UI for a random time and then leave.
     func sitDown(_ person: PrincipalID) {
         let home = pick(nodes).id
         type(person, at: home, until: now + draw(500_000...10_000_000))

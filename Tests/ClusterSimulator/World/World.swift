@@ -68,7 +68,8 @@ package final class World: @unchecked Sendable {
     var isHealing = false
     /// The problems found by recent health checks.
     var lastTrouble: [String] = []
-    /// The time since which the healed cluster has been healthy, so that timers must fire on time.
+    /// The time at which the cluster became healthy after the faults stopped. From then on, timers
+    /// must fire on time.
     var calmSince = Timestamp.zero
     /// True once the cluster has recovered and the run can end.
     var isDone = false

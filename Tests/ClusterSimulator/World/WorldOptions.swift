@@ -30,8 +30,8 @@ package struct WorldOptions: Sendable {
     var proposalsMax = 4_096
     /// The number of entries between comparisons of all rows across replicas.
     var checksumEntries: UInt64 = 64
-    /// The limits, in entries and in bytes, on the log kept before a checkpoint for lagging
-    /// followers.
+    /// How much of the already checkpointed log is kept for lagging followers, in entries and in
+    /// bytes.
     var retainedEntries = 1_000
     var heldBytesMax = 64 << 20
     var electionTicks = 16
@@ -79,8 +79,9 @@ package struct WorldOptions: Sendable {
     var fullLeaderPercent = 0
     var failedSyncEvery: Int64 = 0
     var clockEvery: Int64 = 0
-    /// Whether the only faults are one node's wrong clock and its restarts. The checks then know
-    /// the correct time, and when the node must have noticed the error.
+    /// If true, only one node has faults: its clock is wrong, and it may restart. The checks can
+    /// then determine the correct time, and the deadline by which the node must detect its clock
+    /// error.
     var hasWrongClockAlone = false
     var driftMax: Double = 0
     /// The possible multipliers for a node's tick interval. A slow node takes longer to notice that
@@ -107,7 +108,8 @@ package struct WorldOptions: Sendable {
     /// Whether an admin adds and replaces nodes while the cluster moves its replicas automatically.
     var placesReplicas = false
     /// Whether members are replaced two at a time, with a partition between old and new members.
-    /// This exposes decisions made by only one half of a joint configuration.
+    /// This exposes bugs in which only the old or only the new voters decide during a joint
+    /// configuration.
     var cutsAlongChanges = false
 
     /// Generates random options from the seed.
@@ -198,14 +200,15 @@ package struct WorldOptions: Sendable {
             network.calm()
         default: seekWhatIsRare()
         }
-        // Derive this directly from the seed, as `seekWhatIsRare` does. Also enable it when the
-        // coordinator moves, because a new coordinator must count its predecessor's assignments.
+        // Enable case assignment for every fourth seed, without using the random generator (see
+        // `seekWhatIsRare`). Also enable it when the coordinator moves, to test that a new
+        // coordinator counts its predecessor's assignments.
         givesCasesOut = seed % 4 == 3 || movesCoordinator
     }
 
     /// Biases some seeds towards the rarest faults, so that a one-minute run hits them all. The
-    /// choice uses the seed's value instead of the random generator, so other seeds, including
-    /// regression seeds, keep their simulations.
+    /// seeds are selected by value, without using the random generator. This leaves the simulations
+    /// of all other seeds unchanged, including those in regression tests.
     private mutating func seekWhatIsRare() {
         sendsMail = [3, 7, 10, 15].contains(seed % 16)
         switch seed % 32 {
