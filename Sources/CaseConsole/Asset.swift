@@ -6,7 +6,7 @@ import NIOCore
 /// forever.
 struct Asset: Sendable {
     static let style: Asset = {
-        let bytes = withoutRemarks(PackageResources.console_css) + Array(Icon.styles.utf8)
+        let bytes = minified(PackageResources.console_css) + Array(Icon.styles.utf8)
         return Asset("/assets/\(hash(bytes))/console.css", "text/css", bytes)
     }()
 
@@ -24,7 +24,7 @@ struct Asset: Sendable {
         ]
         let folder = hash(modules.flatMap(\.1))
         return modules.map { name, source in
-            Asset("/assets/\(folder)/\(name).js", "text/javascript", withoutRemarks(source))
+            Asset("/assets/\(folder)/\(name).js", "text/javascript", minified(source))
         }
     }()
 
@@ -47,12 +47,34 @@ struct Asset: Sendable {
         self.bytes = bytes
     }
 
-    /// Strips indentation and comment lines, which make up a fifth of a script. This is safe
-    /// because the scripts have no multi-line strings.
-    private static func withoutRemarks(_ script: [UInt8]) -> [UInt8] {
-        let lines = script.split(separator: UInt8(ascii: "\n"))
-            .map { $0.drop { $0 == UInt8(ascii: " ") } }
-        return Array(lines.filter { !$0.starts(with: "//".utf8) }.joined(separator: "\n".utf8))
+    /// Drops comment lines, indentation and spaces around punctuation, which keeps the first page under 100 kB.
+    private static func minified(_ source: [UInt8]) -> [UInt8] {
+        let (space, quote, newline) = (UInt8(ascii: " "), UInt8(ascii: "\""), UInt8(ascii: "\n"))
+        let (opaque, tight, afterTight) = (
+            Set("`'\\/".utf8), Set("{};,=|?".utf8), Set("{};,=|?:".utf8)
+        )
+        var output: [UInt8] = []
+        for line in source.split(separator: newline).map({ $0.drop { $0 == space } }) {
+            let isComment =
+                line.starts(with: "//".utf8)
+                || line.starts(with: "/*".utf8) && line.last == UInt8(ascii: "/")
+            guard !isComment, let last = line.last else { continue }
+            // A line that may hold a template, a pattern or a comment stays as it is.
+            guard opaque.isDisjoint(with: line) else {
+                output += line + [newline]
+                continue
+            }
+            var isQuoted = false
+            for (byte, next) in zip(line, line.dropFirst() + [newline]) {
+                if byte == quote { isQuoted.toggle() }
+                let isSpare =
+                    byte == space && !isQuoted
+                    && (tight.contains(next) || afterTight.contains(output.last ?? 0))
+                if !isSpare { output.append(byte) }
+            }
+            if !"{;,".utf8.contains(last) { output.append(newline) }
+        }
+        return output
     }
 
     /// Returns the FNV-1a hash in base 36.
