@@ -178,8 +178,9 @@ extension ConsoleRoutes {
         do {
             return try await step(page, options)
         } catch let error as CaseClientError where Self.isForms(error) {
+            let problem = String(error.message.trimmingPrefix("mailbox: "))
             return html(
-                try await page.html(form, problem: String(error.message.trimmingPrefix("mailbox: "))),
+                try await page.html(form, problem: problem),
                 status: Self.status(of: error)
             )
         }

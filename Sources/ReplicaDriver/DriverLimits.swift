@@ -21,6 +21,11 @@ package struct DriverLimits: Sendable {
     /// The maximum number of already checkpointed entries that the log keeps. A byte limit alone is
     /// not enough, because the overhead of a small entry exceeds its payload.
     package var retainedEntries = 65_536
+    /// An entry above this size holds a file or a mail with files.
+    static let largeEntryBytes = 512 << 10
+    /// How many times a large entry counts against `retainedBytes`. Otherwise a few files would fill the retention of every shard,
+    /// just when parsing their mails needs the memory.
+    static let largeEntryWeight = 4
     /// The maximum log bytes retained for an active but lagging member. A member that lags further
     /// needs a snapshot. This bounds memory, and is four times `retainedBytes`.
     package var heldBytesMax = 64 << 20

@@ -191,7 +191,8 @@ extension ReplicaDriver {
         let retained = index(
             before: safe,
             bytesMax: limits.retainedBytes,
-            entriesMax: limits.retainedEntries
+            entriesMax: limits.retainedEntries,
+            largeWeight: DriverLimits.largeEntryWeight
         )
         var end = retained
         for member in status.progress where member.id != id && member.progress.recentActive {
@@ -218,14 +219,21 @@ extension ReplicaDriver {
 
     /// Counts entries backwards from `last` until a limit is reached, and returns the index just
     /// before the counted entries.
-    private func index(before last: LogIndex, bytesMax: Int, entriesMax: Int) -> LogIndex {
+    private func index(
+        before last: LogIndex,
+        bytesMax: Int,
+        entriesMax: Int,
+        largeWeight: Int = 1
+    ) -> LogIndex {
         let base = raft.storage.base.index
         guard last > base else { return last }
         let kept = raft.storage.entries.prefix(Int(last.rawValue - base.rawValue))
         var bytes = 0
         var count = 0
         for entry in kept.reversed() {
-            bytes += entry.payload.count
+            bytes +=
+                entry.payload.count
+                * (entry.payload.count > DriverLimits.largeEntryBytes ? largeWeight : 1)
             guard bytes <= bytesMax, count < entriesMax else { break }
             count += 1
         }

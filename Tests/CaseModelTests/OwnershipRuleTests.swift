@@ -2,7 +2,6 @@ import CaseModel
 import ClusterPrimitives
 import Testing
 
-
 /// Goal: a case is assigned only to eligible agents, and returns to its queue position if they
 /// don't accept it.
 extension RuleTests {
