@@ -169,6 +169,7 @@ final class Nodes: Sendable {
         var configuration = RPCClient.Configuration(targets: [target], tls: tls)
         configuration.rpc.messageBytesMax = messageBytesMax
         configuration.http2.streamOutboundBytesMax = 2 * messageBytesMax
+        configuration.http2.connectionOutboundBytesMax = 3 * messageBytesMax
         return RPCClient(configuration, group: eventLoop)
     }
 }
