@@ -105,6 +105,7 @@ package struct OAuthTokens: Sendable {
             return curl_easy_perform(handle)
         }
         guard code == CURLE_OK else { throw MailServerError(code, at: url) }
+        // The parser's error is dropped, because it may quote a token from the response.
         guard let fields = try? JSONSerialization.jsonObject(with: body) as? [String: Any] else {
             throw MailServerError("\(url): the response is not JSON")
         }

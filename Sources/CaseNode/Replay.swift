@@ -45,6 +45,7 @@ package enum Replay {
             withIntermediateDirectories: false,
             attributes: [.posixPermissions: 0o700]
         )
+        // A copy that stays behind is private to this user, and no reason to fail the replay.
         defer { try? files.removeItem(atPath: copy) }
         func store(_ name: String, copying path: String?) throws -> ShardStore {
             let location = StoreLocation(directory: copy, name: name)

@@ -125,6 +125,7 @@ extension ServiceContext {
             guard
                 SHA256Digest(hashing: given)
                     == SHA256Digest(hashing: proof(of: file, actor, shard)),
+                // A token that does not decode is refused like a forged one.
                 let file = try? Attachment(decoding: file)
             else {
                 throw .invalid("files", "has a token that is not from your upload for this case")

@@ -109,6 +109,7 @@ final class MailboxReaders: Sendable {
     }
 
     private func keepReading(_ address: String) async {
+        // Each failure adds a second to the pause before the next attempt.
         var failures = 0
         var leftovers = Leftovers()
         while let mailbox = assigned(address), await pause(min(Self.interval, .seconds(failures))) {

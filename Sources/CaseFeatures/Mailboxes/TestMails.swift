@@ -132,6 +132,7 @@ final class TestMails: Sendable {
                 }
             }
             if isThere { return true }
+            // IDLE watches only one folder, and the mail may be in either of two.
             try await Task.sleep(for: Self.pollInterval)
         }
         return false
