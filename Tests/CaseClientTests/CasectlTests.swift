@@ -185,7 +185,7 @@ import Testing
         ["case", "escalate", id, "--reason", "r", "--to-team", "t", "--to-supervisor"],
         ["case", "escalate", id, "--reason", "-", "--summary", "-", "--to-supervisor"],
         ["case", "propose-solution", id, "--note", "-", "--message", "-"],
-        ["case", "update", id], ["case", "survey", id, "--rating", "six"],
+        ["case", "update", id], ["case", "survey", id, "--rating", "6"],
         ["case", "list", "--status", "cheerful"], ["case", "list", "--limit", "0"],
         ["case", "comment", id], ["case", "comment", "--text", "t"],
         ["case", "comment", id, "--text", "t", "--timeout", "soon"],

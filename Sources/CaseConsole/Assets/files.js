@@ -78,7 +78,8 @@ addEventListener("click", event => {
   document.querySelector("#viewer")?.remove();
   const viewer = make("div", { id: "viewer", popover: "manual" }), title = link.textContent;
   const close = make("button", { textContent: `${title} ×`, onclick: () => viewer.remove() });
-  viewer.append(close, make(link.querySelector("img") ? "img" : "iframe", { src: link.href, title }));
+  // A PDF viewer's thumbnails would take most of the width.
+  viewer.append(close, make(link.querySelector("img") ? "img" : "iframe", { src: `${link.href}#navpanes=0`, title }));
   document.querySelector("main").append(viewer);
   viewer.showPopover();
   close.focus();

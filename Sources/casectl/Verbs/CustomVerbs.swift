@@ -162,3 +162,9 @@ struct LinkVerb: CaseVerb {
 
     func action() throws -> CaseOperation { .link(kind, to: to) }
 }
+
+extension SubmitSurveyVerb {
+    func validate() throws {
+        guard (1...5).contains(rating) else { throw ValidationError("--rating: 1 to 5") }
+    }
+}
