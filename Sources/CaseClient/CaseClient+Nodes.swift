@@ -57,6 +57,22 @@ extension CaseClient {
         return try await call(ClusterMethods.removeNode, request, options).value.nodes
     }
 
+    /// Drains a node before maintenance, or with `undo` ends its drain. Idempotent.
+    /// - Returns: the number of groups that still need the node. At 0 it can be stopped.
+    /// - Throws: `failedPrecondition` if the others have no quorum, or one of them is drained.
+    @discardableResult
+    public func drainNode(
+        _ id: UInt64,
+        undo: Bool = false,
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) -> Int {
+        let request = PBDrainNodeRequest.with {
+            $0.nodeID = id
+            $0.undo = undo
+        }
+        return Int(try await call(ClusterMethods.drainNode, request, options).value.groupsNeeding)
+    }
+
     /// Reports how far a node has caught up on its assigned replicas.
     /// - Throws: `notFound` if the node is not a member or was removed.
     public func nodeProgress(

@@ -5,7 +5,7 @@ import ShardRuntime
 
 extension ServiceContext {
     /// Starts to transfer leadership of all groups that this node leads. Called when the node's
-    /// clock is wrong.
+    /// clock is wrong, and while it is drained.
     @Sendable
     func handOver() {
         for shard in shards where shard.leader == node { shard.local?.handOver() }

@@ -83,7 +83,7 @@ import Testing
             epoch: epoch
         ),
         .raiseClusterVersion(2), .reportVersion(node, known: 2),
-        .replaceMember(node, with: TestCluster.member(9)),
+        .replaceMember(node, with: TestCluster.member(9)), .drainMember(node, isDrained: true),
         .putReply(CannedReply(name: "Hello there", text: "Hello {customer}!")),
     ]
 

@@ -108,6 +108,7 @@ package struct ClusterService: Sendable {
                     $0.address = context.clientAddress(of: member.id) ?? ""
                     $0.peerAddress = member.peerAddress
                     $0.alive = context.isAlive(member.id)
+                    $0.drained = state.drainedNode == member.id
                     $0.versionKnown = member.versionKnown.rawValue
                 }
             }

@@ -11,6 +11,10 @@ struct NodesService: Sendable {
     /// The timeout for asking a peer about the groups that it leads. After that, the response omits
     /// the peer's data.
     static let askMilliseconds: Int64 = 1_000
+    /// How long a drain looks for each group's quorum, and the pause between two looks. One look is
+    /// not enough, because a leader's quorum check briefly marks all followers as silent.
+    private static let quorumTime = Duration.seconds(1)
+    private static let quorumPause = Duration.milliseconds(100)
 
     let context: ServiceContext
     /// The client for calls to other nodes. Nil if this node cannot have peers.
@@ -20,6 +24,7 @@ struct NodesService: Sendable {
         router.unary(ClusterMethods.addNode, calling: add)
         router.unary(ClusterMethods.setNode, calling: correct)
         router.unary(ClusterMethods.removeNode, calling: remove)
+        router.unary(ClusterMethods.drainNode, calling: drain)
         router.unary(ClusterMethods.nodeProgress, calling: progress)
     }
 
@@ -150,6 +155,7 @@ struct NodesService: Sendable {
             $0.address = context.clientAddress(of: member.id) ?? ""
             $0.peerAddress = member.peerAddress
             $0.alive = context.isAlive(member.id)
+            $0.drained = context.system.machine.state.drainedNode == member.id
         }
     }
 
@@ -212,6 +218,56 @@ struct NodesService: Sendable {
         }
     }
 
+    // MARK: Draining
+
+    @Sendable
+    private func drain(_ request: PBDrainNodeRequest, _ reply: MessageReply<PBDrainNodeResponse>) {
+        asAdmin(reply) { [self] actor throws(WireError) in
+            let node = try member(request.nodeID).id
+            if request.undo {
+                try await propose(.drainMember(node, isDrained: false), by: actor)
+                return PBDrainNodeResponse()
+            }
+            switch context.system.machine.state.drainedNode {
+            case .some(node): break
+            case .some(let other):
+                throw .isNeeded(
+                    node,
+                    "node \(other) is drained: first casectl node undrain \(other)"
+                )
+            case .none:
+                let count = await groupsNeeding(node, mayLead: true)
+                guard count == 0 else {
+                    throw .isNeeded(
+                        node,
+                        "\(count) groups have no quorum without it: see casectl cluster status"
+                    )
+                }
+                try await propose(.drainMember(node, isDrained: true), by: actor)
+            }
+            let count = await groupsNeeding(node, mayLead: false)
+            return PBDrainNodeResponse.with { $0.groupsNeeding = UInt32(count) }
+        }
+    }
+
+    /// Counts the groups for which no leader confirms a quorum of caught-up voters without `node`.
+    /// Unless `mayLead` is true, the groups that `node` leads count too.
+    private func groupsNeeding(_ node: NodeID, mayLead: Bool) async -> Int {
+        var needing = Set([GroupID.system.rawValue] + context.shards.map(\.group.rawValue))
+        let end = ContinuousClock.now + Self.quorumTime
+        while true {
+            for (id, group) in await led(except: mayLead ? nil : node) {
+                let voters = group.members.filter(\.votes)
+                let others = voters.filter(\.caughtUp).map { NodeID($0.node) }.filter {
+                    $0 != node && context.isAlive($0)
+                }
+                if others.count > voters.count / 2 { needing.remove(id) }
+            }
+            guard !needing.isEmpty, ContinuousClock.now < end else { return needing.count }
+            do { try await Task.sleep(for: Self.quorumPause) } catch { return needing.count }
+        }
+    }
+
     // MARK: Progress
 
     @Sendable
@@ -230,17 +286,17 @@ struct NodesService: Sendable {
 
     /// Collects each group's replication status from its leader. Leaders that do not respond are
     /// skipped.
-    private func led() async -> [UInt32: PBLedGroup] {
+    private func led(except skipped: NodeID? = nil) async -> [UInt32: PBLedGroup] {
         var groups: [UInt32: PBLedGroup] = [:]
         var own: [PBLedGroup] = []
         if let system = await context.system.led() { own.append(system) }
         for shard in context.shards {
             if let group = await shard.led() { own.append(group) }
         }
-        for group in own { groups[group.group] = group }
+        for group in own where context.node != skipped { groups[group.group] = group }
         guard let calls else { return groups }
         await withTaskGroup(of: [PBLedGroup].self) { tasks in
-            for peer in calls.links.peers where context.isAlive(peer) {
+            for peer in calls.links.peers where context.isAlive(peer) && peer != skipped {
                 tasks.addTask {
                     await calls.led(at: peer, within: .milliseconds(Self.askMilliseconds))
                 }
@@ -370,6 +426,15 @@ extension WireError {
                 node \(node) votes in shard \(shard): replace it with casectl node replace --lost \
                 \(node)
                 """
+        )
+    }
+
+    fileprivate static func isNeeded(_ node: NodeID, _ reason: String) -> WireError {
+        WireError(
+            code: Code.failedPrecondition,
+            kind: .inUse,
+            field: "node_id",
+            message: "node \(node) can't be drained, because \(reason)"
         )
     }
 

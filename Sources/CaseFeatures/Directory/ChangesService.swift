@@ -187,8 +187,12 @@ extension DirectoryContent {
             switch self {
             case .settings(let settings):
                 Dictionary(settings.rendered.map { ($0.name, $0.value) }) { first, _ in first }
-            case .member(let member):
-                ["peer_address": member.peerAddress, "client_address": member.clientAddress]
+            case .member(let record):
+                [
+                    "peer_address": record.member.peerAddress,
+                    "client_address": record.member.clientAddress,
+                    "drained": record.isDrained ? "true" : nil,
+                ].compactMapValues { $0 }
             case .team(let team): try PBTeam(team).values
             case .queue(let queue): try PBQueue(queue).values
             case .principal(let entry):

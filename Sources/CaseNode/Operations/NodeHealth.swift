@@ -95,6 +95,9 @@ final class NodeHealth: Sendable {
 extension NodeHealth.Running {
     fileprivate var objections: [String] {
         var objections: [String] = []
+        if context.system.machine.state.drainedNode == context.node {
+            objections.append("the node is drained: casectl node undrain \(context.node) ends that")
+        }
         if !context.isDirectoryCurrent {
             objections.append(
                 "the directory is behind, or its leader was not heard, for "

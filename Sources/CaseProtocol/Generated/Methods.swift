@@ -102,6 +102,10 @@ package enum ClusterMethods {
     package static let removeNode = ProtocolMethod<PBRemoveNodeRequest, PBRemoveNodeResponse>(
         path: "/casecluster.v1.Cluster/RemoveNode"
     )
+    /// `DrainNode`.
+    package static let drainNode = ProtocolMethod<PBDrainNodeRequest, PBDrainNodeResponse>(
+        path: "/casecluster.v1.Cluster/DrainNode"
+    )
     /// `NodeProgress`.
     package static let nodeProgress = ProtocolMethod<PBNodeProgressRequest, PBNodeProgressResponse>(
         path: "/casecluster.v1.Cluster/NodeProgress"

@@ -110,6 +110,9 @@ public nonisolated struct PBNodeStatus: Sendable {
   /// The highest cluster version that the node supports, as last reported.
   public var versionKnown: UInt32 = 0
 
+  /// True while the node is drained; see DrainNode.
+  public var drained: Bool = false
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -524,6 +527,38 @@ public nonisolated struct PBRemoveNodeResponse: Sendable {
   public init() {}
 }
 
+/// A request to drain a node, or to end its drain.
+public nonisolated struct PBDrainNodeRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// The node's ID. Required.
+  public var nodeID: UInt64 = 0
+
+  /// True to end the drain.
+  public var undo: Bool = false
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// The progress of a drain.
+public nonisolated struct PBDrainNodeResponse: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// The number of groups that have no leader or no quorum without the node. At 0, a drained node
+  /// can be stopped.
+  public var groupsNeeding: UInt32 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
 /// Identifies the node whose progress is requested.
 public nonisolated struct PBNodeProgressRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -889,7 +924,7 @@ nonisolated extension PBStatusRequest: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension PBNodeStatus: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".NodeStatus"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}node_id\0\u{1}address\0\u{1}alive\0\u{3}peer_address\0\u{3}version_known\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}node_id\0\u{1}address\0\u{1}alive\0\u{3}peer_address\0\u{3}version_known\0\u{1}drained\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -902,6 +937,7 @@ nonisolated extension PBNodeStatus: SwiftProtobuf.Message, SwiftProtobuf._Messag
       case 3: try { try decoder.decodeSingularBoolField(value: &self.alive) }()
       case 4: try { try decoder.decodeSingularStringField(value: &self.peerAddress) }()
       case 5: try { try decoder.decodeSingularUInt32Field(value: &self.versionKnown) }()
+      case 6: try { try decoder.decodeSingularBoolField(value: &self.drained) }()
       default: break
       }
     }
@@ -923,6 +959,9 @@ nonisolated extension PBNodeStatus: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if self.versionKnown != 0 {
       try visitor.visitSingularUInt32Field(value: self.versionKnown, fieldNumber: 5)
     }
+    if self.drained != false {
+      try visitor.visitSingularBoolField(value: self.drained, fieldNumber: 6)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -932,6 +971,7 @@ nonisolated extension PBNodeStatus: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if lhs.alive != rhs.alive {return false}
     if lhs.peerAddress != rhs.peerAddress {return false}
     if lhs.versionKnown != rhs.versionKnown {return false}
+    if lhs.drained != rhs.drained {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1693,6 +1733,71 @@ nonisolated extension PBRemoveNodeResponse: SwiftProtobuf.Message, SwiftProtobuf
 
   public static func ==(lhs: PBRemoveNodeResponse, rhs: PBRemoveNodeResponse) -> Bool {
     if lhs.nodes != rhs.nodes {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PBDrainNodeRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".DrainNodeRequest"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}node_id\0\u{1}undo\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.nodeID) }()
+      case 2: try { try decoder.decodeSingularBoolField(value: &self.undo) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.nodeID != 0 {
+      try visitor.visitSingularUInt64Field(value: self.nodeID, fieldNumber: 1)
+    }
+    if self.undo != false {
+      try visitor.visitSingularBoolField(value: self.undo, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PBDrainNodeRequest, rhs: PBDrainNodeRequest) -> Bool {
+    if lhs.nodeID != rhs.nodeID {return false}
+    if lhs.undo != rhs.undo {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PBDrainNodeResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".DrainNodeResponse"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}groups_needing\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt32Field(value: &self.groupsNeeding) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.groupsNeeding != 0 {
+      try visitor.visitSingularUInt32Field(value: self.groupsNeeding, fieldNumber: 1)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PBDrainNodeResponse, rhs: PBDrainNodeResponse) -> Bool {
+    if lhs.groupsNeeding != rhs.groupsNeeding {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

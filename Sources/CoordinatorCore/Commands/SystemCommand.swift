@@ -15,7 +15,7 @@ extension SystemCommand {
             .updateMailbox, .putProvider, .putPrincipal,
             .removePrincipal,
             .setPresence, .issueToken, .revokeToken, .beginSession, .endSession,
-            .beginIncarnation, .raiseClusterVersion, .reportVersion:
+            .beginIncarnation, .raiseClusterVersion, .reportVersion, .drainMember:
             nil
         }
     }
@@ -34,7 +34,7 @@ package enum SystemAccess {
         role: Role
     ) -> Bool {
         switch command {
-        case .addMember, .updateMember, .removeMember, .replaceMember, .setSettings,
+        case .addMember, .updateMember, .drainMember, .removeMember, .replaceMember, .setSettings,
             .raiseClusterVersion,
             .putTeam, .removeTeam, .putQueue, .removeQueue,
             .putPrincipal, .removePrincipal, .putMailbox, .removeMailbox, .putProvider, .issueToken,

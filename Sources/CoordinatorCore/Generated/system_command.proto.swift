@@ -142,6 +142,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     /// changed since the node read it as `old`.
     case updateMailbox(old: Mailbox, new: Mailbox)
     case putProvider(MailProvider)
+    /// Drains a member, or ends its drain. Only one member is drained at a time.
+    case drainMember(NodeID, isDrained: Bool)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -178,6 +180,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .removeMailbox: 30
         case .updateMailbox: 31
         case .putProvider: 32
+        case .drainMember: 33
         }
     }
 
@@ -291,6 +294,11 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.nest(31, since: end)
         case .putProvider(let value32):
             writer.put(32, value32)
+        case .drainMember(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(33, since: end)
         }
     }
 
@@ -399,6 +407,11 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 32:
             self = .putProvider(try reader.take())
+        case 33:
+            let outer = try reader.enter()
+            self = .drainMember(try reader.plain(1), isDrained: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -438,6 +451,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.removeMailbox(let left30), .removeMailbox(let right30)): return left30.hasSameBytes(as: right30)
         case (.updateMailbox(let left1, let left2), .updateMailbox(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.putProvider(let left32), .putProvider(let right32)): return left32 == right32
+        case (.drainMember(let left1, let left2), .drainMember(let right1, let right2)): return left1 == right1 && left2 == right2
         default: return true
         }
     }
@@ -509,6 +523,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             needed = 3
         case .putProvider(_):
             needed = 3
+        case .drainMember(_, _):
+            needed = 4
         }
         return needed
     }

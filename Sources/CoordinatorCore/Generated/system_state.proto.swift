@@ -154,8 +154,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             break
         case .cluster(_):
             break
-        case .member(_):
-            break
+        case .member(let value3):
+            needed = max(needed, value3.versionNeeded)
         case .shard(_):
             break
         case .settings(_):
@@ -348,20 +348,25 @@ package struct MemberRecord: Hashable, Sendable, ProtoMessage {
     /// The node that takes over this member's replicas before this member is removed. Nil unless the
     /// member is being replaced.
     package var successor: NodeID?
+    /// True while an admin keeps leadership and callers away from the node.
+    package var isDrained: Bool
 
     package init(
         member: Member,
         joinedAt: Timestamp,
         removedAt: Timestamp? = nil,
-        successor: NodeID? = nil
+        successor: NodeID? = nil,
+        isDrained: Bool = false
     ) {
         self.member = member
         self.joinedAt = joinedAt
         self.removedAt = removedAt
         self.successor = successor
+        self.isDrained = isDrained
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.isDrained)
         writer.optional(4, self.successor)
         writer.optional(3, self.removedAt)
         writer.plain(2, self.joinedAt)
@@ -373,6 +378,13 @@ package struct MemberRecord: Hashable, Sendable, ProtoMessage {
         self.joinedAt = try reader.plain(2)
         self.removedAt = try reader.optional(3)
         self.successor = try reader.optional(4)
+        self.isDrained = try reader.plain(5)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.isDrained.isProtoDefault { needed = max(needed, 4) }
+        return needed
     }
 }
 

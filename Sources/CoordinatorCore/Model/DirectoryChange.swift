@@ -58,7 +58,7 @@ extension DirectoryChange {
 
 /// A directory entry's content before or after a change.
 package enum DirectoryContent: Sendable {
-    case member(Member)
+    case member(MemberRecord)
     case settings(ClusterSettings)
     case team(Team)
     case queue(WorkQueue)
@@ -70,7 +70,7 @@ package enum DirectoryContent: Sendable {
 
     fileprivate init?(_ record: SystemRecord) {
         switch record {
-        case .member(let record): self = .member(record.member)
+        case .member(let record): self = .member(record)
         case .settings(let settings): self = .settings(settings)
         case .team(let team): self = .team(team)
         case .queue(let queue): self = .queue(queue)
@@ -114,7 +114,8 @@ extension SystemState {
         case .revokeToken(let id): return row(.token, id)
         case .addMember(let member), .updateMember(let member):
             return row(.member, "\(member.id)")
-        case .removeMember(let id), .replaceMember(let id, _): return row(.member, "\(id)")
+        case .removeMember(let id), .replaceMember(let id, _), .drainMember(let id, _):
+            return row(.member, "\(id)")
         default: return nil
         }
     }

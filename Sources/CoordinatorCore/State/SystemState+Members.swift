@@ -204,6 +204,24 @@ extension SystemState {
         return "\(id)"
     }
 
+    /// The member that an admin has drained, if any.
+    package var drainedNode: NodeID? { members.first { $0.isActive && $0.isDrained }?.member.id }
+
+    /// Drains one member at most, so that two admins are never both told that their node may stop.
+    mutating func drain(_ id: NodeID, _ isDrained: Bool) throws(SystemRefusal) -> String {
+        guard var known = memberTable[id], known.isActive else {
+            throw .notFound(field: "member.id", id: "\(id)")
+        }
+        if isDrained, let other = drainedNode, other != id {
+            throw .inUse(field: "member.id", id: "\(id)", by: "the drain of node \(other)")
+        }
+        if known.isDrained != isDrained {
+            known.isDrained = isDrained
+            store(.member(known))
+        }
+        return "\(id)"
+    }
+
     /// Adds `member` as the successor of a lost node. Idempotent, like `add`.
     mutating func replace(_ lost: NodeID, with member: Member) throws(SystemRefusal) -> String {
         guard var record = memberTable[lost] else {

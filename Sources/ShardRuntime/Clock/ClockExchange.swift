@@ -168,6 +168,7 @@ package final class ClockExchange: Sendable {
         guard let standing = state.withLock({ $0.standings[node] }) else { return false }
         let heard = Set(peers.alive).subtracting([node])
         return standing.takesLeadership && heard.isSubset(of: standing.hears)
+            && system.state.drainedNode != node
     }
 
     private func judge() {
@@ -206,7 +207,8 @@ package final class ClockExchange: Sendable {
         #if CASECLUSTER_FAULTS
         if DeliberateFault.ignoresWrongClock.isOn { return }
         #endif
-        if isOff { handOver() }
+        // A drained node may still win an election, so that a drain never costs a quorum.
+        if isOff || system.state.drainedNode == node { handOver() }
     }
 
     /// Compares the local clock with the clocks of all members. If most members are unreachable,

@@ -116,6 +116,7 @@ extension ClusterNode {
             .init("address", .string(address)),
             .init("peer_address", .string(peerAddress)),
             .init("alive", .bool(alive)),
+            .init("drained", .bool(drained)),
         ])
     }
 }
@@ -140,7 +141,7 @@ extension ClusterStatus {
                 node.address,
                 node.peerAddress,
                 node.alive ? "yes" : "NO",
-                "\(leads) of \(groups.count)"
+                "\(leads) of \(groups.count)" + (node.drained ? ", DRAINED" : "")
             )
         }
         var replicas = Table(

@@ -6,8 +6,8 @@ import Foundation
 struct NodeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "node",
-        abstract: "Add nodes, change their addresses and replace lost ones.",
-        subcommands: [Join.self, Correct.self, Remove.self, Replace.self]
+        abstract: "Add nodes, drain them, change their addresses and replace lost ones.",
+        subcommands: [Join.self, Correct.self, Remove.self, Replace.self, Drain.self, Undrain.self]
     )
 
     struct Join: AsyncParsableCommand {

@@ -1,0 +1,73 @@
+import ArgumentParser
+import CaseClient
+
+extension NodeCommand {
+    struct Drain: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "drain",
+            abstract: "Move all work off a node, and wait until it is safe to stop.",
+            discussion: """
+                The node hands over the shards that it leads and the coordinator's role. Its \
+                /readyz fails, so that load balancers leave it. It keeps its replicas and its \
+                vote, and stays drained across restarts until `casectl node undrain`.
+
+                Refused if the other nodes have no quorum without it, or one of them is drained.
+
+                EXAMPLE
+                  casectl node drain 2 && ssh case2 reboot
+                """
+        )
+
+        /// The time limit for the handover, which usually takes a second or two.
+        private static let secondsMax = 60
+
+        @Argument(help: "The node.")
+        var id: UInt64
+
+        @OptionGroup var global: GlobalOptions
+
+        func run() async throws {
+            try await Session.run(global) { session in
+                let end = ContinuousClock.now + .seconds(Self.secondsMax)
+                // The call itself waits while groups need the node, so the loop has no pause.
+                while try await session.client.drainNode(id) > 0 {
+                    guard ContinuousClock.now < end else {
+                        throw Failure(
+                            .unavailable,
+                            """
+                            node \(id) is drained but NOT safe to stop: groups still need it after \
+                            \(Self.secondsMax) s. See casectl cluster status
+                            """
+                        )
+                    }
+                }
+                try session.show(
+                    .object([.init("node_id", .unsigned(id)), .init("drained", .bool(true))]),
+                    "node \(id) leads nothing and is safe to stop; afterwards: casectl node undrain \(id)\n"
+                )
+            }
+        }
+    }
+
+    struct Undrain: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "undrain",
+            abstract: "Let a drained node take calls and lead shards again."
+        )
+
+        @Argument(help: "The node.")
+        var id: UInt64
+
+        @OptionGroup var global: GlobalOptions
+
+        func run() async throws {
+            try await Session.run(global) { session in
+                try await session.client.drainNode(id, undo: true)
+                try session.show(
+                    .object([.init("node_id", .unsigned(id)), .init("drained", .bool(false))]),
+                    "node \(id) may take calls and lead shards again\n"
+                )
+            }
+        }
+    }
+}
