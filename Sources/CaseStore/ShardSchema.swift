@@ -62,6 +62,12 @@ enum ShardSchema {
             CREATE INDEX file_uses_of_file ON file_uses (file)
             """
         ),
+        // Erased cases keep their rows. Without this index, each batch of the nightly erasure would
+        // scan all of them.
+        (
+            4,
+            "CREATE INDEX archived_kept ON archived (closed_at, id) WHERE status = 9 AND closed_at IS NOT NULL"
+        ),
     ]
 
     /// The tables of the first version.

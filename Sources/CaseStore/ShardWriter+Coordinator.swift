@@ -29,6 +29,9 @@ extension ShardWriter {
         case .archivePage(let epoch, let night, let boundary, let limit):
             guard admit(epoch) else { return .refused(.staleEpoch) }
             return try archivePage(night, boundary: boundary, limit: limit, &changes)
+        case .erasePage(let epoch, let cutoff, let limit):
+            guard admit(epoch) else { return .refused(.staleEpoch) }
+            return try erasePage(closedBefore: cutoff, limit: limit, &changes)
         case .ownerGone(let epoch, let principal, let limit):
             guard admit(epoch) else { return .refused(.staleEpoch) }
             return try ownerGone(principal, limit: limit, &changes)
@@ -245,6 +248,26 @@ extension ShardWriter {
             count += 1
         }
         let more = try !cases.closed(before: boundary, limit: 1).isEmpty
+        return try answer(count: count, more: count > 0 && more)
+    }
+
+    /// Erases one batch of the archived cases that were closed before `cutoff`.
+    private func erasePage(
+        closedBefore cutoff: Timestamp,
+        limit: UInt32,
+        _ changes: inout [FeedItem]
+    ) throws(StoreError) -> ShardResult {
+        guard let limit = pageLimit(limit) else { return Self.badLimit }
+        guard cutoff + StoreLimits.caseRetentionMin <= memory.state.shardTime else {
+            return .refused(.invalid(field: "closed_before", reason: "less than a year ago"))
+        }
+        let erase = CaseAction.erase(reason: "Its retention period has ended.")
+        var count: UInt32 = 0
+        for id in try cases.archived(closedBefore: cutoff, limit: limit)
+        where try carryOutBySystem(erase, on: id, &changes) {
+            count += 1
+        }
+        let more = try !cases.archived(closedBefore: cutoff, limit: 1).isEmpty
         return try answer(count: count, more: count > 0 && more)
     }
 

@@ -55,6 +55,8 @@ package enum StoreLimits {
     /// After a case is erased, the database file is vacuumed only if it has at most this many
     /// bytes. At this size, VACUUM blocks the shard for half a second.
     static let rewriteBytesMax: Int64 = 32 * 1_024 * 1_024
+    /// The shortest retention period. A shard refuses the coordinator's order to erase younger cases.
+    static let caseRetentionMin = TimeSpan.days(365)
     /// The actor name shown for the coordinator's commands in histories and audit entries.
     package static let systemName = "system"
 }

@@ -266,7 +266,7 @@ enum GoldenPage {
           automatic-reply     IN= C=
           link                SYS= IN= C=
           delete              B>deleted S>deleted
-          erase               B>deleted S>deleted
+          erase               B>deleted S>deleted SYS>deleted
           delivered           SYS=
           delivery-failed     SYS= IN= C=
           split               A= O= B= S=

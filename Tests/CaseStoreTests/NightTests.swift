@@ -37,6 +37,31 @@ import Testing
 
     private let done = ShardResult.swept(count: 0, more: false, nextDueAt: nil)
 
+    @Test func onlyArchivedCasesPastTheirRetentionAreErased() throws {
+        let live = try fixture.succeed(People.kim, newCase()).id
+        let old = try (0..<3).map { _ in try close() }
+        let cutoff = noon + .days(1)
+        fixture.log.now = cutoff
+        let young = try close()
+        fixture.log.now = noon + .days(365)
+        _ = try begin(1, fixture.log.now)
+        _ = try archive(1, fixture.log.now)
+        let page = ShardCommand.erasePage(epoch: firstEpoch, closedBefore: cutoff, limit: 2)
+        let early = CaseRefusal.invalid(field: "closed_before", reason: "less than a year ago")
+        #expect(try fixture.apply(page) == .refused(early))
+
+        fixture.log.now = cutoff + .days(365)
+        let next = fixture.log.now + CaseLimits.farewellTime
+        #expect(try fixture.apply(page) == .swept(count: 2, more: true, nextDueAt: next))
+        #expect(try fixture.apply(page) == .swept(count: 1, more: false, nextDueAt: next))
+        for id in old {
+            #expect(try fixture.record(id).isErased)
+            #expect(try fixture.verifiedVersions(of: id) != nil)
+        }
+        #expect(try fixture.record(young).status == .archived)
+        #expect(try fixture.record(live).status == .new)
+    }
+
     @Test func aNightRaisesTheTimeAndLeavesWhatClosesLater() throws {
         let early = try close()
         let boundary = noon + .seconds(30)

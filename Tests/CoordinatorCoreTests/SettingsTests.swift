@@ -13,7 +13,7 @@ import Testing
                 "feed-retention=7d", "default-queue=default", "country-code=", "staff-rate=2000",
                 "requester-rate=50", "mail-relay=", "desk-address=", "centre-name=",
                 "mail-rate=0", "mail-return-tags=on", "automatic-mails=4", "acknowledgements=200",
-                "trusted-mail-server=", "mail-domains=", "mail-forms=",
+                "trusted-mail-server=", "mail-domains=", "mail-forms=", "erase-after=never",
             ]
         )
         let descriptions = ClusterSettings.descriptions

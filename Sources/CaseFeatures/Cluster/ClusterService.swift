@@ -198,6 +198,11 @@ package struct ClusterService: Sendable {
     ) throws(WireError) -> SystemChange<PBSetSettingResponse> {
         guard !request.name.isEmpty else { throw WireError.invalid("name", "is required") }
         if request.name == "zone" { try checkZone(request.value) }
+        if request.name == ClusterSettings.eraseAfter,
+            context.system.machine.state.clusterVersion < 4
+        {
+            throw WireError(CaseRefusal.needsVersion(4))
+        }
         let command = SystemCommand.setSettings([NamedValue(request.name, request.value)])
         return SystemChange(command: command) { [context] _ in
             let settings = context.system.machine.state.settings
@@ -250,6 +255,7 @@ extension PBNight {
         boundary = night.boundary.rawValue
         shardsDone = UInt32(night.shardsDone.count)
         finished = night.finishedAt != nil
+        eraseAfterYears = night.eraseAfterYears
     }
 }
 

@@ -95,6 +95,9 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// Like `sweep`, but closes no cases and sends no reminders. A customer's reply may be waiting
     /// in a mailbox that has not been fetched yet.
     case sweepBeforeMail(epoch: Epoch, asOf: Timestamp, limit: UInt32)
+    /// Erases one batch of the archived cases whose retention period has ended. Sent by the
+    /// coordinator.
+    case erasePage(epoch: Epoch, closedBefore: Timestamp, limit: UInt32)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -119,6 +122,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case .raiseVersion: 18
         case .putChunk: 19
         case .sweepBeforeMail: 20
+        case .erasePage: 21
         }
     }
 
@@ -233,6 +237,12 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(20, since: end)
+        case .erasePage(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(21, since: end)
         }
     }
 
@@ -332,6 +342,11 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             self = .sweepBeforeMail(epoch: try reader.plain(1), asOf: try reader.plain(2), limit: try reader.plain(3))
             try reader.leave(outer)
             try reader.advance()
+        case 21:
+            let outer = try reader.enter()
+            self = .erasePage(epoch: try reader.plain(1), closedBefore: try reader.plain(2), limit: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -359,6 +374,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case (.raiseVersion(let left18), .raiseVersion(let right18)): return left18 == right18
         case (.putChunk(let left1, let left2, let left3), .putChunk(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         case (.sweepBeforeMail(let left1, let left2, let left3), .sweepBeforeMail(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.erasePage(let left1, let left2, let left3), .erasePage(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         default: return true
         }
     }
@@ -406,6 +422,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             needed = 3
         case .sweepBeforeMail(_, _, _):
             needed = 3
+        case .erasePage(_, _, _):
+            needed = 4
         }
         return needed
     }

@@ -323,6 +323,7 @@ extension CaseMachine {
             guards: [.notErased, .carries(.reason)]
         ),
         Transition([.deleted], .erase, by: .system, to: .same, guards: [.notErased, .binTimeOver]),
+        Transition([.archived], .erase, by: .system, to: .status(.deleted)),
         Transition(
             ended,
             .submitSurvey,

@@ -660,6 +660,9 @@ public nonisolated struct PBNight: Sendable {
   /// True if all shards have finished.
   public var finished: Bool = false
 
+  /// The setting `erase-after` when the run began, in years; 0 for never.
+  public var eraseAfterYears: UInt32 = 0
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -1965,7 +1968,7 @@ nonisolated extension PBNightsRequest: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension PBNight: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Night"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}number\0\u{1}boundary\0\u{3}shards_done\0\u{1}finished\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}number\0\u{1}boundary\0\u{3}shards_done\0\u{1}finished\0\u{3}erase_after_years\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1977,6 +1980,7 @@ nonisolated extension PBNight: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
       case 2: try { try decoder.decodeSingularInt64Field(value: &self.boundary) }()
       case 3: try { try decoder.decodeSingularUInt32Field(value: &self.shardsDone) }()
       case 4: try { try decoder.decodeSingularBoolField(value: &self.finished) }()
+      case 5: try { try decoder.decodeSingularUInt32Field(value: &self.eraseAfterYears) }()
       default: break
       }
     }
@@ -1995,6 +1999,9 @@ nonisolated extension PBNight: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
     if self.finished != false {
       try visitor.visitSingularBoolField(value: self.finished, fieldNumber: 4)
     }
+    if self.eraseAfterYears != 0 {
+      try visitor.visitSingularUInt32Field(value: self.eraseAfterYears, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2003,6 +2010,7 @@ nonisolated extension PBNight: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
     if lhs.boundary != rhs.boundary {return false}
     if lhs.shardsDone != rhs.shardsDone {return false}
     if lhs.finished != rhs.finished {return false}
+    if lhs.eraseAfterYears != rhs.eraseAfterYears {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

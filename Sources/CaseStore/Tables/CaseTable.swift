@@ -72,6 +72,7 @@ final class CaseTable {
     private let delete: PreparedStatement
     private let insertArchived: PreparedStatement
     private let selectClosed: PreparedStatement
+    private let selectExpired: PreparedStatement
     private let selectOwned: PreparedStatement
     private let selectOfQueue: PreparedStatement
 
@@ -117,6 +118,10 @@ final class CaseTable {
             SELECT id FROM cases WHERE status = 8 AND closed_at < ?
             ORDER BY closed_at, id LIMIT ?
             """
+        )
+        selectExpired = try PreparedStatement(
+            db,
+            "SELECT id FROM archived WHERE status = 9 AND closed_at < ? ORDER BY closed_at, id LIMIT ?"
         )
         selectOwned = try PreparedStatement(
             db,
@@ -198,6 +203,13 @@ final class CaseTable {
         selectClosed.bind(1, instant)
         selectClosed.bind(2, Int64(limit))
         return try ids(selectClosed)
+    }
+
+    /// Returns archived cases that are neither erased nor in the bin, oldest first.
+    func archived(closedBefore instant: Timestamp, limit: Int) throws(StoreError) -> [CaseID] {
+        selectExpired.bind(1, instant)
+        selectExpired.bind(2, Int64(limit))
+        return try ids(selectExpired)
     }
 
     /// Returns up to `limit` of a principal's cases that can be released (statuses `assigned`

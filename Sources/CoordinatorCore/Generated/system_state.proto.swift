@@ -172,8 +172,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             break
         case .notice(_):
             break
-        case .night(_):
-            break
+        case .night(let value12):
+            needed = max(needed, value12.versionNeeded)
         case .result(_):
             break
         case .formerName(_):
@@ -874,6 +874,8 @@ package struct NightRecord: Hashable, Sendable, ProtoMessage {
     package var shardsDone: ShardSet
     /// The time at which all shards had finished. Nil while the run is in progress.
     package var finishedAt: Timestamp?
+    /// The setting `erase-after` when the run was planned, in years; 0 for never.
+    package var eraseAfterYears: UInt32
 
     package init(
         number: UInt64 = 0,
@@ -881,7 +883,8 @@ package struct NightRecord: Hashable, Sendable, ProtoMessage {
         plannedAt: Timestamp,
         epoch: Epoch,
         shardsDone: ShardSet,
-        finishedAt: Timestamp? = nil
+        finishedAt: Timestamp? = nil,
+        eraseAfterYears: UInt32 = 0
     ) {
         self.number = number
         self.boundary = boundary
@@ -889,9 +892,11 @@ package struct NightRecord: Hashable, Sendable, ProtoMessage {
         self.epoch = epoch
         self.shardsDone = shardsDone
         self.finishedAt = finishedAt
+        self.eraseAfterYears = eraseAfterYears
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.eraseAfterYears)
         writer.optional(6, self.finishedAt)
         writer.plain(5, self.shardsDone)
         writer.plain(4, self.epoch)
@@ -907,6 +912,13 @@ package struct NightRecord: Hashable, Sendable, ProtoMessage {
         self.epoch = try reader.plain(4)
         self.shardsDone = try reader.plain(5)
         self.finishedAt = try reader.optional(6)
+        self.eraseAfterYears = try reader.plain(7)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.eraseAfterYears.isProtoDefault { needed = max(needed, 4) }
+        return needed
     }
 }
 

@@ -93,6 +93,8 @@ package struct ClusterSettings: Hashable, Sendable {
     /// The addresses of web forms and mailing groups that send mail on behalf of customers, in
     /// lower case.
     package private(set) var mailForms: [String] = []
+    /// The years after its closing at which a case is erased; 0 for never.
+    package private(set) var eraseAfterYears: UInt32 = 0
 
     /// Creates the default settings.
     package init() {}
@@ -119,6 +121,9 @@ package struct ClusterSettings: Hashable, Sendable {
     /// The maximum length of a time zone name in bytes. The longest name in the zone database has
     /// 32.
     static let zoneBytesMax = 64
+    /// The name of the retention period, which exists from cluster version 4 on.
+    package static let eraseAfter = "erase-after"
+    private static let yearBounds: ClosedRange<UInt32> = 1...100
     private static let reopenBounds = TimeSpan.seconds(1)...TimeSpan.days(365)
     private static let keyBounds = TimeSpan.days(1)...TimeSpan.days(90)
     private static let rateBounds: ClosedRange<Int64> = 1...1_000_000
@@ -277,6 +282,14 @@ package struct ClusterSettings: Hashable, Sendable {
             { $0.mailForms.joined(separator: " ") },
             { assign(words($1) { ContactURI.mail($0) != nil }, to: &$0.mailForms) }
         ),
+        row(
+            eraseAfter,
+            "whole years from 1y to 100y, or never",
+            "never",
+            "Erases cases for good this long after they were closed. A new or shorter period first waits for \(SystemState.erasureDelayNights) nightly runs.",
+            { $0.eraseAfterYears == 0 ? "never" : "\($0.eraseAfterYears)y" },
+            { assign(years($1), to: &$0.eraseAfterYears) }
+        ),
     ]
 
     /// The maximum number of items in a list setting. It is ample for a centre's mail servers,
@@ -322,6 +335,13 @@ package struct ClusterSettings: Hashable, Sendable {
         guard let value else { return false }
         place = value
         return true
+    }
+
+    /// Accepts no unit but years, so that `7d` or `6m` typed by mistake can't erase the archive.
+    private static func years(_ text: String) -> UInt32? {
+        if text == "never" { return 0 }
+        guard text.hasSuffix("y"), let years = UInt32(text.dropLast()) else { return nil }
+        return yearBounds.contains(years) ? years : nil
     }
 
     private static func rate(_ text: String) -> Int64? {
@@ -418,7 +438,10 @@ package struct ClusterSettings: Hashable, Sendable {
 }
 
 extension ClusterSettings: ProtoWrapper {
-    package var rawValue: SettingValues { SettingValues(values: rendered) }
+    package var rawValue: SettingValues {
+        // Leave out an unset retention period: programs before version 4 refuse its name.
+        SettingValues(values: rendered.filter { $0.name != Self.eraseAfter || eraseAfterYears > 0 })
+    }
 
     /// Returns nil if a setting is unknown to this program or has an invalid value.
     package init?(rawValue: SettingValues) {

@@ -123,6 +123,7 @@ package struct Coordinator: Sendable {
             behind: state.nightsBehind,
             nextNumber: state.nextNightNumber,
             running: state.runningNight,
+            erasureCutoff: state.erasureCutoff,
             shardCount: state.shardCount
         )
         return sweeps.tick(now: now, &attempts)

@@ -1,8 +1,8 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Starts each nightly run when it is due, has every shard archive its closed cases, and records
-/// which shards have finished.
+/// Starts each nightly run when it is due, has every shard archive its closed cases and erase its
+/// expired ones, and records which shards have finished.
 ///
 /// Progress is stored in the system group, so a new coordinator resumes an unfinished run. If a
 /// shard's completion was not recorded, the shard runs again and finds nothing to archive.
@@ -16,6 +16,8 @@ struct NightPlanner: Sendable {
         var behind: Timestamp
         var nextNumber: UInt64
         var running: NightRecord?
+        /// See `SystemState.erasureCutoff`.
+        var erasureCutoff: Timestamp?
         var shardCount: Int
     }
 
@@ -34,6 +36,10 @@ struct NightPlanner: Sendable {
     private var archived: Table<ShardID, Bool> = Table()
     private var shards = RetryQueue<ShardID>(limit: PlannerLimits.nightShardsInFlightMax)
     private var records = RetryQueue<Record>(limit: PlannerLimits.proposalsInFlightMax)
+    /// The shards that have no expired case left in the current run.
+    private var erased: Table<ShardID, Bool> = Table()
+    private var erasures = RetryQueue<ShardID>(limit: 1)
+    private var eraseRestTicks = 0
 
     init(epoch: Epoch) { self.epoch = epoch }
 
@@ -46,12 +52,20 @@ struct NightPlanner: Sendable {
     ) -> [CoordinatorEffect] {
         shards.tick()
         records.tick()
+        erasures.tick()
+        eraseRestTicks = max(0, eraseRestTicks - 1)
         adopt(view.running)
         var boundary: Timestamp?
         if let running = view.running {
             let missing = running.shardsDone.missing(of: view.shardCount)
             for shard in missing {
-                if archived[shard] == nil { shards.want(shard) } else { records.want(.done(shard)) }
+                if archived[shard] == nil {
+                    shards.want(shard)
+                } else if view.erasureCutoff != nil, erased[shard] == nil {
+                    erasures.want(shard)
+                } else {
+                    records.want(.done(shard))
+                }
             }
             if missing.isEmpty { records.want(.finish) }
             records.retain { record in
@@ -74,7 +88,7 @@ struct NightPlanner: Sendable {
                 )
             }
         }
-        return proposals + startShards(&attempts)
+        return proposals + startShards(&attempts) + startErasure(view.erasureCutoff, &attempts)
     }
 
     mutating func answered(
@@ -82,6 +96,16 @@ struct NightPlanner: Sendable {
         _ answer: ShardAnswer,
         _ attempts: inout UInt64
     ) -> [CoordinatorEffect] {
+        if let shard = erasures.key(of: attempt) {
+            if case .page(let count, let more, _) = answer {
+                if !more { erased[shard] = true }
+                if count == 0 { eraseRestTicks = 0 }
+                _ = erasures.finish(attempt)
+            } else {
+                _ = erasures.fail(attempt)
+            }
+            return []
+        }
         guard let shard = shards.key(of: attempt) else { return [] }
         guard case .page(let count, let more, _) = answer else {
             // Send `beginNight` again. The shard may have missed it, and repeating it is harmless.
@@ -120,6 +144,8 @@ struct NightPlanner: Sendable {
         night = running.map { ($0.number, $0.boundary) }
         begun = Table()
         archived = Table()
+        erased = Table()
+        erasures.clear()
         shards.clear()
         records.clear()
     }
@@ -141,6 +167,28 @@ struct NightPlanner: Sendable {
 
     private mutating func startShards(_ attempts: inout UInt64) -> [CoordinatorEffect] {
         shards.start(&attempts).compactMap { tell($0.key, $0.attempt) }
+    }
+
+    private mutating func startErasure(
+        _ cutoff: Timestamp?,
+        _ attempts: inout UInt64
+    ) -> [CoordinatorEffect] {
+        guard let cutoff, eraseRestTicks == 0, let next = erasures.start(&attempts).first else {
+            return []
+        }
+        eraseRestTicks = PlannerLimits.eraseRestTicks
+        let command = ShardCommand.erasePage(
+            epoch: epoch,
+            closedBefore: cutoff,
+            limit: PlannerLimits.erasePageCases
+        )
+        return [
+            .tell(
+                next.key,
+                command,
+                AttemptID(epoch: epoch, planner: .night, attempt: next.attempt)
+            )
+        ]
     }
 
     private func tell(_ shard: ShardID, _ attempt: UInt64) -> CoordinatorEffect? {

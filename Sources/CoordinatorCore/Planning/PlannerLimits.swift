@@ -42,6 +42,10 @@ package enum PlannerLimits {
     /// limit. Two cores process this many cases in a third of a tick, which leaves time for other
     /// writers (see `RetryQueue.pause`).
     package static let pageCasesMax: UInt32 = 250
+    /// The nightly run erases this many cases of one shard, and then rests for this many ticks. Each
+    /// batch makes a small shard rewrite its file, which can block it for half a second.
+    static let erasePageCases: UInt32 = 100
+    static let eraseRestTicks = 20
 
     /// Returns one shard's share of `pageCasesMax` when `shards` shards work concurrently.
     static func page(shards: Int) -> UInt32 {

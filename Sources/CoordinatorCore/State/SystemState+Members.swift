@@ -274,7 +274,13 @@ extension SystemState {
             throw .tooMany(field: "settings", limit: UInt32(SystemLimits.settingsPerCommandMax))
         }
         var changed = settings
-        for pair in pairs { try changed.set(pair.name, to: pair.value) }
+        for pair in pairs {
+            // Refuse exactly as an older program does, because the result is stored.
+            if pair.name == ClusterSettings.eraseAfter, clusterVersion < 4 {
+                throw .notFound(field: "setting", id: pair.name)
+            }
+            try changed.set(pair.name, to: pair.value)
+        }
         guard queue(changed.defaultQueue) != nil else {
             throw .notFound(field: "default-queue", id: changed.defaultQueue.rawValue)
         }

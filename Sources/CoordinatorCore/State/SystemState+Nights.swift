@@ -8,6 +8,24 @@ extension SystemState {
     /// run. The next run's cutoff must be later than this time.
     package var nightsBehind: Timestamp { lastNight?.boundary ?? cluster?.createdAt ?? .zero }
 
+    /// The number of nightly runs by which erasure lags behind the setting and the clock. An admin
+    /// has a week to notice that either is wrong.
+    package static let erasureDelayNights = 7
+
+    /// The latest nightly run erases the cases closed before this time. Nil if it erases none.
+    ///
+    /// The cutoff uses the longest period of the last runs, and the time of the first of them.
+    package var erasureCutoff: Timestamp? {
+        let runs = nights.suffix(Self.erasureDelayNights + 1)
+        let periods = runs.map(\.eraseAfterYears) + [settings.eraseAfterYears]
+        guard runs.count > Self.erasureDelayNights, !periods.contains(0), let first = runs.first,
+            let longest = periods.max()
+        else { return nil }
+        let years = Int64(longest)
+        let leapDaysMax = (years + 3) / 4
+        return first.boundary + TimeSpan.days(-(365 * years + leapDaysMax))
+    }
+
     mutating func plan(
         _ number: UInt64,
         boundary: Timestamp,
@@ -29,7 +47,8 @@ extension SystemState {
                     boundary: boundary,
                     plannedAt: meta.now,
                     epoch: epoch,
-                    shardsDone: ShardSet()
+                    shardsDone: ShardSet(),
+                    eraseAfterYears: settings.eraseAfterYears
                 )
             )
         )

@@ -105,6 +105,10 @@ extension ClusterNight: ListRow {
             .init("boundary", Times.json(boundary)),
             .init("shards_done", .unsigned(UInt64(shardsDone))),
             .init("finished", .bool(finished)),
+            .init(
+                "erase_after_years",
+                eraseAfterYears == 0 ? .null : .unsigned(UInt64(eraseAfterYears))
+            ),
         ])
     }
 }

@@ -51,6 +51,11 @@ struct SettingsCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run() async throws {
+            if name == "erase-after", !["never", ""].contains(value) {
+                try Terminal.confirm(
+                    "After seven nightly runs, every case closed more than \(value) ago will be erased for good."
+                )
+            }
             try await Session.run(global, key: keyOption.key) { session in
                 let setting = try await session.client.setSetting(
                     name,

@@ -333,7 +333,8 @@ extension ShardCommand {
     fileprivate var epoch: Epoch? {
         switch self {
         case .sweep(let epoch, _, _), .beginNight(let epoch, _, _),
-            .archivePage(let epoch, _, _, _), .ownerGone(let epoch, _, _), .ownerBack(let epoch, _),
+            .archivePage(let epoch, _, _, _), .erasePage(let epoch, _, _),
+            .ownerGone(let epoch, _, _), .ownerBack(let epoch, _),
             .offer(let epoch, _, _, _, _), .endReservations(let epoch, _):
             epoch
         case .onCase, .claim, .recordClaim, .closeQueue, .beginDelivery, .endDelivery,
