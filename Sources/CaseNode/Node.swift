@@ -275,6 +275,7 @@ package final class Node: Service, Sendable {
                     links: network?.links,
                     clocks: clocks,
                     health: operations.health,
+                    certificates: parts.certificates,
                     connections: { [server, desk = parts.places.desk] in
                         server.connections + desk.count
                     },

@@ -235,7 +235,7 @@ struct NodesService: Sendable {
                     node,
                     "node \(other) is drained: first casectl node undrain \(other)"
                 )
-            case .none:
+            case nil:
                 let count = await groupsNeeding(node, mayLead: true)
                 guard count == 0 else {
                     throw .isNeeded(

@@ -249,6 +249,7 @@ final class MailSender: ShardListener, MailCarrier {
             return (.postponed(words, pause: Self.pause(after: attempt)), false)
         case .unavailable(let reason):
             meters.mailsPostponed.add()
+            meters.relayFailures.add()
             log.notice("the mail relay takes no mail just now: it is tried again")
             // One mailbox that fails must not hold up the mail of the others.
             if let mailbox {

@@ -23,7 +23,25 @@ extension MetricFamily {
         [],
         "Seconds that an event loop took to get to what it was given; each is asked once a second."
     )
-    static let node = [info, ready, loopDelay]
+    static let drained = MetricFamily(
+        "casecluster_node_drained",
+        .gauge,
+        [],
+        "1 while an admin has drained this node; else 0."
+    )
+    static let certificateLeft = MetricFamily(
+        "casecluster_certificate_left_seconds",
+        .gauge,
+        ["file", "subject"],
+        "Seconds until a certificate that the node shows or trusts expires; negative afterwards."
+    )
+    static let certificateLifetime = MetricFamily(
+        "casecluster_certificate_lifetime_seconds",
+        .gauge,
+        ["file", "subject"],
+        "Seconds for which that certificate was issued."
+    )
+    static let node = [info, ready, loopDelay, drained, certificateLeft, certificateLifetime]
 
     // MARK: Replication groups
 
@@ -242,9 +260,27 @@ extension MetricFamily {
         ["status"],
         "Cases in the shards that this node leads, by status: the sum over all nodes counts each once."
     )
+    static let casesWaiting = MetricFamily(
+        "casecluster_cases_waiting",
+        .gauge,
+        ["queue"],
+        "New and escalated cases in the shards that this node leads."
+    )
+    static let caseOldest = MetricFamily(
+        "casecluster_case_oldest_waiting_seconds",
+        .gauge,
+        ["queue"],
+        "Seconds since the oldest of them entered its queue, closed hours included; 0 if none waits."
+    )
+    static let eraseAfter = MetricFamily(
+        "casecluster_erase_after_years",
+        .gauge,
+        [],
+        "The setting erase-after; 0 for never."
+    )
     static let storage = [
         logSync, logWrite, logSegments, logBytes, logFull, storeBytes, storeWAL, checkpointIndex,
-        checkpointAge, cases,
+        checkpointAge, cases, casesWaiting, caseOldest, eraseAfter,
     ]
 
     // MARK: Time and the coordinator
@@ -328,7 +364,33 @@ extension MetricFamily {
         ["kind"],
         "Failed reads of a mailbox (unreadable), and mails that became no case (refused)."
     )
-    static let mail = [mails, mailboxProblems]
+    static let mailboxesFailing = MetricFamily(
+        "casecluster_mailboxes_failing",
+        .gauge,
+        [],
+        "Mailboxes of the cluster whose last read failed."
+    )
+    static let relayFailures = MetricFamily(
+        "casecluster_mail_relay_failures_total",
+        .counter,
+        [],
+        "Attempts in which this node could not reach a relay, or sign in to it."
+    )
+    static let mailsWaiting = MetricFamily(
+        "casecluster_mails_waiting",
+        .gauge,
+        [],
+        "Mails that have not left yet, in the shards that this node leads."
+    )
+    static let mailOldest = MetricFamily(
+        "casecluster_mail_oldest_waiting_seconds",
+        .gauge,
+        [],
+        "Seconds since the oldest of them was written; 0 if none waits."
+    )
+    static let mail = [
+        mails, mailboxProblems, mailboxesFailing, relayFailures, mailsWaiting, mailOldest,
+    ]
 
     // MARK: Peers
 

@@ -2,6 +2,7 @@ import CaseFeatures
 import CaseModel
 import ClusterPrimitives
 import CoordinatorCore
+import HTTP2Transport
 import RPC
 import RaftCore
 import ReplicaDriver
@@ -17,6 +18,7 @@ struct MetricSources: Sendable {
     let links: PeerLinks?
     let clocks: ClockExchange?
     let health: NodeHealth
+    let certificates: CertificateWatch
     let connections: @Sendable () -> Int
     let watches: @Sendable () -> Int
     let dataDirectory: String
@@ -39,6 +41,10 @@ struct MetricSources: Sendable {
         page.add(.mails, "postponed", value: meters.mailsPostponed.value)
         page.add(.mailboxProblems, "unreadable", value: meters.mailboxFailures.value)
         page.add(.mailboxProblems, "refused", value: meters.mailboxRefusals.value)
+        page.add(.relayFailures, value: meters.relayFailures.value)
+        let mailboxes = context.system.machine.state.mailboxes
+        page.add(.mailboxesFailing, value: mailboxes.count { !$0.problem.isEmpty })
+        await addBacklog(&page)
         addPeers(&page)
         addProcess(&page)
         return page.text
@@ -49,6 +55,17 @@ struct MetricSources: Sendable {
         page.add(.info, "\(context.node)", cluster, NodeVersion.text, value: 1)
         page.add(.ready, value: health.objections.isEmpty ? 1 : 0)
         page.add(.loopDelay, histogram: meters.loopDelay.value)
+        page.add(.drained, value: context.system.machine.state.drainedNode == context.node ? 1 : 0)
+        let now = SystemClock.wall().rawValue / 1_000
+        for one in certificates.validities {
+            page.add(.certificateLeft, one.file, one.subject, value: one.notAfter - now)
+            page.add(
+                .certificateLifetime,
+                one.file,
+                one.subject,
+                value: one.notAfter - one.notBefore
+            )
+        }
     }
 
     private func add(_ group: GroupFigures, _ page: inout MetricPage) {
@@ -135,6 +152,7 @@ struct MetricSources: Sendable {
         page.add(.lateness, histogram: meters.sweepLateness.value)
         let finished = state.nights.last { $0.finishedAt != nil }
         page.add(.nightsFinished, value: finished?.number ?? 0)
+        page.add(.eraseAfter, value: state.settings.eraseAfterYears)
         page.add(.clockOffset, value: Double(clocks?.offset.milliseconds ?? 0) / 1_000)
         page.add(.clockBehind, value: Double(context.clock.alarm.milliseconds) / 1_000)
         page.add(

@@ -49,6 +49,15 @@ final class CertificateWatch: Sendable {
         state.withLock { $0.contexts.append(context) }
     }
 
+    /// The certificates in use. Of several with the same file and subject, the last to expire counts.
+    var validities: [CertificateValidity] {
+        var seen: Set<[String]> = []
+        return state.withLock { $0.contexts }.flatMap(\.validities).sorted {
+            $0.notAfter > $1.notAfter
+        }
+        .filter { seen.insert([$0.file, $0.subject]).inserted }
+    }
+
     /// Checks the certificates immediately and then periodically, on the `files` thread pool.
     func start(on eventLoop: any EventLoop, files: NIOThreadPool) {
         let time = TimeAmount.seconds(Self.lookSeconds)

@@ -35,6 +35,7 @@ package final class NodeMeters: Sendable {
     package let mailsTaken = Counter()
     package let mailsRefused = Counter()
     package let mailsPostponed = Counter()
+    package let relayFailures = Counter()
     package let leadershipChanges = Counter()
     /// How long tasks wait before an event loop runs them.
     package let loopDelay = Histogram()
