@@ -103,12 +103,19 @@ let shellTargets: [Target] = [
         name: "CaseDelivery",
         dependencies: ["CCurl", "CGMime", "COpenSSL", "ClusterPrimitives", "CaseModel"]
     ),
+    .target(
+        name: "CaseBackup",
+        dependencies: [
+            "CCurl", "CaseDelivery", "CaseModel", "CaseStore", "ClusterPrimitives",
+            "CoordinatorCore", "RaftCore", "ShardRuntime",
+        ]
+    ),
     // The product's features, one folder each. Features must not use consensus or the log directly.
     .target(
         name: "CaseFeatures",
         dependencies: [
             "ClusterPrimitives", "CaseModel", "CoordinatorCore", "CaseProtocol", "CaseStore", "RPC",
-            "ShardRuntime", "CaseDelivery", nio, nioPosix, logging, protobuf,
+            "ShardRuntime", "CaseDelivery", "CaseBackup", nio, nioPosix, logging, protobuf,
         ]
     ),
     .target(
@@ -116,7 +123,8 @@ let shellTargets: [Target] = [
         dependencies: [
             "ClusterPrimitives", "CaseModel", "RaftCore", "CoordinatorCore", "CaseProtocol",
             "HTTP1Transport", "HTTP2Transport", "RPC", "ReplicationLog", "CaseStore",
-            "ReplicaDriver", "ShardRuntime", "CaseFeatures", nio, nioPosix, logging, lifecycle,
+            "ReplicaDriver", "ShardRuntime", "CaseFeatures", "CaseBackup", nio, nioPosix, logging,
+            lifecycle,
             protobuf, hummingbird,
         ]
     ),
@@ -145,7 +153,8 @@ let programs: [Target] = [
     .executableTarget(
         name: "casenode",
         dependencies: [
-            "CaseClient", "CaseConsole", "CaseFeatures", "CaseNode", arguments, configuration,
+            "CaseBackup", "CaseClient", "CaseConsole", "CaseFeatures", "CaseNode",
+            "ClusterPrimitives", "CoordinatorCore", arguments, configuration,
             logging,
             lifecycle,
         ]

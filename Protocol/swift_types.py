@@ -15,7 +15,7 @@ from google.protobuf import descriptor_pb2
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 # From the bottom up. A type of the clients' protocol goes into the first module that uses it.
-MODULES = ["CaseModel", "CoordinatorCore", "CaseStore", "ShardRuntime", "CaseFeatures"]
+MODULES = ["CaseModel", "CoordinatorCore", "CaseStore", "ShardRuntime", "CaseBackup", "CaseFeatures"]
 PB = descriptor_pb2.FieldDescriptorProto
 SCALARS = {
     PB.TYPE_BOOL: ("Bool", "false"), PB.TYPE_STRING: ("String", '""'), PB.TYPE_BYTES: ("[UInt8]", "[]"),

@@ -141,6 +141,21 @@ struct ConsoleRoutes: Sendable {
                 return html(try await desk.page(fault: error), status: Self.status(of: error))
             }
         }
+        page(router, "backup") { session, _, _ in
+            html(
+                BackupPage(
+                    session: session,
+                    status: try await client.backupStatus(options: .init(token: session.token))
+                ).html
+            )
+        }
+        form(router, "backup") { session, _, _, form in
+            let options = CaseCallOptions(token: session.token)
+            let status =
+                try await form["step"] == "start"
+                ? client.verifyBackup(options: options) : client.backupStatus(options: options)
+            return html(BackupPage(session: session, status: status).html)
+        }
         page(router, "changes") { session, request, _ in
             let below = request.uri.queryParameters["below"].flatMap { UInt64($0) } ?? 0
             return html(try await ChangesPage(client: client, session: session).html(below: below))

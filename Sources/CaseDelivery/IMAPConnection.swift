@@ -1,4 +1,5 @@
 import CCurl
+import ClusterPrimitives
 import Foundation
 
 /// An authenticated connection to an IMAP server (RFC 9051). Every call blocks its thread.
@@ -83,6 +84,19 @@ package final class IMAPConnection: @unchecked Sendable {
         return try run("UID SEARCH \(criteria)").lines.filter { $0.hasPrefix("* SEARCH") }.flatMap {
             $0.utf8.split(separator: 32).compactMap { UInt32(Substring($0)) }
         }.sorted()
+    }
+
+    /// Returns the messages that arrived since `time`, and up to two days' more: IMAP compares whole
+    /// days, in the server's time zone.
+    package func search(since time: Timestamp) throws -> [UInt32] {
+        guard time > .zero else { return try search() }
+        let date = (time - .days(1)).description.prefix(10).split(separator: "-").compactMap {
+            Int($0)
+        }
+        let month = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(separator: " ")[
+            date[1] - 1
+        ]
+        return try search("SINCE \(date[2])-\(month)-\(date[0])")
     }
 
     /// Fetches a message without marking it as read. Returns nil if it no longer exists. An

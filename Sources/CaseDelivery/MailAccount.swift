@@ -10,7 +10,7 @@ package struct MailServerError: Error, CustomStringConvertible {
         description = TextHygiene.line(text, bytesMax: MailRelay.wordsBytesMax)
     }
 
-    init(_ code: CURLcode, at url: String) {
+    package init(_ code: CURLcode, at url: String) {
         let reason =
             switch code {
             case CURLE_COULDNT_RESOLVE_HOST: "no server has this name"
@@ -49,13 +49,13 @@ package struct MailAccount: Sendable {
     }
 }
 
-enum Curl {
+package enum Curl {
     /// Runs once per process, before any connection.
     private static let initialize: Void = { _ = curl_global_init(Int(CURL_GLOBAL_SSL)) }()
 
     /// Creates a libcurl handle, which the caller must free. If `SSL_CERT_FILE` is set, that file
     /// replaces the system's certificate bundle.
-    static func handle(_ url: String, secondsMax: Int) -> UnsafeMutableRawPointer {
+    package static func handle(_ url: String, secondsMax: Int) -> UnsafeMutableRawPointer {
         initialize
         guard let handle = curl_easy_init() else { preconditionFailure("libcurl has no memory") }
         ccurl_set_text(handle, CURLOPT_URL, url)
@@ -64,6 +64,27 @@ enum Curl {
         ccurl_set_number(handle, CURLOPT_TIMEOUT, secondsMax)
         if let path = getenv("SSL_CERT_FILE") { ccurl_set_text(handle, CURLOPT_CAINFO, path) }
         return handle
+    }
+
+    /// Performs a request and returns the response's body. It fails beyond `bytesMax`.
+    package static func perform(
+        _ handle: UnsafeMutableRawPointer,
+        bytesMax: Int
+    ) -> (code: CURLcode, body: [UInt8]) {
+        typealias Sink = (body: [UInt8], bytesMax: Int)
+        ccurl_set_transfer(handle, CURLOPT_WRITEFUNCTION) { bytes, _, count, context in
+            guard let sink = context?.assumingMemoryBound(to: Sink.self),
+                sink.pointee.body.count < sink.pointee.bytesMax
+            else { return 0 }
+            sink.pointee.body.append(contentsOf: UnsafeRawBufferPointer(start: bytes, count: count))
+            return count
+        }
+        var sink: Sink = ([], bytesMax)
+        let code = withUnsafeMutablePointer(to: &sink) {
+            ccurl_set_pointer(handle, CURLOPT_WRITEDATA, $0)
+            return curl_easy_perform(handle)
+        }
+        return (code, sink.body)
     }
 }
 
@@ -92,21 +113,11 @@ package struct OAuthTokens: Sendable {
         let handle = Curl.handle(url, secondsMax: MailRelay.connectSecondsMax)
         defer { curl_easy_cleanup(handle) }
         ccurl_set_text(handle, CURLOPT_COPYPOSTFIELDS, Self.query(parameters))
-        ccurl_set_transfer(handle, CURLOPT_WRITEFUNCTION) { bytes, _, count, context in
-            guard let body = context?.assumingMemoryBound(to: Data.self),
-                body.pointee.count < OAuthTokens.bytesMax
-            else { return 0 }
-            body.pointee.append(contentsOf: UnsafeRawBufferPointer(start: bytes, count: count))
-            return count
-        }
-        var body = Data()
-        let code = withUnsafeMutablePointer(to: &body) {
-            ccurl_set_pointer(handle, CURLOPT_WRITEDATA, $0)
-            return curl_easy_perform(handle)
-        }
+        let (code, body) = Curl.perform(handle, bytesMax: Self.bytesMax)
         guard code == CURLE_OK else { throw MailServerError(code, at: url) }
         // The parser's error is dropped, because it may quote a token from the response.
-        guard let fields = try? JSONSerialization.jsonObject(with: body) as? [String: Any] else {
+        guard let fields = try? JSONSerialization.jsonObject(with: Data(body)) as? [String: Any]
+        else {
             throw MailServerError("\(url): the response is not JSON")
         }
         guard let access = fields["access_token"] as? String else {

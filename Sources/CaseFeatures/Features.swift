@@ -15,7 +15,7 @@ package final class Features: Sendable {
     /// The services that need a token.
     package static let services = [
         CasesService.name, IntakeService.name, DirectoryService.name, ClusterService.name,
-        MailboxService.name,
+        MailboxService.name, BackupService.name,
     ]
 
     private let context: ServiceContext
@@ -28,6 +28,7 @@ package final class Features: Sendable {
     private let mailboxes: MailboxReaders
     private let rules: ServiceRules
     private let upgrades: Upgrades
+    package let backup: BackupJobs
     private let absent: AbsentOwners<ShardMachine>
 
     /// - Parameters:
@@ -36,6 +37,7 @@ package final class Features: Sendable {
     ///   - cluster: serves the cluster RPCs.
     ///   - mailSecretPath: the file with the mail relay's password or token. Empty if there is
     ///     none.
+    ///   - scratchPath: the directory for temporary copies of stores.
     ///   - meters: the metrics that count sent mail.
     ///   - logger: receives messages for the operator.
     package init(
@@ -43,6 +45,7 @@ package final class Features: Sendable {
         coordinator: CoordinatorHost,
         cluster: ClusterService,
         mailSecretPath: String,
+        scratchPath: String,
         meters: NodeMeters,
         logger: Logger
     ) {
@@ -52,6 +55,7 @@ package final class Features: Sendable {
         watch = WatchService(context: context)
         accounts = MailAccounts(context)
         intake = IntakeService(context: context)
+        backup = BackupJobs(accounts: accounts, scratchPath: scratchPath, log: SparseLog(logger))
         mailboxes = MailboxReaders(
             accounts: accounts,
             intake: intake,
@@ -105,6 +109,7 @@ package final class Features: Sendable {
         ChangesService(context: context, directory: directory).register(in: &router)
         cluster.register(in: &router)
         upgrades.register(in: &router)
+        BackupService(jobs: backup).register(in: &router)
         MailboxService(accounts: accounts).register(in: &router)
         router.messageBytesMax = Self.contactBytesMax
         intake.register(in: &router)
@@ -118,8 +123,9 @@ package final class Features: Sendable {
         absent.start()
         async let spreading: Void = upgrades.run()
         async let reading: Void = mailboxes.run()
+        async let shipping: Void = backup.run()
         await rules.run()
-        _ = await (spreading, reading)
+        _ = await (spreading, reading, shipping)
         absent.stop()
         await mail.stop()
     }

@@ -44,7 +44,7 @@ extension ShardCommand {
         case .raiseVersion(let version): version
         // Nodes propose these commands only after the cluster has reached the version that the
         // commands need.
-        case .putChunk, .sweepBeforeMail, .erasePage: versionNeeded
+        case .putChunk, .sweepBeforeMail, .erasePage, .sweepAfterRestore: versionNeeded
         default: nil
         }
     }

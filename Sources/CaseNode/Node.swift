@@ -1,3 +1,4 @@
+import CaseBackup
 import CaseFeatures
 import CaseModel
 import CaseProtocol
@@ -83,6 +84,19 @@ package final class Node: Service, Sendable {
         // Check the port before creating files or bootstrapping a cluster.
         try await requireFree(configuration.listenHost, configuration.listenPort)
         let directory = try openDirectory(configuration)
+        // A new, empty cluster in the place of a failed restore would look like lost data.
+        guard directory.hasData || access(directory.restoringPath, F_OK) != 0 else {
+            throw DataDirectoryError.damaged(
+                path: directory.path,
+                reason: "holds an unfinished restore: run casenode restore again"
+            )
+        }
+        if directory.origin == .alone, configuration.expectedCluster != directory.clusterID {
+            // The options still name the members of the former cluster.
+            (configuration.initialMembers, configuration.join) = (
+                configuration.ownMember.map { [$0] } ?? [], []
+            )
+        }
         let operations: Operations
         do {
             operations = try await Operations.start(configuration, logger: logger)
@@ -109,12 +123,7 @@ package final class Node: Service, Sendable {
         _ configuration: NodeConfiguration
     ) throws(DataDirectoryError) -> DataDirectory {
         let node = configuration.nodeID > 0 ? NodeID(UInt64(configuration.nodeID)) : nil
-        let members = configuration.initialMembers
-        let founded =
-            members.isEmpty
-            ? nil : InitialMembers.clusterID(token: configuration.clusterToken, members)
-        let cluster =
-            founded ?? (configuration.join.isEmpty ? nil : Hex.decode(configuration.clusterID))
+        let cluster = configuration.expectedCluster
         return try DataDirectory(
             path: configuration.dataDirectory,
             newNodeID: node ?? NodeID(1),
@@ -209,6 +218,7 @@ package final class Node: Service, Sendable {
                 logger: parts.logger
             ),
             mailSecretPath: configuration.mailSecretPath,
+            scratchPath: parts.directory.scratchPath,
             meters: parts.meters,
             logger: parts.logger
         )
@@ -276,6 +286,7 @@ package final class Node: Service, Sendable {
                     clocks: clocks,
                     health: operations.health,
                     certificates: parts.certificates,
+                    backup: features.backup,
                     connections: { [server, desk = parts.places.desk] in
                         server.connections + desk.count
                     },
@@ -353,6 +364,7 @@ package final class Node: Service, Sendable {
         parts.certificates.stop()
         features.endWatches()
         await server.drain(within: .seconds(Self.drainSeconds))
+        await features.backup.finish()
         replicaManager.stop()
         for shard in context.shards { shard.local?.stop() }
         context.system.replica.stop()
@@ -389,7 +401,7 @@ extension NodeExit {
         case DataDirectoryError.failedSync: storage
         case is ConfigurationError, is DataDirectoryError, is TransportError: configuration
         case let error as LogError: code(for: error)
-        case is RecoveryError, is RaftError: damaged
+        case is RecoveryError, is RaftError, is BackupError, is Damage: damaged
         case is NodeRemoved: removed
         case let error as StoreError: code(for: error)
         default: failure

@@ -38,6 +38,7 @@ package enum ErrorKind: String, CaseIterable, Sendable {
     case nightRunning = "night-running"
     case noClockStep = "no-clock-step"
     case noPeers = "no-peers"
+    case readOnly = "read-only"
     case unfitChange = "unfit-change"
     case version
     case wrongNight = "wrong-night"

@@ -201,6 +201,22 @@ package final class ShardStore: Sendable {
         }
     }
 
+    /// Closes a restored store. First lowers the counters that the shard copies from the system
+    /// group, which may have been restored to an earlier point. The shard would otherwise refuse
+    /// the next nightly run, and ignore changes of queues.
+    package func close(lastNight: UInt64, directoryVersion: UInt64) throws(StoreError) {
+        try file.write { db throws(StoreError) in
+            try translating {
+                try db.execute(
+                    sql:
+                        "UPDATE meta SET night = min(night, ?); UPDATE service SET version = min(version, ?)",
+                    arguments: [lastNight, directoryVersion]
+                )
+            }
+        }
+        try close()
+    }
+
     /// Closes the file. Reads and writes fail from now on.
     package func close() throws(StoreError) {
         do {

@@ -17,7 +17,10 @@ extension ShardWriter {
             return try sweep(asOf: asOf, limit: limit, &changes)
         case .sweepBeforeMail(let epoch, let asOf, let limit):
             guard admit(epoch) else { return .refused(.staleEpoch) }
-            return try sweep(asOf: asOf, limit: limit, awaitsMail: true, &changes)
+            return try sweep(asOf: asOf, limit: limit, hold: .beforeMail, &changes)
+        case .sweepAfterRestore(let epoch, let asOf, let limit, let held):
+            guard admit(epoch) else { return .refused(.staleEpoch) }
+            return try sweep(asOf: asOf, limit: limit, hold: .afterRestore(through: held), &changes)
         case .putChunk(let file, let number, let bytes):
             try files?.put(bytes, as: number, of: file, at: memory.state.shardTime)
             try files?.expire(at: memory.state.shardTime, limit: 1)
@@ -87,7 +90,7 @@ extension ShardWriter {
     private func sweep(
         asOf: Timestamp,
         limit: UInt32,
-        awaitsMail: Bool = false,
+        hold: TimerTable.Hold = .nothing,
         _ changes: inout [FeedItem]
     ) throws(StoreError) -> ShardResult {
         guard let limit = pageLimit(limit) else { return Self.badLimit }
@@ -101,7 +104,7 @@ extension ShardWriter {
         #else
         let horizon = asOf
         #endif
-        for (timer, id) in try timers.due(asOf: horizon, limit: limit, awaitsMail: awaitsMail) {
+        for (timer, id) in try timers.due(asOf: horizon, limit: limit, hold: hold) {
             try timers.remove(timer, of: id)
             if timer.kind.isByQueue { try renewTimes(of: id) }
             guard let record = try load(id)?.record else { continue }
@@ -119,14 +122,14 @@ extension ShardWriter {
                 try timers.add(CaseTimer(at: later, kind: timer.kind), of: id)
             }
         }
-        if awaitsMail {
+        if hold == .beforeMail {
             return .swept(
                 count: count,
                 more: count == limit,
                 nextDueAt: memory.state.shardTime + .seconds(1)
             )
         }
-        let next = try timers.first()
+        let next = try timers.due(asOf: .distantFuture, limit: 1, hold: hold).first?.timer.at
         // Report more work only if this pass made progress. Otherwise a timer whose action is
         // always refused would cause an endless loop.
         let more = count > 0 && next.map { $0 <= asOf } ?? false

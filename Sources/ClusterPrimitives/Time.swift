@@ -26,6 +26,11 @@ public struct Timestamp: RawRepresentable, Hashable, Comparable, Sendable, Custo
         return Timestamp(rawValue: overflow ? (right.milliseconds > 0 ? .max : .min) : sum)
     }
 
+    /// Returns an earlier time.
+    public static func - (left: Timestamp, right: TimeSpan) -> Timestamp {
+        left + TimeSpan(milliseconds: -right.milliseconds)
+    }
+
     /// The span from `right` to `left`.
     public static func - (left: Timestamp, right: Timestamp) -> TimeSpan {
         TimeSpan(milliseconds: left.rawValue &- right.rawValue)

@@ -172,7 +172,13 @@ extension ReplicaDriver {
         #else
         let safe = min(index, applied)
         #endif
-        let end = indexToKeepBehind(safe)
+        var end = indexToKeepBehind(safe)
+        if let (shipped, bytesMax) = unshipped, shipped < end {
+            end = min(
+                end,
+                max(shipped, self.index(before: safe, bytesMax: bytesMax, entriesMax: .max))
+            )
+        }
         raft.storage.compact(through: end)
         let base = raft.storage.base.index
         for place in copies.made.indices where copies.made[place].id.index < base {

@@ -60,6 +60,8 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
     /// The node that should normally lead. Nil if there is no preference, or while the driver's
     /// owner knows that the node is unhealthy.
     package var preferredLeader: NodeID?
+    /// Compaction keeps the entries that a backup has not shipped yet, up to a size.
+    package var unshipped: (after: LogIndex, bytesMax: Int)?
     var leaderPreference: PreferredLeader
     /// The commit index two ticks ago and one tick ago. It is tracked while another node is the
     /// preferred leader.
@@ -224,6 +226,8 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
 
     package var status: RaftStatus { raft.status }
 
+    /// The entries that are kept in memory.
+    package var log: MemoryLog { raft.storage }
     /// The membership currently in effect on this replica.
     package var membership: Configuration { raft.membership }
 

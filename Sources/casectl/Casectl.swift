@@ -32,7 +32,8 @@ struct Casectl: AsyncParsableCommand {
             AgentCommand.self,
             RequesterCommand.self, TeamCommand.self, QueueCommand.self, ReplyCommand.self,
             TokenCommand.self, AuditCommand.self,
-            SettingsCommand.self, ClusterCommand.self, NodeCommand.self, ClockCommand.self,
+            SettingsCommand.self, ClusterCommand.self, BackupCommand.self, NodeCommand.self,
+            ClockCommand.self,
             TLSCommand.self,
         ]
     )

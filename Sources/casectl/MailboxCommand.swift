@@ -16,17 +16,6 @@ struct MailboxCommand: AsyncParsableCommand {
         subcommands: [Add.self, List.self, Test.self, Remove.self, Provider.self]
     )
 
-    /// The maximum size of a password or client secret file, in bytes.
-    private static let secretBytesMax = 4_096
-
-    private static func secret(in path: String) throws -> String {
-        String(
-            String(decoding: try Files.read(path, bytesMax: secretBytesMax), as: UTF8.self).prefix {
-                !$0.isNewline
-            }
-        )
-    }
-
     struct Add: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Connect a mailbox by password, or replace its sign-in."
@@ -49,7 +38,7 @@ struct MailboxCommand: AsyncParsableCommand {
                         address, imap, smtp, user, queue
                     )
                 }
-                try await session.client.connect(mailbox, password: secret(in: passwordFile))
+                try await session.client.connect(mailbox, password: Files.secret(in: passwordFile))
                 try session.show(
                     .object([.init("address", .string(address))]),
                     "\(address) is connected; check sending with casectl mailbox test\n"
@@ -166,7 +155,7 @@ struct MailboxCommand: AsyncParsableCommand {
                 }
                 try await session.client.put(
                     provider,
-                    clientSecret: clientSecretFile.map(secret) ?? ""
+                    clientSecret: clientSecretFile.map(Files.secret) ?? ""
                 )
                 try session.show(
                     .object([.init("name", .string(name))]),

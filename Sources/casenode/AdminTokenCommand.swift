@@ -22,14 +22,11 @@ struct AdminTokenCommand: AsyncParsableCommand {
     @OptionGroup var options: NodeFlags
 
     func run() async throws {
-        do {
+        try await reportingErrors {
             let configuration = try await ConfigurationLoader.load(options)
             let path = try AdminTokenRecovery.prepare(dataDirectory: configuration.dataDirectory)
             let text = "start the node: the new admin token is in \(path) then\n"
             try FileHandle.standardOutput.write(contentsOf: Data(text.utf8))
-        } catch {
-            CaseNodeCommand.complain(error)
-            throw ExitCode(NodeExit.code(for: error))
         }
     }
 }

@@ -26,7 +26,10 @@ struct CaseNodeCommand: AsyncParsableCommand {
             configuration or the data directory can't be used; 1 anything else.
             """,
         version: NodeVersion.text,
-        subcommands: [HealthCommand.self, AdminTokenCommand.self, DebugCommand.self]
+        subcommands: [
+            HealthCommand.self, RestoreCommand.self, RecoverCommand.self, AdminTokenCommand.self,
+            DebugCommand.self,
+        ]
     )
 
     @OptionGroup var options: NodeFlags
@@ -52,6 +55,12 @@ struct CaseNodeCommand: AsyncParsableCommand {
             complain(error)
             return NodeExit.configuration
         }
+        return await serve(configuration)
+    }
+
+    /// Runs a node until it is stopped. `readerToken` is the token file to offer instead of the admin's.
+    static func serve(_ configuration: NodeConfiguration, readerToken: String? = nil) async -> Int32
+    {
         LoggingSystem.bootstrap { label in
             var handler = StreamLogHandler.standardError(label: label)
             handler.logLevel = Logger.Level(rawValue: configuration.logLevel) ?? .info
@@ -62,11 +71,12 @@ struct CaseNodeCommand: AsyncParsableCommand {
             let node = try await Node.start(configuration, logger: logger)
             let console = await console(configuration, node, logger)
             let transport = configuration.plaintext ? "plain text" : "TLS"
+            let token = readerToken ?? node.adminTokenPath
             let greeting = """
                 casenode listens on \(node.address), \(transport)
-                admin token: \(node.adminTokenPath)
+                \(readerToken == nil ? "admin" : "reader") token: \(token)
                 \(operations(node))
-                desk: \(console.map { signInAddress($0, node) } ?? "off")
+                desk: \(console.map { signInAddress($0, node, token) } ?? "off")
 
                 """
             // Services stop in reverse order. The web UI must stop first because it depends on the
@@ -124,9 +134,13 @@ struct CaseNodeCommand: AsyncParsableCommand {
 
     /// Returns the web UI's URL. It includes the admin token only if the output is a terminal, so
     /// that the token does not end up in a log.
-    private static func signInAddress(_ console: ConsoleServer, _ node: Node) -> String {
+    private static func signInAddress(
+        _ console: ConsoleServer,
+        _ node: Node,
+        _ path: String
+    ) -> String {
         guard isatty(STDOUT_FILENO) == 1,
-            let token = FileManager.default.contents(atPath: node.adminTokenPath)
+            let token = FileManager.default.contents(atPath: path)
         else { return console.address }
         let text = String(decoding: token, as: UTF8.self)
             .trimmingCharacters(in: .whitespacesAndNewlines)
@@ -160,5 +174,13 @@ private struct GreetingNode: Service {
             // The node keeps running even if standard output is closed.
         }
         try await node.run()
+    }
+}
+
+/// Runs a subcommand, and turns its error into a message and an exit code.
+func reportingErrors(_ body: () async throws -> Void) async throws {
+    do { try await body() } catch  where !(error is ExitCode) {
+        CaseNodeCommand.complain(error)
+        throw ExitCode(NodeExit.code(for: error))
     }
 }

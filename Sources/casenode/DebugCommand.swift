@@ -23,13 +23,11 @@ struct DebugCommand: AsyncParsableCommand {
                 """
         )
 
-        enum Format: String, CaseIterable, ExpressibleByArgument { case text, json }
-
         @Option(help: "The shard's number.") var shard: Int
         @Option(help: "An older copy of the shard's SQLite file to start from.") var store: String?
         @Option(help: "The first log index to print.") var from: UInt64 = 1
         @Option(help: "The last log index to apply.") var through: UInt64?
-        @Option(help: "json prints one object per entry.") var output = Format.text
+        @Option(help: "json prints one object per entry.") var output = OutputFormat.text
         @OptionGroup(visibility: .hidden) var options: NodeFlags
 
         func validate() throws {
@@ -39,7 +37,7 @@ struct DebugCommand: AsyncParsableCommand {
         }
 
         func run() async throws {
-            do {
+            try await reportingErrors {
                 let (start, committed) = try Replay.run(
                     try await ConfigurationLoader.load(options),
                     shard: shard,
@@ -52,9 +50,6 @@ struct DebugCommand: AsyncParsableCommand {
                 CaseNodeCommand.complain(
                     "replay started after entry \(start) of \(committed) committed\(advice)"
                 )
-            } catch {
-                CaseNodeCommand.complain(error)
-                throw ExitCode(NodeExit.code(for: error))
             }
         }
 

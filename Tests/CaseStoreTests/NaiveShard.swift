@@ -51,7 +51,8 @@ struct NaiveShard {
         expire()
         version = max(version, command.clusterVersion ?? .first)
         switch command {
-        case .putChunk, .sweepBeforeMail, .erasePage: preconditionFailure("the random log has none")
+        case .putChunk, .sweepBeforeMail, .erasePage, .sweepAfterRestore:
+            preconditionFailure("the random log has none")
         case .raiseVersion: return swept(0, false)
         case .onCase(let command, let scope): return once(command, scope)
         case .claim(let key, let channel, let hash): return claim(key, channel, hash)

@@ -65,6 +65,11 @@ enum Frame {
             #"<span class="face\#(looks)" aria-hidden="true">\#(String(letters).uppercased())</span>"#
     }
 
+    /// Shows a problem, or nothing if `text` is empty.
+    static func alert(_ text: String) -> HTML {
+        text.isEmpty ? .nothing : #"<p class="late" role="alert">\#(text)</p>"#
+    }
+
     static func hidden(_ name: String, _ value: String) -> HTML {
         #"<input type="hidden" name="\#(name)" value="\#(value)">"#
     }

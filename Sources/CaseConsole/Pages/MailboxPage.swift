@@ -55,17 +55,13 @@ struct MailboxPage: Sendable {
             body: Navigation(session: session, place: .mailboxes).body(
                 title,
                 """
-                <main class="page narrow"><header><h1>\(title)</h1></header>\(alert(problem))
+                <main class="page narrow"><header><h1>\(title)</h1></header>\(Frame.alert(problem))
                 \(mailboxes.map { section($0, typed, $0.address == typed["address"] ? test : nil) })
                 <section><h2>\(phrases("Connect a mailbox", "Anslut en brevlåda"))</h2><p>\(phrases("Every mail in the inbox becomes a case, old ones too, and then moves to the folder “Cases”. Nothing is deleted.", "Varje mejl i inkorgen blir ett ärende, även gamla, och flyttas sedan till mappen ”Cases”. Inget raderas."))</p>
                 \(forms)</section></main>
                 """
             )
         )
-    }
-
-    private func alert(_ text: String) -> HTML {
-        text.isEmpty ? .nothing : #"<p class="late" role="alert">\#(text)</p>"#
     }
 
     private func section(
@@ -81,12 +77,12 @@ struct MailboxPage: Sendable {
         let isRunning = test?.done == false
         return """
             <section><h2>\(mailbox.address)</h2><p class="soft">\(mailbox.provider.isEmpty ? mailbox.imap : mailbox.provider.capitalized) · \(phrases.queue) \(mailbox.queue) ·
-            \(phrases("connected", "ansluten")) \(Frame.time(mailbox.connectedAt))</p>\(alert(mailbox.problem))
+            \(phrases("connected", "ansluten")) \(Frame.time(mailbox.connectedAt))</p>\(Frame.alert(mailbox.problem))
             <form method="post" action="/mailboxes/test" class="line" data-plain \(isRunning ? "data-poll" : "")>\(Frame.hidden("address", mailbox.address))
             \(Frame.hidden("key", isRunning ? typed["key"] : client.makeKey()))<label>\(phrases("Your own address", "Din egen adress"))<input name="me" type="email" value="\(typed["me"])" required></label>
             <button>\(isRunning ? phrases("Testing …", "Testar …") : phrases("Send me a test mail", "Skicka ett testmejl"))</button>
             <button class="bare" formnovalidate formaction="/mailboxes/remove">\(phrases("Disconnect", "Koppla från"))</button></form>
-            <ol>\(steps ?? [])</ol>\(alert(test?.problem ?? ""))</section>
+            <ol>\(steps ?? [])</ol>\(Frame.alert(test?.problem ?? ""))</section>
             """
     }
 

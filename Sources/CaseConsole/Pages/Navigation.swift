@@ -6,7 +6,7 @@ struct Navigation {
     /// A navigation target: a list of cases or another page.
     enum Place: Hashable {
         case view(DeskView)
-        case new, board, people, mailboxes, changes
+        case new, board, people, mailboxes, backup, changes
     }
 
     let session: Session
@@ -77,7 +77,7 @@ struct Navigation {
     private var places: HTML {
         let admins: HTML =
             role == .admin
-            ? "\(link(.people, phrases.people, .gear))\(link(.mailboxes, phrases("Mailboxes", "Brevlådor"), .mail))\(link(.changes, phrases.changes, .changes))"
+            ? "\(link(.people, phrases.people, .gear))\(link(.mailboxes, phrases("Mailboxes", "Brevlådor"), .mail))\(link(.backup, phrases("Backup", "Säkerhetskopia"), .undo))\(link(.changes, phrases.changes, .changes))"
             : .nothing
         return "<h2>\(phrases.team)</h2>\(link(.board, phrases.board, .board))\(admins)"
     }
@@ -96,6 +96,7 @@ struct Navigation {
             case .board: ("/board", .nothing)
             case .people: ("/people", .nothing)
             case .mailboxes: ("/mailboxes", .nothing)
+            case .backup: ("/backup", .nothing)
             case .changes: ("/changes", .nothing)
             }
         let mark: HTML = place == self.place ? #" aria-current="page""# : .nothing
@@ -143,6 +144,19 @@ struct Navigation {
     /// A notice that explains why no cases are being assigned to the user, with a button to resume.
     /// It is not shown if the user turned assignment off themselves.
     private var notice: HTML {
+        if session.me.restoreStage != .unspecified {
+            let text =
+                session.me.restoreStage == .readOnly
+                ? phrases(
+                    "This is a backup, opened for reading.",
+                    "Det här är en säkerhetskopia, öppnad för läsning."
+                )
+                : phrases(
+                    "The system was restored. Answers are saved, but no mail comes or leaves until an admin has opened it.",
+                    "Systemet är återställt. Svar sparas, men inga mejl kommer eller går förrän en administratör har öppnat det."
+                )
+            return #"<p id="gone" role="status">\#(text)</p>"#
+        }
         guard takesCases else { return .nothing }
         let me = session.me
         let (why, answer): (String, String)

@@ -103,7 +103,8 @@ struct Phrases: Sendable {
             "queue": ("Queue", "Kö"), "principal": ("Person", "Person"),
             "token": ("Access", "Åtkomst"), "reply": ("Reply", "Svarsmall"),
             "node": ("Node", "Nod"), "mailbox": ("Mailbox", "Brevlåda"),
-            "provider": ("Provider", "Leverantör"),
+            "provider": ("Provider", "Leverantör"), "backup": ("Backup", "Säkerhetskopia"),
+            "restoration": ("Opened after a restore", "Öppnad efter återställning"),
         ][name]
         return words.map { isSwedish ? $0.1 : $0.0 } ?? name
     }

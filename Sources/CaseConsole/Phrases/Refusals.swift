@@ -91,6 +91,11 @@ extension Phrases {
                 "Nobody could manage this centre after that: give another admin an access token first.",
                 "Ingen skulle kunna sköta systemet efter det: ge en annan administratör en åtkomstnyckel först."
             )
+        case .readOnly:
+            (
+                "This is a backup, opened for reading. Nothing can be changed here.",
+                "Det här är en säkerhetskopia, öppnad för läsning. Inget kan ändras här."
+            )
         case .noClockStep: ("The clock is right by now.", "Klockan går redan rätt.")
         case .idUsed, .nightIncomplete, .nightRunning, .noPeers, .unfitChange, .version,
             .wrongNight:

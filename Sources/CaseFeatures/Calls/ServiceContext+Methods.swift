@@ -50,6 +50,28 @@ extension ServiceContext {
         }
     }
 
+    /// Like `serve`, for a method of admins. The handler sees an up-to-date directory.
+    func serveAdmin<Request, Response>(
+        _ router: inout RPCRouter,
+        _ method: ProtocolMethod<Request, Response>,
+        since version: ClusterVersion = .first,
+        _ handler: @escaping @Sendable (Request, Actor) async throws -> Response
+    ) {
+        serve(&router, method) { [self] request, actor in
+            guard actor.role == .admin else {
+                throw WireError.forbidden(actor.role, needs: "an admin")
+            }
+            let failure = await withCheckedContinuation { waiter in
+                system.read { waiter.resume(returning: $0) }
+            }
+            if let failure { throw wireError(failure) }
+            guard system.machine.state.clusterVersion >= version else {
+                throw WireError(CaseRefusal.needsVersion(version))
+            }
+            return try await handler(request, actor)
+        }
+    }
+
     /// Registers a method that reads the directory linearizably. `read` validates the request
     /// first.
     func lookUp<Request, Response>(

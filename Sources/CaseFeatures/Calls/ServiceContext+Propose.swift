@@ -12,6 +12,7 @@ extension ServiceContext {
         reply: @escaping @Sendable (Result<ShardResult, WireError>) -> Void
     ) {
         if let error = versionError(of: command) { return reply(.failure(error)) }
+        if isReadOnly, !command.followsDirectory { return reply(.failure(.readOnly)) }
         shard.propose(command.withoutNames) { [self] outcome in
             reply(outcome.mapError { wireError($0) })
         }
@@ -59,6 +60,7 @@ extension ServiceContext {
             command: command
         )
         if let error = versionError(of: stamped) { return reply(.failure(error)) }
+        if isReadOnly, actor != nil, !command.isAboutAccess { return reply(.failure(.readOnly)) }
         system.propose(stamped) { [self] outcome in
             switch outcome {
             case .success(.accepted(let receipt)): reply(.success(receipt))
@@ -69,7 +71,25 @@ extension ServiceContext {
     }
 }
 
+extension SystemCommand {
+    /// True for the commands that people need in order to read.
+    fileprivate var isAboutAccess: Bool {
+        switch self {
+        case .issueToken, .revokeToken, .beginSession, .endSession: true
+        default: false
+        }
+    }
+}
+
 extension ShardCommand {
+    /// True for the commands by which a shard catches up with the system group.
+    fileprivate var followsDirectory: Bool {
+        switch self {
+        case .setService, .raiseVersion: true
+        default: false
+        }
+    }
+
     /// A copy of this command with any customer address or Message-ID replaced by its hash.
     ///
     /// Such a command may be stored on a different shard than its case. Erasing the case would then

@@ -29,6 +29,8 @@ package final class ServiceContext: Sendable {
     let rates = CallRates()
     let seal: TokenSeal
     let secretKeys: SecretKeys
+    /// True if the node serves a backup for looking things up.
+    let isReadOnly: Bool
     /// Tracks the staff who are active on this node.
     package let presence: NodePresence
 
@@ -49,6 +51,7 @@ package final class ServiceContext: Sendable {
         self.readers = readers
         self.secretKeys = secretKeys
         self.isAlive = isAlive
+        isReadOnly = system.machine.state.restoration?.isReadOnly == true
         presence = NodePresence(node: node, clock: clock)
         seal = TokenSeal { system.machine.version.state.cluster?.secret ?? [] }
     }

@@ -65,6 +65,12 @@ extension WireError {
         message: "the caller is gone"
     )
 
+    static let readOnly = WireError(
+        code: Code.failedPrecondition,
+        kind: .readOnly,
+        message: "this is a read-only copy of a backup: make changes in the running cluster"
+    )
+
     static let notFounded = WireError(
         code: Code.unavailable,
         kind: .starting,

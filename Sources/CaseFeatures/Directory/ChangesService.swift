@@ -193,6 +193,14 @@ extension DirectoryContent {
                     "client_address": record.member.clientAddress,
                     "drained": record.isDrained ? "true" : nil,
                 ].compactMapValues { $0 }
+            case .backup(let plan):
+                try PBBackupTarget(plan.target).values.merging([
+                    "keep": "\(plan.keep)", "requested_at": "\(plan.requestedAt)",
+                ]) { $1 }
+            case .restoration(let record):
+                record.openedAt == nil
+                    ? [:]
+                    : ["restored_to": "\(record.cut)", "sends_waiting": "\(record.sendsWaiting)"]
             case .team(let team): try PBTeam(team).values
             case .queue(let queue): try PBQueue(queue).values
             case .principal(let entry):

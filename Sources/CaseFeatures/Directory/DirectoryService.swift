@@ -68,6 +68,7 @@ struct DirectoryService: Sendable {
                     guard let me = state.principal(actor.id) else { throw .unauthenticated }
                     var answer = PBPrincipal(me, state, context.presence)
                     answer.centre = state.settings.centreName
+                    answer.restoreStage = state.restoreStage
                     answer.draftKey = .init(context.seal.draftKey(of: me.id))
                     return reply.complete(answer)
                 }

@@ -1,5 +1,6 @@
 // Written by Protocol/generate from casecluster/node/queries.proto. Do not edit.
 
+import CaseBackup
 import CaseModel
 import CaseProtocol
 import CaseStore
@@ -31,7 +32,8 @@ enum ShardQuestion {
         18: ReadDispatch.self,
         19: ReadFigures.self,
         20: GetFile.self,
-        21: ReadSecretKeys.self
+        21: ReadSecretKeys.self,
+        22: CountHeld.self
     ]
 }
 
@@ -56,6 +58,7 @@ extension ReadDispatch { static let fieldNumber: UInt64 = 18 }
 extension ReadFigures { static let fieldNumber: UInt64 = 19 }
 extension GetFile { static let fieldNumber: UInt64 = 20 }
 extension ReadSecretKeys { static let fieldNumber: UInt64 = 21 }
+extension CountHeld { static let fieldNumber: UInt64 = 22 }
 
 /// The error that the client receives instead of a result.
 package struct QueryFailure: Hashable, Sendable, ProtoMessage {
@@ -860,5 +863,36 @@ package struct PendingSignIn: Hashable, Sendable, ProtoMessage {
         guard left.verifier.hasSameBytes(as: right.verifier) else { return false }
         guard left.expiresAt == right.expiresAt else { return false }
         return true
+    }
+}
+
+/// Counts the mails and timers that a restored cluster holds back.
+package struct CountHeld: Hashable, Sendable, ProtoMessage {
+    /// Mails up to this time were written in the former cluster.
+    package var latest: Timestamp
+    package var now: Timestamp
+
+    package init(
+        latest: Timestamp,
+        now: Timestamp
+    ) {
+        self.latest = latest
+        self.now = now
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.now)
+        writer.plain(1, self.latest)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.latest = try reader.plain(1)
+        self.now = try reader.plain(2)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.now.isProtoDefault { needed = max(needed, 4) }
+        return needed
     }
 }

@@ -68,7 +68,9 @@ struct IntakeJob: Sendable {
             let outcome: PBSubmitOutcome = old?.kind == .followUpOf ? .followUp : .created
             return try await respond(receipt.id, outcome, duplicate: true)
         }
-        if let known { return try await respond(known, .commented, duplicate: true) }
+        if let known, try await holdsContact(known) {
+            return try await respond(known, .commented, duplicate: true)
+        }
         if let begun, let record = try await read(begun) {
             let cases = try await withFollowUps(record)
             return try await join(cases, saying: try await added(to: cases))
@@ -78,6 +80,22 @@ struct IntakeJob: Sendable {
             return try await create()
         }
         return try await join(try await withFollowUps(target), saying: contact.text)
+    }
+
+    /// Checks a claim's word after a restore, which may have kept the claim and lost the case's entry.
+    private func holdsContact(_ id: CaseID) async throws -> Bool {
+        guard context.system.machine.version.state.restoration != nil, contact.channel == .email,
+            let shard = context.shard(of: id)
+        else { return true }
+        guard
+            case .remembered = try await context.query(
+                ReadKey(scope(key, Self.joinMethod)),
+                of: shard
+            )
+        else {
+            return try await read(id)?.status == .deleted
+        }
+        return true
     }
 
     /// Creates a case in a single command, for a contact that refers to no other message.

@@ -73,11 +73,14 @@ struct IntakeService: Sendable {
         _ contact: IncomingContact,
         raw: [UInt8],
         queue: String = "",
-        via origin: String
+        via origin: String,
+        isReread: Bool = false
     ) async throws -> PBSubmitResponse {
         var contact = contact
         let state = context.system.machine.state
         contact.copies.removeAll { state.isOwn(address: $0) }
+        // The former cluster has acknowledged the mail that is read again after a restore.
+        if isReread { contact.allowsAutomaticAnswer = false }
         if state.clusterVersion < 3 { (contact.html, contact.files) = ("", [:]) }
         // The attachments removed from the raw mail are stored separately, so do not mark them as
         // left out.

@@ -90,7 +90,10 @@ final class MailSender: ShardListener, MailCarrier {
     // MARK: The way out
 
     func isAnyDue(_ shard: GroupRoute<ShardMachine>, at now: Timestamp) -> Bool {
-        shard.local?.machine.store.state.nextDeliveryAt.map { $0 <= now } ?? false
+        guard let next = shard.local?.machine.store.state.nextDeliveryAt, next <= now else {
+            return false
+        }
+        return !context.system.machine.version.state.isOnHold
     }
 
     func due(
@@ -176,6 +179,11 @@ final class MailSender: ShardListener, MailCarrier {
         let state = context.system.machine.state
         guard letter.mail.sentTo == letter.record.mailAddress || letter.forwarded != nil else {
             return (.refused("the case has another address for its customer by now"), false)
+        }
+        guard !state.withholdsMail(writtenAt: delivery.since) else {
+            return (
+                .refused("it was not sent again after a restore; it may have arrived before"), false
+            )
         }
         let desk = state.settings.deskAddress
         // Only the customer's mail includes the access link. Cc recipients get no access.

@@ -137,3 +137,6 @@ func blocking<Value: Sendable>(_ body: @escaping @Sendable () throws -> Value) a
         Thread.detachNewThread { waiter.resume(with: Result(catching: body)) }
     }
 }
+
+/// Sleeps for `time`. Returns false if the task was cancelled.
+func pause(_ time: Duration) async -> Bool { (try? await Task.sleep(for: time)) != nil }

@@ -3,6 +3,7 @@ import CaseModel
 import CaseProtocol
 import ClusterPrimitives
 import CoordinatorCore
+import Foundation
 import ShardRuntime
 import Synchronization
 
@@ -27,6 +28,8 @@ final class MailboxReaders: Sendable {
     /// A mail gets no automatic acknowledgement if it was sent more than this long before the
     /// mailbox was connected. Staff may have answered such a mail long ago.
     private static let backlogAge = TimeSpan.seconds(3_600)
+    /// How often a mailbox's `emptiedAt` is renewed. Each renewal is a replicated command.
+    private static let emptiedInterval = TimeSpan.seconds(6 * 3_600)
 
     private struct State {
         var isStopping = false
@@ -77,7 +80,7 @@ final class MailboxReaders: Sendable {
                 await fetchKeys(
                     for: directory.mailboxes.map(\.secret) + directory.mailProviders.map(\.secret)
                 )
-                guard context.system.isLeader else { continue }
+                guard context.system.isLeader, !directory.isClosed else { continue }
                 let term = context.system.replica.leadership.term
                 state.withLock { if $0.epoch?.term != term { $0.epoch = (term, .now, []) } }
                 for mailbox in directory.mailboxes
@@ -122,10 +125,13 @@ final class MailboxReaders: Sendable {
                     }
                 }
                 leftovers.unmoved = [:]
+                if mailbox.needsRereading { try await reread(mailbox, connection) }
                 while true {
+                    let began = context.clock.now()
                     await report(
                         try await readInbox(of: mailbox, connection, &leftovers),
-                        of: address
+                        of: address,
+                        readAt: began
                     )
                     failures = 0
                     state.withLock { _ = $0.epoch?.read.insert(address) }
@@ -159,6 +165,23 @@ final class MailboxReaders: Sendable {
         for folder in [casesFolder, refusedFolder] { try connection.create(folder) }
         try connection.select()
         return connection
+    }
+
+    /// Submits the mail that the former cluster may have taken after the restored time. Intake skips
+    /// the mails that the cases still hold.
+    private func reread(_ mailbox: Mailbox, _ connection: IMAPConnection) async throws {
+        let cut = context.system.machine.state.restoration?.cut ?? .zero
+        let uids = try await blocking {
+            try connection.select(Self.casesFolder)
+            // UIDs follow the order of taking. An old mail that a person moved into the inbox keeps its date.
+            guard let first = try connection.search(since: min(mailbox.emptiedAt, cut)).first else {
+                return [UInt32]()
+            }
+            return try connection.search("UID \(first):* UNDELETED")
+        }
+        for uid in uids { _ = try await take(uid, from: mailbox, connection, isReread: true) }
+        try await blocking { try connection.select() }
+        try await accounts.update(mailbox.address) { $0.needsRereading = false }
     }
 
     /// Processes the inbox's mails in order, so that a case is created before any reply to it is
@@ -207,21 +230,25 @@ final class MailboxReaders: Sendable {
     private func take(
         _ uid: UInt32,
         from mailbox: Mailbox,
-        _ connection: IMAPConnection
+        _ connection: IMAPConnection,
+        isReread: Bool = false
     ) async throws -> String? {
         let smallMax = CaseLimits.rawBytesMax
         guard let head = try await blocking({ try connection.fetch(uid, bytesMax: smallMax) })
         else { return nil }
-        guard head.count > smallMax else { return try await take(head, from: mailbox) }
+        guard head.count > smallMax else {
+            return try await take(head, from: mailbox, isReread: isReread)
+        }
         await largeMails.enter("")
         defer { largeMails.leave("") }
         guard let mail = try await blocking({ try connection.fetch(uid) }) else { return nil }
-        return try await take(mail, from: mailbox)
+        return try await take(mail, from: mailbox, isReread: isReread)
     }
 
     /// Submits a mail to intake and returns the folder to move it to. Throws if the cluster cannot
     /// accept the mail now, in which case the mail stays in the inbox.
-    private func take(_ mail: [UInt8], from mailbox: Mailbox) async throws -> String {
+    private func take(_ mail: [UInt8], from mailbox: Mailbox, isReread: Bool) async throws -> String
+    {
         do {
             var (contact, kept) = try await intake.parse(mail, as: .email)
             // Add the mailbox's own address to the recipients, because a mail received as Bcc does
@@ -234,7 +261,8 @@ final class MailboxReaders: Sendable {
             let response = try await intake.take(
                 contact,
                 raw: kept,
-                via: "mailbox \(mailbox.address)"
+                via: "mailbox \(mailbox.address)",
+                isReread: isReread
             )
             if response.outcome != .refused { return Self.casesFolder }
         } catch let error as WireError
@@ -257,7 +285,7 @@ final class MailboxReaders: Sendable {
         return Self.refusedFolder
     }
 
-    private func report(_ problem: String, of address: String) async {
+    private func report(_ problem: String, of address: String, readAt: Timestamp = .zero) async {
         if !problem.isEmpty {
             meters.mailboxFailures.add()
             log.notice(
@@ -265,11 +293,15 @@ final class MailboxReaders: Sendable {
                 metadata: ["mailbox": "\(address)", "reason": "\(problem)"]
             )
         }
-        do { try await accounts.update(address) { $0.problem = problem } } catch {
+        do {
+            let isEmpty = problem.isEmpty && context.system.machine.state.clusterVersion >= 4
+            try await accounts.update(address) {
+                $0.problem = problem
+                if isEmpty, $0.emptiedAt + Self.emptiedInterval < readAt { $0.emptiedAt = readAt }
+            }
+        } catch {
             log.notice("a mailbox's state was not recorded", metadata: ["reason": "\(error)"])
         }
     }
 
-    /// Sleeps for `time`. Returns false if the task was cancelled.
-    private func pause(_ time: Duration) async -> Bool { (try? await Task.sleep(for: time)) != nil }
 }

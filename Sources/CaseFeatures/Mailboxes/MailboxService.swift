@@ -33,7 +33,14 @@ struct MailboxService: Sendable {
         serve(&router, MailboxesMethods.authorize, authorize)
         serve(&router, MailboxesMethods.putProvider, putProvider)
         let tests = TestMails(accounts)
-        serve(&router, MailboxesMethods.test) { request, _ in try tests.progress(of: request) }
+        serve(&router, MailboxesMethods.test) { request, _ in
+            guard !state.isClosed else {
+                throw MailServerError(
+                    "a restored cluster sends no mail before casectl cluster open"
+                )
+            }
+            return try tests.progress(of: request)
+        }
         context.change(&router, MailboxesMethods.remove) { request, _ in
             SystemChange(
                 command: .removeMailbox(request.name.lowercased()),
@@ -49,15 +56,7 @@ struct MailboxService: Sendable {
         _ method: ProtocolMethod<Request, Response>,
         _ handler: @escaping @Sendable (Request, Actor) async throws -> Response
     ) {
-        context.serve(&router, method) { request, actor in
-            guard actor.role == .admin else {
-                throw WireError.forbidden(actor.role, needs: "an admin")
-            }
-            let failure = await withCheckedContinuation { waiter in
-                context.system.read { waiter.resume(returning: $0) }
-            }
-            if let failure { throw context.wireError(failure) }
-            guard state.clusterVersion >= 3 else { throw WireError(CaseRefusal.needsVersion(3)) }
+        context.serveAdmin(&router, method, since: 3) { request, actor in
             do {
                 return try await handler(request, actor)
             } catch  where error is MailServerError || error is IMAPConnection.Refusal {

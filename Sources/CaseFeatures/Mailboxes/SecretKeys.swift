@@ -31,6 +31,9 @@ package final class SecretKeys: Sendable {
         }
     }
 
+    /// Adds the keys of another node's key file.
+    package func add(file: [UInt8]) throws { try add(SecretKeyList(decoding: file).keys) }
+
     func seal(_ secret: String) throws -> [UInt8] {
         if all.keys.isEmpty { try add([ServiceContext.randomBytes(SealedBytes.keyBytes)]) }
         return SealedBytes.seal(
@@ -41,7 +44,7 @@ package final class SecretKeys: Sendable {
     }
 
     /// Decrypts a secret. Returns nil if this node lacks the key.
-    func open(_ sealed: [UInt8]) -> String? {
+    package func open(_ sealed: [UInt8]) -> String? {
         guard !sealed.isEmpty else { return "" }
         return all.keys.compactMap { SealedBytes.open(sealed, key: $0) }.first.map {
             String(decoding: $0, as: UTF8.self)

@@ -104,7 +104,7 @@ where Machine.Command == ShardCommand, Machine.Answer == ShardResult {
             }
             presence.hear(absences)
             let overdue = OverdueCases(absences, directory(), at: clock.now())
-            guard !overdue.owners.isEmpty else { return }
+            guard !overdue.owners.isEmpty, !directory().isOnHold else { return }
             for shard in shards where shard.isLeader {
                 read(shard, overdue) { [self] records in
                     for record in records { release(record, shard) }

@@ -98,6 +98,9 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// Erases one batch of the archived cases whose retention period has ended. Sent by the
     /// coordinator.
     case erasePage(epoch: Epoch, closedBefore: Timestamp, limit: UInt32)
+    /// Like `sweep`, but skips the closings, reminders and erasures due up to `held_through`. The
+    /// change that would have stopped them may have been lost in a restore.
+    case sweepAfterRestore(epoch: Epoch, asOf: Timestamp, limit: UInt32, heldThrough: Timestamp)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -123,6 +126,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case .putChunk: 19
         case .sweepBeforeMail: 20
         case .erasePage: 21
+        case .sweepAfterRestore: 22
         }
     }
 
@@ -243,6 +247,13 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(21, since: end)
+        case .sweepAfterRestore(let value1, let value2, let value3, let value4):
+            let end = writer.count
+            writer.plain(4, value4)
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(22, since: end)
         }
     }
 
@@ -347,6 +358,11 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             self = .erasePage(epoch: try reader.plain(1), closedBefore: try reader.plain(2), limit: try reader.plain(3))
             try reader.leave(outer)
             try reader.advance()
+        case 22:
+            let outer = try reader.enter()
+            self = .sweepAfterRestore(epoch: try reader.plain(1), asOf: try reader.plain(2), limit: try reader.plain(3), heldThrough: try reader.plain(4))
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -375,6 +391,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case (.putChunk(let left1, let left2, let left3), .putChunk(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         case (.sweepBeforeMail(let left1, let left2, let left3), .sweepBeforeMail(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         case (.erasePage(let left1, let left2, let left3), .erasePage(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.sweepAfterRestore(let left1, let left2, let left3, let left4), .sweepAfterRestore(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
         default: return true
         }
     }
@@ -423,6 +440,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case .sweepBeforeMail(_, _, _):
             needed = 3
         case .erasePage(_, _, _):
+            needed = 4
+        case .sweepAfterRestore(_, _, _, _):
             needed = 4
         }
         return needed

@@ -121,6 +121,14 @@ extension NodeConfiguration {
         !(peerCertificatePath.isEmpty && peerKeyPath.isEmpty && peerRootsPath.isEmpty)
     }
 
+    /// The cluster ID that the options imply. Nil for a single node.
+    var expectedCluster: [UInt8]? {
+        guard initialMembers.isEmpty else {
+            return InitialMembers.clusterID(token: clusterToken, initialMembers)
+        }
+        return join.isEmpty ? nil : Hex.decode(clusterID)
+    }
+
     /// This node's entry in `initialMembers` or `join`.
     var ownMember: InitialMember? {
         (initialMembers + join).first { $0.id == NodeID(UInt64(nodeID)) }

@@ -41,7 +41,34 @@ extension MetricFamily {
         ["file", "subject"],
         "Seconds for which that certificate was issued."
     )
-    static let node = [info, ready, loopDelay, drained, certificateLeft, certificateLifetime]
+    static let backupAge = MetricFamily(
+        "casecluster_backup_age_seconds",
+        .gauge,
+        [],
+        "Seconds since the latest time that the backup can restore; -1 if there is no backup."
+    )
+    static let backupDrillFailed = MetricFamily(
+        "casecluster_backup_drill_failed",
+        .gauge,
+        [],
+        "1 if the backup's last drill failed; else 0."
+    )
+    static let backupFailing = MetricFamily(
+        "casecluster_backup_failing",
+        .gauge,
+        [],
+        "1 while this node can't write entries or copies to the backup; else 0."
+    )
+    static let onHold = MetricFamily(
+        "casecluster_restored_not_open",
+        .gauge,
+        [],
+        "1 while a restored cluster sends no mail and fires no timer; else 0."
+    )
+    static let node = [
+        info, ready, loopDelay, drained, certificateLeft, certificateLifetime, backupAge,
+        backupFailing, backupDrillFailed, onHold,
+    ]
 
     // MARK: Replication groups
 

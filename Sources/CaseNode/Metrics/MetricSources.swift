@@ -19,6 +19,7 @@ struct MetricSources: Sendable {
     let clocks: ClockExchange?
     let health: NodeHealth
     let certificates: CertificateWatch
+    let backup: BackupJobs
     let connections: @Sendable () -> Int
     let watches: @Sendable () -> Int
     let dataDirectory: String
@@ -45,9 +46,21 @@ struct MetricSources: Sendable {
         let mailboxes = context.system.machine.state.mailboxes
         page.add(.mailboxesFailing, value: mailboxes.count { !$0.problem.isEmpty })
         await addBacklog(&page)
+        addBackup(&page)
         addPeers(&page)
         addProcess(&page)
         return page.text
+    }
+
+    private func addBackup(_ page: inout MetricPage) {
+        let state = context.system.machine.state
+        page.add(.backupAge, value: backup.ageSeconds ?? -1)
+        page.add(
+            .backupFailing,
+            value: state.backup?.problems.count { $0.node == context.node } ?? 0
+        )
+        page.add(.backupDrillFailed, value: state.backup?.drill.problem.isEmpty == false ? 1 : 0)
+        page.add(.onHold, value: state.isOnHold ? 1 : 0)
     }
 
     private func addNode(_ page: inout MetricPage) {

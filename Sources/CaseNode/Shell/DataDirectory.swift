@@ -1,4 +1,6 @@
+import CaseBackup
 import CaseFeatures
+import CaseStore
 import ClusterPrimitives
 import Foundation
 import Glibc
@@ -66,6 +68,9 @@ package enum DataDirectoryError: Error, Equatable, Sendable, CustomStringConvert
 ///     admin.token       an admin token created by this node, mode 0600
 ///     admin.token.next  a token that is not registered yet: see `AdminTokenRecovery`
 ///     clock-step        exists while a clock jump awaits an admin's decision
+///     scratch/          temporary copies for the backup
+///     restoring/        an unfinished restore; restored/ is one that still has to be moved in
+///     replaced-N/       the data that the Nth restore or recovery has replaced
 ///     tls/              certificates, if the node generated its own
 ///     log/              the replication log
 ///     store/            system.sqlite, shard-0000.sqlite ...
@@ -80,17 +85,27 @@ final class DataDirectory: Sendable {
     /// True if the directory was initialized during this start.
     let isNew: Bool
     /// True if the node joined an existing cluster. Such a node starts without a vote in any group.
-    let isJoiner: Bool
+    var isJoiner: Bool { origin == .joined }
+    let origin: Origin?
+    /// The cluster ID that the node's options implied before a restore. Such options stay valid.
+    let formerClusterID: [UInt8]?
     private let lock: Mutex<Int32?>
 
     var logPath: String { path + "/log" }
     var storePath: String { path + "/store" }
+    var scratchPath: String { path + "/scratch" }
+    var restoringPath: String { path + "/restoring" }
     var tlsPath: String { path + "/tls" }
     var adminTokenPath: String { path + "/admin.token" }
     var newAdminTokenPath: String { path + "/admin.token.next" }
     var foundedPath: String { path + "/founded" }
     var joinPath: String { path + "/join" }
     var clockStepPath: String { path + "/clock-step" }
+
+    /// Returns the location of a group's store in `folder`.
+    func location(of group: GroupID, in folder: String) -> StoreLocation {
+        StoreLocation(directory: folder, name: group.shard.map(shardStoreName) ?? "system")
+    }
 
     /// Returns the name of a shard's file, without the extension.
     func shardStoreName(_ shard: ShardID) -> String {
@@ -124,8 +139,11 @@ final class DataDirectory: Sendable {
         if try Self.isForeign(path) { throw .foreign(path: path) }
         let descriptor = try Self.takeLock(path)
         do throws(DataDirectoryError) {
+            try Self.moveRestoredIn(path)
             let known = access(identityPath, F_OK) == 0 ? try Self.readIdentity(identityPath) : nil
-            if let known, let expectedCluster, known.cluster != expectedCluster {
+            if let known, let expectedCluster,
+                ![known.cluster, known.former].contains(expectedCluster)
+            {
                 throw .otherCluster(path: path)
             }
             if let known, let expectedNode, known.node != expectedNode {
@@ -134,11 +152,12 @@ final class DataDirectory: Sendable {
             nodeID = known?.node ?? newNodeID
             clusterID = known?.cluster ?? newClusterID
             isNew = known == nil
-            isJoiner = known?.isJoiner ?? joins
+            origin = known == nil && joins ? .joined : known?.origin
+            formerClusterID = known?.former
             if known == nil {
                 try Self.writeIdentity(
                     identityPath,
-                    Identity(node: newNodeID, cluster: newClusterID, isJoiner: joins)
+                    Identity(node: newNodeID, cluster: newClusterID, origin: origin)
                 )
             }
             try Self.makeDirectory(path + "/log")
@@ -149,6 +168,11 @@ final class DataDirectory: Sendable {
             throw error
         }
         lock = Mutex(descriptor)
+    }
+
+    /// True if a node has ever run here, or a restore has finished.
+    var hasData: Bool {
+        access(foundedPath, F_OK) == 0 || access(storePath + "/system.sqlite", F_OK) == 0
     }
 
     /// Opens and locks the directory of a stopped node.
@@ -182,11 +206,64 @@ final class DataDirectory: Sendable {
         }
     }
 
+    /// The way in which a node that did not bootstrap came into its cluster.
+    enum Origin: Substring {
+        case joined
+        /// A restore or a recovery made it the only member.
+        case alone
+    }
+
     /// The node and cluster that a directory belongs to.
-    private struct Identity {
+    struct Identity {
         let node: NodeID
         let cluster: [UInt8]
-        let isJoiner: Bool
+        let origin: Origin?
+        var former: [UInt8]?
+    }
+
+    /// Replaces the node's data with the complete, durable contents of `restoringPath`.
+    func adoptRestored(as identity: Identity) throws(DataDirectoryError) {
+        try Self.writeIdentity(restoringPath + "/identity", identity)
+        try Self.makeDirectory(path + "/replaced")
+        try Self.move("restoring", to: "restored", in: path)
+        try Self.moveRestoredIn(path)
+    }
+
+    /// Moves a restore's files into place, and the old ones aside. After a crash it runs again, so
+    /// the directory never mixes two clusters.
+    private static func moveRestoredIn(_ path: String) throws(DataDirectoryError) {
+        func exists(_ name: String) -> Bool { access("\(path)/\(name)", F_OK) == 0 }
+        guard exists("restored") else { return }
+        for name in ["founded", "join", "clock-step", "admin.token"] where exists(name) {
+            try move(name, to: "replaced/\(name)", in: path)
+        }
+        for name in ["log", "store", "admin.token.next", "identity"]
+        where exists("restored/\(name)") {
+            if exists(name) { try move(name, to: "replaced/\(name)", in: path) }
+            try move("restored/\(name)", to: name, in: path)
+        }
+        if exists("replaced/founded") || exists("replaced/store/system.sqlite"),
+            let number = (1...).first(where: { !exists("replaced-\($0)") })
+        {
+            try move("replaced", to: "replaced-\(number)", in: path)
+        }
+        do { for name in ["replaced", "restored"] { try Scratch.remove("\(path)/\(name)") } } catch
+        {
+            throw .io(path: path, reason: error.localizedDescription)
+        }
+        try synchronizeDirectory(path)
+    }
+
+    private static func move(
+        _ name: String,
+        to other: String,
+        in path: String
+    ) throws(DataDirectoryError) {
+        let (old, new) = ("\(path)/\(name)", "\(path)/\(other)")
+        guard rename(old, new) == 0 else { throw .io(path: old, reason: errorText()) }
+        for moved in [new, old] {
+            try synchronizeDirectory((moved as NSString).deletingLastPathComponent)
+        }
     }
 
     private static func writeIdentity(
@@ -200,7 +277,8 @@ final class DataDirectory: Sendable {
             cluster \(Hex.encode(identity.cluster))
 
             """
-        if identity.isJoiner { text += "origin joined\n" }
+        if let origin = identity.origin { text += "origin \(origin)\n" }
+        if let former = identity.former { text += "former \(Hex.encode(former))\n" }
         try writeDurably(Array(text.utf8), to: path, mode: 0o644)
     }
 
@@ -224,7 +302,7 @@ final class DataDirectory: Sendable {
         } catch {
             throw .io(path: path, reason: "can't be listed: \(error.localizedDescription)")
         }
-        if names.contains("identity") { return false }
+        if names.contains("identity") || names.contains("restored") { return false }
         let harmless: Set<String> = ["lock", "tls", "identity.new", "lost+found"]
         return names.contains { !harmless.contains($0) }
     }
@@ -267,8 +345,12 @@ final class DataDirectory: Sendable {
         guard let node = values["node"].flatMap({ UInt64($0) }), node > 0,
             let cluster = values["cluster"].flatMap({ Hex.decode(String($0)) }), cluster.count == 16
         else { throw .damaged(path: path, reason: "names no node or no cluster") }
-        let isJoiner = values["origin"] == "joined"
-        return Identity(node: NodeID(node), cluster: cluster, isJoiner: isJoiner)
+        return Identity(
+            node: NodeID(node),
+            cluster: cluster,
+            origin: values["origin"].flatMap(Origin.init),
+            former: values["former"].flatMap { Hex.decode(String($0)) }
+        )
     }
 
     private static func makeDirectory(_ path: String) throws(DataDirectoryError) {

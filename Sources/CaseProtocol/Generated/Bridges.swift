@@ -169,6 +169,35 @@ extension PBReceipt {
     }
 }
 
+extension PBBackupTarget {
+    package init(_ value: BackupTarget) {
+        self.init()
+        self.location = value.location
+        self.endpoint = value.endpoint
+        self.region = value.region
+        self.accessKey = value.accessKey
+    }
+}
+
+extension PBBackupDrill {
+    package init(_ value: BackupDrill) {
+        self.init()
+        self.startedAt = value.startedAt.rawValue
+        self.finishedAt = value.finishedAt.rawValue
+        self.shards = value.shards
+        self.cases = value.cases
+        self.problem = value.problem
+    }
+}
+
+extension PBBackupProblem {
+    package init(_ value: BackupProblem) {
+        self.init()
+        self.node = value.node.rawValue
+        self.reason = value.reason
+    }
+}
+
 extension PBPresence: SharedEnumeration {
     package init(_ value: Presence) { self = Self(rawValue: Int(value.rawValue)) ?? .unspecified }
 }
@@ -205,5 +234,15 @@ extension PBMailProvider {
         self.imap = value.imap
         self.smtp = value.smtp
         self.clientID = value.clientID
+    }
+}
+
+extension PBBackupStatus {
+    package init(_ value: BackupRecord) {
+        self.init()
+        for item in value.problems { self.problems.append(.init(item)) }
+        self.drillRequestedAt = value.drillRequestedAt.rawValue
+        self.drill = .init(value.drill)
+        self.verifiedAt = value.verifiedAt.rawValue
     }
 }

@@ -1,5 +1,29 @@
 // Written by Protocol/generate.
 
+/// The methods of `casecluster.v1.Backups`.
+package enum BackupsMethods {
+    /// `Create`.
+    package static let create = ProtocolMethod<PBCreateBackupRequest, PBBackupStatus>(
+        path: "/casecluster.v1.Backups/Create"
+    )
+    /// `Status`.
+    package static let status = ProtocolMethod<PBBackupRequest, PBBackupStatus>(
+        path: "/casecluster.v1.Backups/Status"
+    )
+    /// `Verify`.
+    package static let verify = ProtocolMethod<PBBackupRequest, PBBackupStatus>(
+        path: "/casecluster.v1.Backups/Verify"
+    )
+    /// `Stop`.
+    package static let stop = ProtocolMethod<PBBackupRequest, PBBackupStatus>(
+        path: "/casecluster.v1.Backups/Stop"
+    )
+    /// `Open`.
+    package static let open = ProtocolMethod<PBOpenRequest, PBOpenResponse>(
+        path: "/casecluster.v1.Backups/Open"
+    )
+}
+
 /// The methods of `casecluster.v1.Cases`.
 package enum CasesMethods {
     /// `Create`.

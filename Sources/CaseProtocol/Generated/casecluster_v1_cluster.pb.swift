@@ -218,6 +218,9 @@ public nonisolated struct PBStatusResponse: Sendable {
   /// The version of formats and rules that the cluster follows.
   public var clusterVersion: UInt32 = 0
 
+  /// Set while a restored cluster is not open.
+  public var restoreStage: PBRestoreStage = .unspecified
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -1067,7 +1070,7 @@ nonisolated extension PBGroupStatus: SwiftProtobuf.Message, SwiftProtobuf._Messa
 
 nonisolated extension PBStatusResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".StatusResponse"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}cluster_id\0\u{3}node_id\0\u{1}nodes\0\u{1}groups\0\u{1}coordinator\0\u{1}incarnation\0\u{1}version\0\u{3}shard_count\0\u{3}directory_version\0\u{3}log_bytes\0\u{3}uptime_ms\0\u{3}clock_step\0\u{3}cluster_version\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}cluster_id\0\u{3}node_id\0\u{1}nodes\0\u{1}groups\0\u{1}coordinator\0\u{1}incarnation\0\u{1}version\0\u{3}shard_count\0\u{3}directory_version\0\u{3}log_bytes\0\u{3}uptime_ms\0\u{3}clock_step\0\u{3}cluster_version\0\u{3}restore_stage\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1088,6 +1091,7 @@ nonisolated extension PBStatusResponse: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 11: try { try decoder.decodeSingularUInt64Field(value: &self.uptimeMs) }()
       case 12: try { try decoder.decodeSingularMessageField(value: &self._clockStep) }()
       case 13: try { try decoder.decodeSingularUInt32Field(value: &self.clusterVersion) }()
+      case 14: try { try decoder.decodeSingularEnumField(value: &self.restoreStage) }()
       default: break
       }
     }
@@ -1137,6 +1141,9 @@ nonisolated extension PBStatusResponse: SwiftProtobuf.Message, SwiftProtobuf._Me
     if self.clusterVersion != 0 {
       try visitor.visitSingularUInt32Field(value: self.clusterVersion, fieldNumber: 13)
     }
+    if self.restoreStage != .unspecified {
+      try visitor.visitSingularEnumField(value: self.restoreStage, fieldNumber: 14)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1154,6 +1161,7 @@ nonisolated extension PBStatusResponse: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.uptimeMs != rhs.uptimeMs {return false}
     if lhs._clockStep != rhs._clockStep {return false}
     if lhs.clusterVersion != rhs.clusterVersion {return false}
+    if lhs.restoreStage != rhs.restoreStage {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

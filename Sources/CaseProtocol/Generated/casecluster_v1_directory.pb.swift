@@ -210,67 +210,123 @@ public nonisolated enum PBTokenKind: SwiftProtobuf.Enum, Swift.CaseIterable {
 }
 
 /// A person or program that can perform actions.
-public nonisolated struct PBPrincipal: Sendable {
+public nonisolated struct PBPrincipal: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   /// A unique name, at most 320 bytes. Required.
-  public var name: String = String()
+  public var name: String {
+    get {_storage._name}
+    set {_uniqueStorage()._name = newValue}
+  }
 
   /// agent, supervisor, reviewer, AI agent, admin, intake or requester. Required.
-  public var role: PBRole = .unspecified
+  public var role: PBRole {
+    get {_storage._role}
+    set {_uniqueStorage()._role = newValue}
+  }
 
   /// The display name.
-  public var displayName: String = String()
+  public var displayName: String {
+    get {_storage._displayName}
+    set {_uniqueStorage()._displayName = newValue}
+  }
 
   /// A human's teams.
-  public var teams: [String] = []
+  public var teams: [String] {
+    get {_storage._teams}
+    set {_uniqueStorage()._teams = newValue}
+  }
 
   /// An AI agent's queues.
-  public var queues: [String] = []
+  public var queues: [String] {
+    get {_storage._queues}
+    set {_uniqueStorage()._queues = newValue}
+  }
 
   /// A requester's verified mail addresses.
-  public var addresses: [String] = []
+  public var addresses: [String] {
+    get {_storage._addresses}
+    set {_uniqueStorage()._addresses = newValue}
+  }
 
   /// A requester's verified numbers, E.164.
-  public var phones: [String] = []
+  public var phones: [String] {
+    get {_storage._phones}
+    set {_uniqueStorage()._phones = newValue}
+  }
 
   /// Whether the principal is present and accepts new cases. May be a few seconds stale. Output
   /// only.
-  public var presence: PBPresence = .unspecified
+  public var presence: PBPresence {
+    get {_storage._presence}
+    set {_uniqueStorage()._presence = newValue}
+  }
 
   /// For a caller signed in through a mail link, the only case that the link opens. Returned only by
   /// Me.
-  public var onlyCase: String = String()
+  public var onlyCase: String {
+    get {_storage._onlyCase}
+    set {_uniqueStorage()._onlyCase = newValue}
+  }
 
   /// The maximum number of assigned and open cases that the principal may own, from 1 to 1,000. 0
   /// selects the default of 20.
-  public var maximum: UInt32 = 0
+  public var maximum: UInt32 {
+    get {_storage._maximum}
+    set {_uniqueStorage()._maximum = newValue}
+  }
 
   /// The principal's skills, which queues can require. At most 32.
-  public var skills: [String] = []
+  public var skills: [String] {
+    get {_storage._skills}
+    set {_uniqueStorage()._skills = newValue}
+  }
 
   /// The help desk's name as shown to customers. Returned only by Me.
-  public var centre: String = String()
+  public var centre: String {
+    get {_storage._centre}
+    set {_uniqueStorage()._centre = newValue}
+  }
 
   /// A stable 32-byte key unique to this person. The browser encrypts their unsent drafts with it,
   /// because other people may share the browser. Returned only by Me.
-  public var draftKey: Data = Data()
+  public var draftKey: Data {
+    get {_storage._draftKey}
+    set {_uniqueStorage()._draftKey = newValue}
+  }
 
   /// True if the principal accepts new cases while present. Output only; change it with SetPresence.
-  public var takesCases: Bool = false
+  public var takesCases: Bool {
+    get {_storage._takesCases}
+    set {_uniqueStorage()._takesCases = newValue}
+  }
 
   /// The person who last changed takes_cases. The value is "system" if the change was automatic,
   /// because the agent missed a call or chat. Output only.
-  public var switchedBy: String = String()
+  public var switchedBy: String {
+    get {_storage._switchedBy}
+    set {_uniqueStorage()._switchedBy = newValue}
+  }
 
   /// The time at which takes_cases last changed, or 0 if never. Output only.
-  public var switchedAt: Int64 = 0
+  public var switchedAt: Int64 {
+    get {_storage._switchedAt}
+    set {_uniqueStorage()._switchedAt = newValue}
+  }
+
+  /// Set while a restored cluster is not open. Only Me fills it.
+  public var restoreStage: PBRestoreStage {
+    get {_storage._restoreStage}
+    set {_uniqueStorage()._restoreStage = newValue}
+  }
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
+
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 /// No options yet.
@@ -285,46 +341,37 @@ public nonisolated struct PBMeRequest: Sendable {
 }
 
 /// Adds or replaces a principal.
-public nonisolated struct PBPutPrincipalRequest: @unchecked Sendable {
+public nonisolated struct PBPutPrincipalRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   /// Makes retries safe. See CreateRequest.idempotency_key.
-  public var idempotencyKey: String {
-    get {_storage._idempotencyKey}
-    set {_uniqueStorage()._idempotencyKey = newValue}
-  }
+  public var idempotencyKey: String = String()
 
   /// The complete principal. Required.
   public var principal: PBPrincipal {
-    get {_storage._principal ?? PBPrincipal()}
-    set {_uniqueStorage()._principal = newValue}
+    get {_principal ?? PBPrincipal()}
+    set {_principal = newValue}
   }
   /// Returns true if `principal` has been explicitly set.
-  public var hasPrincipal: Bool {_storage._principal != nil}
+  public var hasPrincipal: Bool {self._principal != nil}
   /// Clears the value of `principal`. Subsequent reads from it will return its default value.
-  public mutating func clearPrincipal() {_uniqueStorage()._principal = nil}
+  public mutating func clearPrincipal() {self._principal = nil}
 
   /// If true, an existing name is refused with `exists`. Otherwise the existing entry is replaced
   /// entirely.
-  public var onlyNew: Bool {
-    get {_storage._onlyNew}
-    set {_uniqueStorage()._onlyNew = newValue}
-  }
+  public var onlyNew: Bool = false
 
   /// The expected directory version, as returned by a list call. A mismatch is refused with
   /// `directory-changed`. 0 skips the check.
-  public var directoryVersion: UInt64 {
-    get {_storage._directoryVersion}
-    set {_uniqueStorage()._directoryVersion = newValue}
-  }
+  public var directoryVersion: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
 
-  fileprivate var _storage = _StorageClass.defaultInstance
+  fileprivate var _principal: PBPrincipal? = nil
 }
 
 /// Reports that the caller is active.
@@ -1178,104 +1225,177 @@ nonisolated extension PBTokenKind: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension PBPrincipal: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Principal"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}role\0\u{3}display_name\0\u{1}teams\0\u{1}queues\0\u{1}addresses\0\u{1}phones\0\u{1}presence\0\u{3}only_case\0\u{1}maximum\0\u{1}skills\0\u{1}centre\0\u{4}\u{8}draft_key\0\u{3}takes_cases\0\u{3}switched_by\0\u{3}switched_at\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}role\0\u{3}display_name\0\u{1}teams\0\u{1}queues\0\u{1}addresses\0\u{1}phones\0\u{1}presence\0\u{3}only_case\0\u{1}maximum\0\u{1}skills\0\u{1}centre\0\u{4}\u{8}draft_key\0\u{3}takes_cases\0\u{3}switched_by\0\u{3}switched_at\0\u{3}restore_stage\0")
+
+  fileprivate class _StorageClass {
+    var _name: String = String()
+    var _role: PBRole = .unspecified
+    var _displayName: String = String()
+    var _teams: [String] = []
+    var _queues: [String] = []
+    var _addresses: [String] = []
+    var _phones: [String] = []
+    var _presence: PBPresence = .unspecified
+    var _onlyCase: String = String()
+    var _maximum: UInt32 = 0
+    var _skills: [String] = []
+    var _centre: String = String()
+    var _draftKey: Data = Data()
+    var _takesCases: Bool = false
+    var _switchedBy: String = String()
+    var _switchedAt: Int64 = 0
+    var _restoreStage: PBRestoreStage = .unspecified
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _name = source._name
+      _role = source._role
+      _displayName = source._displayName
+      _teams = source._teams
+      _queues = source._queues
+      _addresses = source._addresses
+      _phones = source._phones
+      _presence = source._presence
+      _onlyCase = source._onlyCase
+      _maximum = source._maximum
+      _skills = source._skills
+      _centre = source._centre
+      _draftKey = source._draftKey
+      _takesCases = source._takesCases
+      _switchedBy = source._switchedBy
+      _switchedAt = source._switchedAt
+      _restoreStage = source._restoreStage
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
-      case 2: try { try decoder.decodeSingularEnumField(value: &self.role) }()
-      case 3: try { try decoder.decodeSingularStringField(value: &self.displayName) }()
-      case 4: try { try decoder.decodeRepeatedStringField(value: &self.teams) }()
-      case 5: try { try decoder.decodeRepeatedStringField(value: &self.queues) }()
-      case 6: try { try decoder.decodeRepeatedStringField(value: &self.addresses) }()
-      case 7: try { try decoder.decodeRepeatedStringField(value: &self.phones) }()
-      case 8: try { try decoder.decodeSingularEnumField(value: &self.presence) }()
-      case 9: try { try decoder.decodeSingularStringField(value: &self.onlyCase) }()
-      case 10: try { try decoder.decodeSingularUInt32Field(value: &self.maximum) }()
-      case 11: try { try decoder.decodeRepeatedStringField(value: &self.skills) }()
-      case 12: try { try decoder.decodeSingularStringField(value: &self.centre) }()
-      case 20: try { try decoder.decodeSingularBytesField(value: &self.draftKey) }()
-      case 21: try { try decoder.decodeSingularBoolField(value: &self.takesCases) }()
-      case 22: try { try decoder.decodeSingularStringField(value: &self.switchedBy) }()
-      case 23: try { try decoder.decodeSingularInt64Field(value: &self.switchedAt) }()
-      default: break
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularStringField(value: &_storage._name) }()
+        case 2: try { try decoder.decodeSingularEnumField(value: &_storage._role) }()
+        case 3: try { try decoder.decodeSingularStringField(value: &_storage._displayName) }()
+        case 4: try { try decoder.decodeRepeatedStringField(value: &_storage._teams) }()
+        case 5: try { try decoder.decodeRepeatedStringField(value: &_storage._queues) }()
+        case 6: try { try decoder.decodeRepeatedStringField(value: &_storage._addresses) }()
+        case 7: try { try decoder.decodeRepeatedStringField(value: &_storage._phones) }()
+        case 8: try { try decoder.decodeSingularEnumField(value: &_storage._presence) }()
+        case 9: try { try decoder.decodeSingularStringField(value: &_storage._onlyCase) }()
+        case 10: try { try decoder.decodeSingularUInt32Field(value: &_storage._maximum) }()
+        case 11: try { try decoder.decodeRepeatedStringField(value: &_storage._skills) }()
+        case 12: try { try decoder.decodeSingularStringField(value: &_storage._centre) }()
+        case 20: try { try decoder.decodeSingularBytesField(value: &_storage._draftKey) }()
+        case 21: try { try decoder.decodeSingularBoolField(value: &_storage._takesCases) }()
+        case 22: try { try decoder.decodeSingularStringField(value: &_storage._switchedBy) }()
+        case 23: try { try decoder.decodeSingularInt64Field(value: &_storage._switchedAt) }()
+        case 24: try { try decoder.decodeSingularEnumField(value: &_storage._restoreStage) }()
+        default: break
+        }
       }
     }
   }
 
   public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    if !self.name.isEmpty {
-      try visitor.visitSingularStringField(value: self.name, fieldNumber: 1)
-    }
-    if self.role != .unspecified {
-      try visitor.visitSingularEnumField(value: self.role, fieldNumber: 2)
-    }
-    if !self.displayName.isEmpty {
-      try visitor.visitSingularStringField(value: self.displayName, fieldNumber: 3)
-    }
-    if !self.teams.isEmpty {
-      try visitor.visitRepeatedStringField(value: self.teams, fieldNumber: 4)
-    }
-    if !self.queues.isEmpty {
-      try visitor.visitRepeatedStringField(value: self.queues, fieldNumber: 5)
-    }
-    if !self.addresses.isEmpty {
-      try visitor.visitRepeatedStringField(value: self.addresses, fieldNumber: 6)
-    }
-    if !self.phones.isEmpty {
-      try visitor.visitRepeatedStringField(value: self.phones, fieldNumber: 7)
-    }
-    if self.presence != .unspecified {
-      try visitor.visitSingularEnumField(value: self.presence, fieldNumber: 8)
-    }
-    if !self.onlyCase.isEmpty {
-      try visitor.visitSingularStringField(value: self.onlyCase, fieldNumber: 9)
-    }
-    if self.maximum != 0 {
-      try visitor.visitSingularUInt32Field(value: self.maximum, fieldNumber: 10)
-    }
-    if !self.skills.isEmpty {
-      try visitor.visitRepeatedStringField(value: self.skills, fieldNumber: 11)
-    }
-    if !self.centre.isEmpty {
-      try visitor.visitSingularStringField(value: self.centre, fieldNumber: 12)
-    }
-    if !self.draftKey.isEmpty {
-      try visitor.visitSingularBytesField(value: self.draftKey, fieldNumber: 20)
-    }
-    if self.takesCases != false {
-      try visitor.visitSingularBoolField(value: self.takesCases, fieldNumber: 21)
-    }
-    if !self.switchedBy.isEmpty {
-      try visitor.visitSingularStringField(value: self.switchedBy, fieldNumber: 22)
-    }
-    if self.switchedAt != 0 {
-      try visitor.visitSingularInt64Field(value: self.switchedAt, fieldNumber: 23)
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      if !_storage._name.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._name, fieldNumber: 1)
+      }
+      if _storage._role != .unspecified {
+        try visitor.visitSingularEnumField(value: _storage._role, fieldNumber: 2)
+      }
+      if !_storage._displayName.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._displayName, fieldNumber: 3)
+      }
+      if !_storage._teams.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._teams, fieldNumber: 4)
+      }
+      if !_storage._queues.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._queues, fieldNumber: 5)
+      }
+      if !_storage._addresses.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._addresses, fieldNumber: 6)
+      }
+      if !_storage._phones.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._phones, fieldNumber: 7)
+      }
+      if _storage._presence != .unspecified {
+        try visitor.visitSingularEnumField(value: _storage._presence, fieldNumber: 8)
+      }
+      if !_storage._onlyCase.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._onlyCase, fieldNumber: 9)
+      }
+      if _storage._maximum != 0 {
+        try visitor.visitSingularUInt32Field(value: _storage._maximum, fieldNumber: 10)
+      }
+      if !_storage._skills.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._skills, fieldNumber: 11)
+      }
+      if !_storage._centre.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._centre, fieldNumber: 12)
+      }
+      if !_storage._draftKey.isEmpty {
+        try visitor.visitSingularBytesField(value: _storage._draftKey, fieldNumber: 20)
+      }
+      if _storage._takesCases != false {
+        try visitor.visitSingularBoolField(value: _storage._takesCases, fieldNumber: 21)
+      }
+      if !_storage._switchedBy.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._switchedBy, fieldNumber: 22)
+      }
+      if _storage._switchedAt != 0 {
+        try visitor.visitSingularInt64Field(value: _storage._switchedAt, fieldNumber: 23)
+      }
+      if _storage._restoreStage != .unspecified {
+        try visitor.visitSingularEnumField(value: _storage._restoreStage, fieldNumber: 24)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: PBPrincipal, rhs: PBPrincipal) -> Bool {
-    if lhs.name != rhs.name {return false}
-    if lhs.role != rhs.role {return false}
-    if lhs.displayName != rhs.displayName {return false}
-    if lhs.teams != rhs.teams {return false}
-    if lhs.queues != rhs.queues {return false}
-    if lhs.addresses != rhs.addresses {return false}
-    if lhs.phones != rhs.phones {return false}
-    if lhs.presence != rhs.presence {return false}
-    if lhs.onlyCase != rhs.onlyCase {return false}
-    if lhs.maximum != rhs.maximum {return false}
-    if lhs.skills != rhs.skills {return false}
-    if lhs.centre != rhs.centre {return false}
-    if lhs.draftKey != rhs.draftKey {return false}
-    if lhs.takesCases != rhs.takesCases {return false}
-    if lhs.switchedBy != rhs.switchedBy {return false}
-    if lhs.switchedAt != rhs.switchedAt {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._name != rhs_storage._name {return false}
+        if _storage._role != rhs_storage._role {return false}
+        if _storage._displayName != rhs_storage._displayName {return false}
+        if _storage._teams != rhs_storage._teams {return false}
+        if _storage._queues != rhs_storage._queues {return false}
+        if _storage._addresses != rhs_storage._addresses {return false}
+        if _storage._phones != rhs_storage._phones {return false}
+        if _storage._presence != rhs_storage._presence {return false}
+        if _storage._onlyCase != rhs_storage._onlyCase {return false}
+        if _storage._maximum != rhs_storage._maximum {return false}
+        if _storage._skills != rhs_storage._skills {return false}
+        if _storage._centre != rhs_storage._centre {return false}
+        if _storage._draftKey != rhs_storage._draftKey {return false}
+        if _storage._takesCases != rhs_storage._takesCases {return false}
+        if _storage._switchedBy != rhs_storage._switchedBy {return false}
+        if _storage._switchedAt != rhs_storage._switchedAt {return false}
+        if _storage._restoreStage != rhs_storage._restoreStage {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1304,88 +1424,46 @@ nonisolated extension PBPutPrincipalRequest: SwiftProtobuf.Message, SwiftProtobu
   public static let protoMessageName: String = _protobuf_package + ".PutPrincipalRequest"
   public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}idempotency_key\0\u{1}principal\0\u{3}only_new\0\u{3}directory_version\0")
 
-  fileprivate class _StorageClass {
-    var _idempotencyKey: String = String()
-    var _principal: PBPrincipal? = nil
-    var _onlyNew: Bool = false
-    var _directoryVersion: UInt64 = 0
-
-      // This property is used as the initial default value for new instances of the type.
-      // The type itself is protecting the reference to its storage via CoW semantics.
-      // This will force a copy to be made of this reference when the first mutation occurs;
-      // hence, it is safe to mark this as `nonisolated(unsafe)`.
-      static nonisolated(unsafe) let defaultInstance = _StorageClass()
-
-    private init() {}
-
-    init(copying source: _StorageClass) {
-      _idempotencyKey = source._idempotencyKey
-      _principal = source._principal
-      _onlyNew = source._onlyNew
-      _directoryVersion = source._directoryVersion
-    }
-  }
-
-  fileprivate mutating func _uniqueStorage() -> _StorageClass {
-    if !isKnownUniquelyReferenced(&_storage) {
-      _storage = _StorageClass(copying: _storage)
-    }
-    return _storage
-  }
-
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    _ = _uniqueStorage()
-    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
-      while let fieldNumber = try decoder.nextFieldNumber() {
-        // The use of inline closures is to circumvent an issue where the compiler
-        // allocates stack space for every case branch when no optimizations are
-        // enabled. https://github.com/apple/swift-protobuf/issues/1034
-        switch fieldNumber {
-        case 1: try { try decoder.decodeSingularStringField(value: &_storage._idempotencyKey) }()
-        case 2: try { try decoder.decodeSingularMessageField(value: &_storage._principal) }()
-        case 3: try { try decoder.decodeSingularBoolField(value: &_storage._onlyNew) }()
-        case 4: try { try decoder.decodeSingularUInt64Field(value: &_storage._directoryVersion) }()
-        default: break
-        }
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.idempotencyKey) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._principal) }()
+      case 3: try { try decoder.decodeSingularBoolField(value: &self.onlyNew) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.directoryVersion) }()
+      default: break
       }
     }
   }
 
   public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every if/case branch local when no optimizations
-      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-      // https://github.com/apple/swift-protobuf/issues/1182
-      if !_storage._idempotencyKey.isEmpty {
-        try visitor.visitSingularStringField(value: _storage._idempotencyKey, fieldNumber: 1)
-      }
-      try { if let v = _storage._principal {
-        try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
-      } }()
-      if _storage._onlyNew != false {
-        try visitor.visitSingularBoolField(value: _storage._onlyNew, fieldNumber: 3)
-      }
-      if _storage._directoryVersion != 0 {
-        try visitor.visitSingularUInt64Field(value: _storage._directoryVersion, fieldNumber: 4)
-      }
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.idempotencyKey.isEmpty {
+      try visitor.visitSingularStringField(value: self.idempotencyKey, fieldNumber: 1)
+    }
+    try { if let v = self._principal {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
+    if self.onlyNew != false {
+      try visitor.visitSingularBoolField(value: self.onlyNew, fieldNumber: 3)
+    }
+    if self.directoryVersion != 0 {
+      try visitor.visitSingularUInt64Field(value: self.directoryVersion, fieldNumber: 4)
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: PBPutPrincipalRequest, rhs: PBPutPrincipalRequest) -> Bool {
-    if lhs._storage !== rhs._storage {
-      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
-        let _storage = _args.0
-        let rhs_storage = _args.1
-        if _storage._idempotencyKey != rhs_storage._idempotencyKey {return false}
-        if _storage._principal != rhs_storage._principal {return false}
-        if _storage._onlyNew != rhs_storage._onlyNew {return false}
-        if _storage._directoryVersion != rhs_storage._directoryVersion {return false}
-        return true
-      }
-      if !storagesAreEqual {return false}
-    }
+    if lhs.idempotencyKey != rhs.idempotencyKey {return false}
+    if lhs._principal != rhs._principal {return false}
+    if lhs.onlyNew != rhs.onlyNew {return false}
+    if lhs.directoryVersion != rhs.directoryVersion {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -622,3 +622,166 @@ package struct QueueList: Hashable, Sendable, ProtoMessage {
         self.queues = try reader.repeated(1)
     }
 }
+
+/// A store's schema, and the names of the blocks that hold its rows.
+package struct StoreDump: Hashable, Sendable, ProtoMessage {
+    package struct Table: Hashable, Sendable, ProtoMessage {
+        package var name: String
+        /// The statement that creates the table.
+        package var sql: String
+        package var blocks: [String]
+
+        package init(
+            name: String = "",
+            sql: String = "",
+            blocks: [String] = []
+        ) {
+            self.name = name
+            self.sql = sql
+            self.blocks = blocks
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(3, self.blocks)
+            writer.plain(2, self.sql)
+            writer.plain(1, self.name)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+            self.name = try reader.plain(1)
+            self.sql = try reader.plain(2)
+            self.blocks = try reader.repeated(3)
+        }
+
+        package static func == (left: Self, right: Self) -> Bool {
+            guard left.name.hasSameBytes(as: right.name) else { return false }
+            guard left.sql.hasSameBytes(as: right.sql) else { return false }
+            guard left.blocks.hasSameBytes(as: right.blocks) else { return false }
+            return true
+        }
+    }
+
+    package var tables: [StoreDump.Table]
+    /// The statements that create the indexes.
+    package var indexes: [String]
+
+    package init(
+        tables: [StoreDump.Table] = [],
+        indexes: [String] = []
+    ) {
+        self.tables = tables
+        self.indexes = indexes
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(2, self.indexes)
+        writer.repeated(1, self.tables)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.tables = try reader.repeated(1)
+        self.indexes = try reader.repeated(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.tables == right.tables else { return false }
+        guard left.indexes.hasSameBytes(as: right.indexes) else { return false }
+        return true
+    }
+}
+
+/// Consecutive rows of one table.
+package struct RowBlock: Hashable, Sendable, ProtoMessage {
+    package struct Row: Hashable, Sendable, ProtoMessage {
+        package var values: [StoredValue]
+
+        package init(
+            values: [StoredValue] = []
+        ) {
+            self.values = values
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(1, self.values)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+            self.values = try reader.repeated(1)
+        }
+    }
+
+    package var rows: [RowBlock.Row]
+
+    package init(
+        rows: [RowBlock.Row] = []
+    ) {
+        self.rows = rows
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.rows)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.rows = try reader.repeated(1)
+    }
+}
+
+/// One column of one row.
+package enum StoredValue: Hashable, Sendable, ProtoMessage {
+    case null
+    case integer(Int64)
+    case text(String)
+    case blob([UInt8])
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .null: 1
+        case .integer: 2
+        case .text: 3
+        case .blob: 4
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .null:
+            let end = writer.count
+            writer.nest(1, since: end)
+        case .integer(let value2):
+            writer.put(2, value2)
+        case .text(let value3):
+            writer.put(3, value3)
+        case .blob(let value4):
+            writer.put(4, value4)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        switch reader.field {
+        case 1:
+            let outer = try reader.enter()
+            self = .null
+            try reader.leave(outer)
+            try reader.advance()
+        case 2:
+            self = .integer(try reader.take())
+        case 3:
+            self = .text(try reader.take())
+        case 4:
+            self = .blob(try reader.take())
+        default: throw reader.unexpected
+        }
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.fieldNumber == right.fieldNumber else { return false }
+        switch (left, right) {
+        case (.integer(let left2), .integer(let right2)): return left2 == right2
+        case (.text(let left3), .text(let right3)): return left3.hasSameBytes(as: right3)
+        case (.blob(let left4), .blob(let right4)): return left4 == right4
+        default: return true
+        }
+    }
+}

@@ -5,6 +5,21 @@ import GRDB
 /// The case timers that the coordinator's sweep fires. There is one row per timer, ordered by due
 /// time.
 struct TimerTable {
+    /// The timers that a sweep skips: those of some kinds that are due up to a time.
+    struct Hold: Equatable {
+        let kinds: [CaseTimer.Kind]
+        let through: Timestamp
+
+        static let nothing = Hold(kinds: [], through: .zero)
+        static let beforeMail = Hold(kinds: [.close, .remind, .silence], through: .distantFuture)
+
+        static func afterRestore(through time: Timestamp) -> Hold {
+            Hold(kinds: beforeMail.kinds + [.erase], through: time)
+        }
+
+        var mask: Int64 { kinds.reduce(0) { $0 | 1 << $1.rawValue } }
+    }
+
     static let firstSQL = "SELECT min(at) FROM timers"
     private let insert: PreparedStatement
     private let delete: PreparedStatement
@@ -23,7 +38,7 @@ struct TimerTable {
         selectDue = try PreparedStatement(
             db,
             """
-            SELECT at, case_id, kind FROM timers WHERE at <= ?1 AND (1 << kind) & ?3 = 0
+            SELECT at, case_id, kind FROM timers WHERE at <= ?1 AND (at > ?4 OR (1 << kind) & ?3 = 0)
             ORDER BY at, case_id, kind LIMIT ?2
             """
         )
@@ -60,14 +75,14 @@ struct TimerTable {
     func due(
         asOf instant: Timestamp,
         limit: Int,
-        awaitsMail: Bool
+        hold: Hold
     ) throws(StoreError) -> [(timer: CaseTimer, id: CaseID)] {
         selectDue.bind(1, instant)
         selectDue.bind(2, Int64(limit))
         // Hold back these timers while incoming mail may still be unread. They should fire only if
         // the customer has not replied.
-        let held: [CaseTimer.Kind] = awaitsMail ? [.close, .remind, .silence] : []
-        selectDue.bind(3, held.reduce(Int64(0)) { $0 | 1 << $1.rawValue })
+        selectDue.bind(3, hold.mask)
+        selectDue.bind(4, hold.through)
         var found: [(timer: CaseTimer, id: CaseID)] = []
         while try selectDue.step() {
             guard let kind = CaseTimer.Kind(rawValue: UInt8(clamping: selectDue.integer(2))) else {

@@ -9,7 +9,9 @@ extension SystemCommand {
             .planNight(_, _, let epoch), .nightShardDone(_, _, let epoch),
             .nightFinished(_, let epoch), .noticeShardDone(_, _, _, let epoch):
             epoch
-        case .initialize, .addMember, .updateMember, .removeMember, .replaceMember, .reportShard,
+        case .putBackup, .stopBackup, .reportBackup, .requestDrill, .reportDrill, .restore,
+            .openCluster, .initialize, .addMember, .updateMember, .removeMember, .replaceMember,
+            .reportShard,
             .setSettings,
             .putTeam, .removeTeam, .putQueue, .removeQueue, .putReply, .putMailbox, .removeMailbox,
             .updateMailbox, .putProvider, .putPrincipal,
@@ -40,6 +42,8 @@ package enum SystemAccess {
             .putPrincipal, .removePrincipal, .putMailbox, .removeMailbox, .putProvider, .issueToken,
             .revokeToken:
             role == .admin
+        case .putBackup, .stopBackup, .requestDrill, .openCluster: role == .admin
+        case .reportBackup, .reportDrill, .restore: false
         case .putReply: role == .admin || role == .supervisor
         case .setPresence(let subject, _):
             role == .supervisor

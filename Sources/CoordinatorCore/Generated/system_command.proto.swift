@@ -144,6 +144,18 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     case putProvider(MailProvider)
     /// Drains a member, or ends its drain. Only one member is drained at a time.
     case drainMember(NodeID, isDrained: Bool)
+    /// Starts a backup, or changes it.
+    case putBackup(BackupPlan)
+    case stopBackup
+    /// A node reports why it can't write to the backup. An empty reason clears the report.
+    case reportBackup(BackupProblem)
+    case requestDrill
+    /// The coordinator reports a drill's progress or result.
+    case reportDrill(BackupDrill)
+    /// Turns a restored state into that of a new, closed cluster. It is applied offline, never
+    /// proposed.
+    case restore(Restoration, clusterID: [UInt8], members: [Member], keepsTokens: Bool)
+    case openCluster(sendsWaiting: Bool)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -181,6 +193,13 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .updateMailbox: 31
         case .putProvider: 32
         case .drainMember: 33
+        case .putBackup: 34
+        case .stopBackup: 35
+        case .reportBackup: 36
+        case .requestDrill: 37
+        case .reportDrill: 38
+        case .restore: 39
+        case .openCluster: 40
         }
     }
 
@@ -299,6 +318,29 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(33, since: end)
+        case .putBackup(let value34):
+            writer.put(34, value34)
+        case .stopBackup:
+            let end = writer.count
+            writer.nest(35, since: end)
+        case .reportBackup(let value36):
+            writer.put(36, value36)
+        case .requestDrill:
+            let end = writer.count
+            writer.nest(37, since: end)
+        case .reportDrill(let value38):
+            writer.put(38, value38)
+        case .restore(let value1, let value2, let value3, let value4):
+            let end = writer.count
+            writer.plain(4, value4)
+            writer.repeated(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(39, since: end)
+        case .openCluster(let value1):
+            let end = writer.count
+            writer.plain(1, value1)
+            writer.nest(40, since: end)
         }
     }
 
@@ -412,6 +454,32 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .drainMember(try reader.plain(1), isDrained: try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
+        case 34:
+            self = .putBackup(try reader.take())
+        case 35:
+            let outer = try reader.enter()
+            self = .stopBackup
+            try reader.leave(outer)
+            try reader.advance()
+        case 36:
+            self = .reportBackup(try reader.take())
+        case 37:
+            let outer = try reader.enter()
+            self = .requestDrill
+            try reader.leave(outer)
+            try reader.advance()
+        case 38:
+            self = .reportDrill(try reader.take())
+        case 39:
+            let outer = try reader.enter()
+            self = .restore(try reader.plain(1), clusterID: try reader.plain(2), members: try reader.repeated(3), keepsTokens: try reader.plain(4))
+            try reader.leave(outer)
+            try reader.advance()
+        case 40:
+            let outer = try reader.enter()
+            self = .openCluster(sendsWaiting: try reader.plain(1))
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -452,6 +520,11 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.updateMailbox(let left1, let left2), .updateMailbox(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.putProvider(let left32), .putProvider(let right32)): return left32 == right32
         case (.drainMember(let left1, let left2), .drainMember(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.putBackup(let left34), .putBackup(let right34)): return left34 == right34
+        case (.reportBackup(let left36), .reportBackup(let right36)): return left36 == right36
+        case (.reportDrill(let left38), .reportDrill(let right38)): return left38 == right38
+        case (.restore(let left1, let left2, let left3, let left4), .restore(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
+        case (.openCluster(let left1), .openCluster(let right1)): return left1 == right1
         default: return true
         }
     }
@@ -515,15 +588,32 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             break
         case .reportVersion(_, _):
             break
-        case .putMailbox(_, _):
+        case .putMailbox(let value1, _):
             needed = 3
+            needed = max(needed, value1.versionNeeded)
         case .removeMailbox(_):
             needed = 3
-        case .updateMailbox(_, _):
+        case .updateMailbox(let value1, let value2):
             needed = 3
+            needed = max(needed, value1.versionNeeded)
+            needed = max(needed, value2.versionNeeded)
         case .putProvider(_):
             needed = 3
         case .drainMember(_, _):
+            needed = 4
+        case .putBackup(_):
+            needed = 4
+        case .stopBackup:
+            needed = 4
+        case .reportBackup(_):
+            needed = 4
+        case .requestDrill:
+            needed = 4
+        case .reportDrill(_):
+            needed = 4
+        case .restore(_, _, _, _):
+            needed = 4
+        case .openCluster(_):
             needed = 4
         }
         return needed

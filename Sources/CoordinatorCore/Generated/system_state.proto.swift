@@ -3,6 +3,134 @@
 import CaseModel
 import ClusterPrimitives
 
+/// The place where a backup is kept.
+package struct BackupTarget: Hashable, Sendable, ProtoMessage {
+    /// `s3://BUCKET/FOLDER`, or the absolute path of a directory that all nodes see.
+    package var location: String
+    /// The S3 server's URL. Empty means Amazon's server for the region.
+    package var endpoint: String
+    /// The S3 region. Empty means us-east-1.
+    package var region: String
+    /// The ID of the S3 access key.
+    package var accessKey: String
+
+    package init(
+        location: String = "",
+        endpoint: String = "",
+        region: String = "",
+        accessKey: String = ""
+    ) {
+        self.location = location
+        self.endpoint = endpoint
+        self.region = region
+        self.accessKey = accessKey
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.accessKey)
+        writer.plain(3, self.region)
+        writer.plain(2, self.endpoint)
+        writer.plain(1, self.location)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.location = try reader.plain(1)
+        self.endpoint = try reader.plain(2)
+        self.region = try reader.plain(3)
+        self.accessKey = try reader.plain(4)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.location.hasSameBytes(as: right.location) else { return false }
+        guard left.endpoint.hasSameBytes(as: right.endpoint) else { return false }
+        guard left.region.hasSameBytes(as: right.region) else { return false }
+        guard left.accessKey.hasSameBytes(as: right.accessKey) else { return false }
+        return true
+    }
+}
+
+/// A rehearsed restore.
+package struct BackupDrill: Hashable, Sendable, ProtoMessage {
+    package var startedAt: Timestamp
+    /// 0 while the drill runs.
+    package var finishedAt: Timestamp
+    /// The number of shards that are restored and verified.
+    package var shards: UInt32
+    /// The number of cases whose audit chain is intact.
+    package var cases: UInt64
+    /// The reason why the drill failed. Empty if it has not.
+    package var problem: String
+
+    package init(
+        startedAt: Timestamp = .zero,
+        finishedAt: Timestamp = .zero,
+        shards: UInt32 = 0,
+        cases: UInt64 = 0,
+        problem: String = ""
+    ) {
+        self.startedAt = startedAt
+        self.finishedAt = finishedAt
+        self.shards = shards
+        self.cases = cases
+        self.problem = problem
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.problem)
+        writer.plain(4, self.cases)
+        writer.plain(3, self.shards)
+        writer.plain(2, self.finishedAt)
+        writer.plain(1, self.startedAt)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.startedAt = try reader.plain(1)
+        self.finishedAt = try reader.plain(2)
+        self.shards = try reader.plain(3)
+        self.cases = try reader.plain(4)
+        self.problem = try reader.plain(5)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.startedAt == right.startedAt else { return false }
+        guard left.finishedAt == right.finishedAt else { return false }
+        guard left.shards == right.shards else { return false }
+        guard left.cases == right.cases else { return false }
+        guard left.problem.hasSameBytes(as: right.problem) else { return false }
+        return true
+    }
+}
+
+/// The reason why a node can't write to the backup.
+package struct BackupProblem: Hashable, Sendable, ProtoMessage {
+    package var node: NodeID
+    package var reason: String
+
+    package init(
+        node: NodeID,
+        reason: String = ""
+    ) {
+        self.node = node
+        self.reason = reason
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.reason)
+        writer.plain(1, self.node)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.node = try reader.plain(1)
+        self.reason = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.node == right.node else { return false }
+        guard left.reason.hasSameBytes(as: right.reason) else { return false }
+        return true
+    }
+}
+
 /// The purpose of a token.
 package enum TokenKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
@@ -39,6 +167,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case change(DirectoryChange)
     case mailbox(Mailbox)
     case provider(MailProvider)
+    case backup(BackupRecord)
+    case restoration(Restoration)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -61,6 +191,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .change: 16
         case .mailbox: 17
         case .provider: 18
+        case .backup: 19
+        case .restoration: 20
         }
     }
 
@@ -102,6 +234,10 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             writer.put(17, value17)
         case .provider(let value18):
             writer.put(18, value18)
+        case .backup(let value19):
+            writer.put(19, value19)
+        case .restoration(let value20):
+            writer.put(20, value20)
         }
     }
 
@@ -143,6 +279,10 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             self = .mailbox(try reader.take())
         case 18:
             self = .provider(try reader.take())
+        case 19:
+            self = .backup(try reader.take())
+        case 20:
+            self = .restoration(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -182,10 +322,15 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             break
         case .change(let value16):
             needed = max(needed, value16.versionNeeded)
-        case .mailbox(_):
+        case .mailbox(let value17):
             needed = 3
+            needed = max(needed, value17.versionNeeded)
         case .provider(_):
             needed = 3
+        case .backup(_):
+            needed = 4
+        case .restoration(_):
+            needed = 4
         }
         return needed
     }
@@ -941,11 +1086,15 @@ package struct DirectoryChange: Hashable, Sendable, ProtoMessage {
         case reply = 15
         case mailbox = 17
         case provider = 18
+        case backup = 19
+        case restoration = 20
 
         package var versionNeeded: ClusterVersion {
             switch self {
             case .mailbox: 3
             case .provider: 3
+            case .backup: 4
+            case .restoration: 4
             default: .first
             }
         }
@@ -1456,6 +1605,10 @@ package struct Mailbox: Hashable, Sendable, ProtoMessage {
     package var connectedAt: Timestamp
     package var problem: String
     package var takesTags: Bool
+    /// A time at which all mail in the inbox had been taken. It is renewed a few times a day.
+    package var emptiedAt: Timestamp
+    /// True after a restore, until the mail taken since `emptied_at` has been read again.
+    package var needsRereading: Bool
 
     package init(
         address: String = "",
@@ -1466,7 +1619,9 @@ package struct Mailbox: Hashable, Sendable, ProtoMessage {
         secret: [UInt8] = [],
         connectedAt: Timestamp,
         problem: String = "",
-        takesTags: Bool = false
+        takesTags: Bool = false,
+        emptiedAt: Timestamp = .zero,
+        needsRereading: Bool = false
     ) {
         self.address = address
         self.imap = imap
@@ -1477,9 +1632,13 @@ package struct Mailbox: Hashable, Sendable, ProtoMessage {
         self.connectedAt = connectedAt
         self.problem = problem
         self.takesTags = takesTags
+        self.emptiedAt = emptiedAt
+        self.needsRereading = needsRereading
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(11, self.needsRereading)
+        writer.plain(10, self.emptiedAt)
         writer.plain(9, self.takesTags)
         writer.plain(8, self.problem)
         writer.plain(7, self.connectedAt)
@@ -1501,6 +1660,8 @@ package struct Mailbox: Hashable, Sendable, ProtoMessage {
         self.connectedAt = try reader.plain(7)
         self.problem = try reader.plain(8)
         self.takesTags = try reader.plain(9)
+        self.emptiedAt = try reader.plain(10)
+        self.needsRereading = try reader.plain(11)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -1513,7 +1674,16 @@ package struct Mailbox: Hashable, Sendable, ProtoMessage {
         guard left.connectedAt == right.connectedAt else { return false }
         guard left.problem.hasSameBytes(as: right.problem) else { return false }
         guard left.takesTags == right.takesTags else { return false }
+        guard left.emptiedAt == right.emptiedAt else { return false }
+        guard left.needsRereading == right.needsRereading else { return false }
         return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.emptiedAt.isProtoDefault { needed = max(needed, 4) }
+        if !self.needsRereading.isProtoDefault { needed = max(needed, 4) }
+        return needed
     }
 }
 
@@ -1581,5 +1751,142 @@ package struct MailProvider: Hashable, Sendable, ProtoMessage {
         guard left.clientID.hasSameBytes(as: right.clientID) else { return false }
         guard left.secret == right.secret else { return false }
         return true
+    }
+}
+
+/// An admin's order to keep a backup.
+package struct BackupPlan: Hashable, Sendable, ProtoMessage {
+    package var target: BackupTarget
+    /// The S3 secret and the backup's key, encrypted with a key that the nodes hold. Empty if unused.
+    package var secret: [UInt8]
+    package var key: [UInt8]
+    /// How far back a restore can reach.
+    package var keep: TimeSpan
+    /// The time in the target's manifest.
+    package var begunAt: Timestamp
+    /// Every group needs a copy that is newer than this.
+    package var requestedAt: Timestamp
+    /// Older objects may be damaged. New copies do not use them, and drills do not read them.
+    package var trustedFrom: Timestamp
+
+    package init(
+        target: BackupTarget,
+        secret: [UInt8] = [],
+        key: [UInt8] = [],
+        keep: TimeSpan,
+        begunAt: Timestamp,
+        requestedAt: Timestamp,
+        trustedFrom: Timestamp
+    ) {
+        self.target = target
+        self.secret = secret
+        self.key = key
+        self.keep = keep
+        self.begunAt = begunAt
+        self.requestedAt = requestedAt
+        self.trustedFrom = trustedFrom
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.trustedFrom)
+        writer.plain(6, self.requestedAt)
+        writer.plain(5, self.begunAt)
+        writer.plain(4, self.keep)
+        writer.plain(3, self.key)
+        writer.plain(2, self.secret)
+        writer.plain(1, self.target)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.target = try reader.plain(1)
+        self.secret = try reader.plain(2)
+        self.key = try reader.plain(3)
+        self.keep = try reader.plain(4)
+        self.begunAt = try reader.plain(5)
+        self.requestedAt = try reader.plain(6)
+        self.trustedFrom = try reader.plain(7)
+    }
+}
+
+/// The cluster's backup. Its progress is kept in the target, since it changes every few seconds.
+package struct BackupRecord: Hashable, Sendable, ProtoMessage {
+    package var plan: BackupPlan
+    /// Sorted by node.
+    package var problems: [BackupProblem]
+    package var drillRequestedAt: Timestamp
+    package var drill: BackupDrill
+    /// The time at which a drill last passed.
+    package var verifiedAt: Timestamp
+
+    package init(
+        plan: BackupPlan,
+        problems: [BackupProblem] = [],
+        drillRequestedAt: Timestamp = .zero,
+        drill: BackupDrill = BackupDrill(),
+        verifiedAt: Timestamp = .zero
+    ) {
+        self.plan = plan
+        self.problems = problems
+        self.drillRequestedAt = drillRequestedAt
+        self.drill = drill
+        self.verifiedAt = verifiedAt
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.verifiedAt)
+        writer.plain(4, self.drill)
+        writer.plain(3, self.drillRequestedAt)
+        writer.repeated(2, self.problems)
+        writer.plain(1, self.plan)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.plan = try reader.plain(1)
+        self.problems = try reader.repeated(2)
+        self.drillRequestedAt = try reader.plain(3)
+        self.drill = try reader.plain(4)
+        self.verifiedAt = try reader.plain(5)
+    }
+}
+
+/// Records that the cluster was made from a backup, or from one disk of a former cluster.
+package struct Restoration: Hashable, Sendable, ProtoMessage {
+    /// Changes from this time on may be missing.
+    package var cut: Timestamp
+    /// The time of the former cluster's last change that was kept.
+    package var latest: Timestamp
+    package var isReadOnly: Bool
+    package var openedAt: Timestamp?
+    /// True if the admin chose to send the former cluster's waiting mails.
+    package var sendsWaiting: Bool
+
+    package init(
+        cut: Timestamp,
+        latest: Timestamp,
+        isReadOnly: Bool = false,
+        openedAt: Timestamp? = nil,
+        sendsWaiting: Bool = false
+    ) {
+        self.cut = cut
+        self.latest = latest
+        self.isReadOnly = isReadOnly
+        self.openedAt = openedAt
+        self.sendsWaiting = sendsWaiting
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.sendsWaiting)
+        writer.optional(4, self.openedAt)
+        writer.plain(3, self.isReadOnly)
+        writer.plain(2, self.latest)
+        writer.plain(1, self.cut)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.cut = try reader.plain(1)
+        self.latest = try reader.plain(2)
+        self.isReadOnly = try reader.plain(3)
+        self.openedAt = try reader.optional(4)
+        self.sendsWaiting = try reader.plain(5)
     }
 }

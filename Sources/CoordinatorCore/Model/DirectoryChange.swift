@@ -67,6 +67,8 @@ package enum DirectoryContent: Sendable {
     case reply(CannedReply)
     case mailbox(Mailbox)
     case provider(MailProvider)
+    case backup(BackupPlan)
+    case restoration(Restoration)
 
     fileprivate init?(_ record: SystemRecord) {
         switch record {
@@ -79,6 +81,8 @@ package enum DirectoryContent: Sendable {
         case .reply(let reply): self = .reply(reply)
         case .mailbox(let mailbox): self = .mailbox(mailbox)
         case .provider(let provider): self = .provider(provider)
+        case .backup(let record): self = .backup(record.plan)
+        case .restoration(let record): self = .restoration(record)
         default: return nil
         }
     }
@@ -100,6 +104,8 @@ extension SystemState {
         }
         switch command {
         case .setSettings: return row(.settings, "")
+        case .putBackup, .stopBackup: return row(.backup, "")
+        case .openCluster: return row(.restoration, "")
         case .putTeam(let team): return row(.team, team.id.rawValue)
         case .removeTeam(let id): return row(.team, id.rawValue)
         case .putQueue(let queue): return row(.queue, queue.id.rawValue)
@@ -131,6 +137,11 @@ extension SystemState {
         // mailbox's credentials are deleted.
         case .mailbox: mailbox(name).map { .mailbox(Self.without(\.secret, $0)) }
         case .provider: providerTable[TextKey(name)].map { .provider(Self.without(\.secret, $0)) }
+        case .backup:
+            backup.map {
+                .backup(BackupRecord(plan: Self.without(\.key, Self.without(\.secret, $0.plan))))
+            }
+        case .restoration: restoration.map { .restoration($0) }
         case .reply: replyTable[TextKey(name)].map { .reply($0) }
         case .member: UInt64(name).flatMap { member(NodeID($0)) }.map { .member($0) }
         }

@@ -40,6 +40,8 @@ package struct Coordinator: Sendable {
     private var dispatcher: Dispatcher
     private var attempts: UInt64 = 0
     private var isStopped = false
+    /// True while a restored cluster fires no timers.
+    private var isOnHold = false
 
     /// Creates a coordinator with no knowledge of the shards. It starts by querying all of them.
     package init(
@@ -87,7 +89,7 @@ package struct Coordinator: Sendable {
             }
             return []
         case .dueAt(let shard, let time):
-            return sweeps.announced(shard, dueAt: time, &attempts)
+            return isOnHold ? [] : sweeps.announced(shard, dueAt: time, &attempts)
         case .shardChanged(let shard): return dispatcher.changed(shard, &attempts)
         case .shardRead(let attemptID, let page):
             guard attemptID.epoch == epoch else { return [] }
@@ -126,8 +128,11 @@ package struct Coordinator: Sendable {
             erasureCutoff: state.erasureCutoff,
             shardCount: state.shardCount
         )
-        return sweeps.tick(now: now, &attempts)
-            + nights.tick(now: now, view, &attempts)
+        isOnHold = state.isOnHold
+        let timers =
+            isOnHold
+            ? [] : sweeps.tick(now: now, &attempts) + nights.tick(now: now, view, &attempts)
+        return timers
             + notices.tick(state.pendingNotices, shardCount: state.shardCount, &attempts)
             + placement.tick(state, &attempts)
             + dispatcher.tick(now: now, state, &attempts)

@@ -46,6 +46,8 @@ enum RecordKind: UInt8 {
     case change = 16
     case mailbox = 17
     case provider = 18
+    case backup = 19
+    case restoration = 20
 }
 
 extension SystemRecord {
@@ -56,6 +58,8 @@ extension SystemRecord {
         case .member(let record): Self.key(.member, "\(record.member.id)")
         case .shard(let placement): Self.key(.shard, "\(placement.shard)")
         case .settings: Self.key(.settings, "")
+        case .backup: Self.key(.backup, "")
+        case .restoration: Self.key(.restoration, "")
         case .team(let team): Self.key(.team, team.id.rawValue)
         case .queue(let queue): Self.key(.queue, queue.id.rawValue)
         case .principal(let entry): Self.key(.principal, entry.id.rawValue)

@@ -55,6 +55,13 @@ extension SystemState {
             queue.recipients.append(uri)
             _ = try put(queue)
         }
+        var mailbox = mailbox
+        if let known = self.mailbox(mailbox.address) {
+            (mailbox.emptiedAt, mailbox.needsRereading) = (known.emptiedAt, known.needsRereading)
+        } else if let restoration, isClosed {
+            // The former cluster may have connected this mailbox after the restored time.
+            (mailbox.emptiedAt, mailbox.needsRereading) = (restoration.cut, true)
+        }
         store(.mailbox(mailbox))
         return mailbox.address
     }

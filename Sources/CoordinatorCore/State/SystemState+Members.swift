@@ -21,22 +21,7 @@ extension SystemState {
         )
         store(.cluster(identity))
         meta.epoch = Epoch(incarnation: founding.incarnation, term: .zero)
-        for member in founding.members {
-            store(.member(MemberRecord(member: member, joinedAt: meta.now)))
-        }
-        for target in Placement.spread(
-            shardCount: Int(founding.shardCount),
-            over: founding.members.map(\.id)
-        ) {
-            let placement = ShardPlacement(
-                shard: target.shard,
-                voters: target.nodes,
-                learners: [],
-                configurationIndex: .zero,
-                target: target.nodes
-            )
-            store(.shard(placement))
-        }
+        place(founders: founding.members, of: identity)
         store(.settings(settings))
         store(.team(Team(id: TeamID(Self.defaultID))))
         store(.queue(WorkQueue(id: QueueID(Self.defaultID), team: TeamID(Self.defaultID))))
@@ -46,6 +31,29 @@ extension SystemState {
         meta.mapVersion += 1
         assert(shardMap.count == Int(founding.shardCount))
         return Hex.encode(founding.clusterID)
+    }
+
+    /// Records the first members, and spreads the shards over them.
+    mutating func place(founders: [Member], of identity: ClusterIdentity) {
+        for member in founders {
+            store(.member(MemberRecord(member: member, joinedAt: identity.createdAt)))
+        }
+        for target in Placement.spread(
+            shardCount: Int(identity.shardCount),
+            over: founders.map(\.id)
+        ) {
+            store(
+                .shard(
+                    ShardPlacement(
+                        shard: target.shard,
+                        voters: target.nodes,
+                        learners: [],
+                        configurationIndex: .zero,
+                        target: target.nodes
+                    )
+                )
+            )
+        }
     }
 
     private func checkFounding(_ founding: ClusterFounding) throws(SystemRefusal) {

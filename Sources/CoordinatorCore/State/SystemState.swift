@@ -18,6 +18,9 @@ package struct SystemState: Sendable, Equatable {
     package internal(set) var shardMap: [ShardPlacement] = []
     /// The most recent nightly runs, oldest first. Holds at most `SystemLimits.nightsKept`.
     package internal(set) var nights: [NightRecord] = []
+    package internal(set) var backup: BackupRecord?
+    /// Nil if the cluster was never restored.
+    package internal(set) var restoration: Restoration?
 
     var memberTable = Table<NodeID, MemberRecord>()
     var teamTable = Table<TextKey, Team>()
@@ -99,6 +102,8 @@ package struct SystemState: Sendable, Equatable {
         case .reply(let reply): replyTable[TextKey(reply.name)] = reply
         case .mailbox(let mailbox): mailboxTable[TextKey(mailbox.address)] = mailbox
         case .provider(let provider): providerTable[TextKey(provider.name)] = provider
+        case .backup(let record): backup = record
+        case .restoration(let record): restoration = record
         case .change: break
         }
         mutations.append(SystemMutation(key: record.key, value: record.encodedBytes))
@@ -118,7 +123,9 @@ package struct SystemState: Sendable, Equatable {
         case .reply(let reply): replyTable[TextKey(reply.name)] = nil
         case .mailbox(let mailbox): mailboxTable[TextKey(mailbox.address)] = nil
         case .formerName(let id): formerNames[TextKey(id.rawValue)] = nil
-        case .meta, .cluster, .member, .shard, .provider, .settings, .change:
+        case .backup: backup = nil
+        case .member(let record): memberTable[record.member.id] = nil
+        case .meta, .cluster, .restoration, .shard, .provider, .settings, .change:
             preconditionFailure("these rows are never erased")
         }
         mutations.append(SystemMutation(key: record.key, value: nil))

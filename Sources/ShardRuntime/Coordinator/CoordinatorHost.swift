@@ -257,9 +257,8 @@ package final class CoordinatorHost: ShardListener {
             logger.notice("a later coordinator was here", metadata: ["node": "\(node)"])
             state.value.coordinator = nil
         case .tell(let shard, var command, let attemptID):
-            if case .sweep(let epoch, let asOf, let limit) = command, awaitsMail.withLock({ $0 })()
-            {
-                command = .sweepBeforeMail(epoch: epoch, asOf: asOf, limit: limit)
+            if case .sweep(let epoch, let asOf, let limit) = command {
+                command = sweep(epoch, asOf: asOf, limit: limit)
             }
             let time = TimeAmount.milliseconds(PlannerLimits.tellMillisecondsMax)
             shards[Int(shard.rawValue)].propose(command, within: time) {
@@ -281,6 +280,24 @@ package final class CoordinatorHost: ShardListener {
                 eventLoop.execute { [self] in step(.proposalAnswered(attemptID, answer)) }
             }
         }
+    }
+
+    /// Chooses a sweep that skips the timers which an unread or a lost reply may have stopped.
+    private func sweep(_ epoch: Epoch, asOf: Timestamp, limit: UInt32) -> ShardCommand {
+        let awaitsMail = awaitsMail.withLock { $0 }()
+        if let opened = system.machine.state.restoration?.openedAt,
+            asOf < opened + SystemState.graceAfterRestore
+        {
+            return .sweepAfterRestore(
+                epoch: epoch,
+                asOf: asOf,
+                limit: limit,
+                heldThrough: awaitsMail ? max(opened, asOf) : opened
+            )
+        }
+        return awaitsMail
+            ? .sweepBeforeMail(epoch: epoch, asOf: asOf, limit: limit)
+            : .sweep(epoch: epoch, asOf: asOf, limit: limit)
     }
 
     private func count(_ answer: ShardAnswer, of shard: ShardID, _ command: ShardCommand) {

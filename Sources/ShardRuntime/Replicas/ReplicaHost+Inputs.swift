@@ -69,6 +69,14 @@ extension ReplicaHost {
         submit(.status(reply))
     }
 
+    /// Keeps entries for a backup, up to a size. Nil keeps none.
+    package func keep(_ unshipped: (after: LogIndex, bytesMax: Int)?) { submit(.keep(unshipped)) }
+
+    /// Runs `body` on the event loop, with the entries that are kept in memory.
+    package func inspectLog(_ body: @escaping @Sendable (MemoryLog) -> Void) {
+        submit(.inspect(body))
+    }
+
     /// Fails all pending requests and refuses new proposals.
     package func stop() { submit(.stop) }
 

@@ -60,6 +60,7 @@ extension ReplicaHost {
             state.driver.snapshotSent(id, to: node, arrived: arrived)
         case .unreachable(let node): state.driver.reportUnreachable(node)
         case .transfer(let node, let reply): reply(state.driver.transferLeadership(to: node))
+        case .keep(let unshipped): state.driver.unshipped = unshipped
         case .handOver: state.driver.handOver()
         case .prefer(let node): state.preferred = node
         case .resign:
@@ -67,6 +68,7 @@ extension ReplicaHost {
             state.driver.handOver()
         case .tick(let number): tick(number, &state)
         case .status(let reply): reply(state.driver.status)
+        case .inspect(let body): body(state.driver.log)
         case .retire(let reply):
             // The node keeps running, so fail with `.notLeader` to make callers retry on another
             // node.
@@ -88,6 +90,7 @@ extension ReplicaHost {
         case .whenApplied(_, let reply), .transfer(_, let reply): reply(.notLeader(leader: nil))
         case .snapshotReceived(_, let reply): reply(false)
         case .status(let reply): reply(state.driver.status)
+        case .inspect(let body): body(state.driver.log)
         case .retire(let reply): reply()
         default: break
         }

@@ -90,6 +90,8 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
         case resign
         case tick(Int)
         case status(@Sendable (RaftStatus) -> Void)
+        case keep((after: LogIndex, bytesMax: Int)?)
+        case inspect(@Sendable (MemoryLog) -> Void)
         case retire(@Sendable () -> Void)
         case stop
     }

@@ -7,7 +7,9 @@ struct ClusterCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cluster",
         abstract: "The state of the cluster.",
-        subcommands: [Status.self, TopCommand.self, Nights.self, UpgradeCommand.self]
+        subcommands: [
+            Status.self, TopCommand.self, Nights.self, UpgradeCommand.self, OpenCommand.self,
+        ]
     )
 
     struct Status: AsyncParsableCommand {
@@ -136,6 +138,7 @@ extension ClusterStatus {
         lines.add("shards", "\(shardCount)")
         lines.add("directory", "version \(directoryVersion)")
         lines.add("log", "\(logBytes) bytes")
+        lines.add("RESTORED", restoreStage.advice)
         if hasClockStep { lines.add("TIME", clockStep.text) }
         var members = Table("NODE", "ADDRESS", "PEER ADDRESS", "ALIVE", "LEADS")
         for node in nodes {
@@ -192,6 +195,7 @@ extension ClusterStatus {
             .init("incarnation", .unsigned(incarnation)),
             .init("shard_count", .unsigned(UInt64(shardCount))),
             .init("directory_version", .unsigned(directoryVersion)),
+            .init("stage", .string(restoreStage.label)),
             .init("log_bytes", .unsigned(logBytes)),
             .init("clock_step", hasClockStep ? clockStep.json : .null),
             .init("nodes", .array(nodes.map(\.json))),

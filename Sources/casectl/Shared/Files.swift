@@ -17,6 +17,18 @@ enum Files {
         return bytes
     }
 
+    /// The size limit of a file with a password or a key.
+    private static let secretBytesMax = 4_096
+
+    /// Reads a password or a key: the file's first line.
+    static func secret(in path: String) throws -> String {
+        String(
+            String(decoding: try read(path, bytesMax: secretBytesMax), as: UTF8.self).prefix {
+                !$0.isNewline
+            }
+        )
+    }
+
     /// Reads a file and passes each chunk to `take`.
     static func chunks(
         _ path: String,

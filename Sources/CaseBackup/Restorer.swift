@@ -1,0 +1,221 @@
+import CaseStore
+import ClusterPrimitives
+import Foundation
+import RaftCore
+import ShardRuntime
+
+/// Rebuilds each group's store at one time: its last copy before that time, then the entries
+/// stamped before it. It never writes to the target. Every method blocks its thread.
+package struct Restorer: Sendable {
+    /// The inputs of one group's restore.
+    private struct Plan: Sendable {
+        let copy: BackupCopy
+        /// Marks that may prove that no entry is missing.
+        let marks: [BackupMark]
+        /// The time of the next copy, where the backup resumes after a gap.
+        let nextCopyAt: Timestamp?
+        /// The last entry that was fetched, and the latest time that is known to be complete.
+        var reached: BackupMark
+
+        mutating func advance(to index: LogIndex, at time: Timestamp) {
+            let times = marks.filter { $0.index <= index }.map(\.time) + [time]
+            reached = BackupMark(index: index, time: times.reduce(reached.time, max))
+        }
+    }
+
+    package let manifest: BackupManifest
+    /// The restored time. Entries with this stamp or a later one are left out.
+    package let time: Timestamp
+    private let repository: Repository
+    private let scratch: Scratch
+    private var plans: [Plan] = []
+    /// The first damaged segment. It matters only if it leaves a gap.
+    private var damage: Damage?
+
+    package var groups: [GroupID] { manifest.groups }
+
+    /// Fetches the entries into `scratch`. A nil `time` means the latest that can be restored.
+    /// - Throws: if the backup does not reach `time`. The error names the nearest times that it does.
+    package init(
+        _ repository: Repository,
+        at time: Timestamp?,
+        scratch: Scratch,
+        progress: (String) throws -> Void
+    ) throws {
+        (self.repository, self.scratch) = (repository, scratch)
+        manifest = try repository.manifest()
+        let head = try repository.head(of: manifest)
+        guard let time = time ?? head.restorable?.upperBound else {
+            throw BackupError(
+                "\(repository.location) is not complete: the first copies were not finished"
+            )
+        }
+        self.time = time
+        let extent =
+            head.restorable.map { "; it reaches from \($0.lowerBound) to \($0.upperBound)" } ?? ""
+        plans = try groups.map(threads: BackupLimits.fetchesMax) { group in
+            guard let plan = try Self.plan(group, at: time, head[group].mark, repository) else {
+                throw BackupError("the backup has no copy of \(group) from before \(time)\(extent)")
+            }
+            return plan
+        }
+        try fetchEntries(progress)
+        guard
+            let (group, plan) = zip(groups, plans).min(by: { $0.1.reached.time < $1.1.reached.time }
+            ), plan.reached.time < time
+        else { return }
+        let resumption = plans.filter { $0.reached.time < time }.compactMap(\.nextCopyAt).max()
+        throw BackupError(
+            "the backup lacks the entries of \(group) up to \(time)"
+                + (damage.map { " (\($0))" } ?? "")
+                + ": restore --at \(plan.reached.time)"
+                + (resumption.map { " or --at \($0)" } ?? "")
+        )
+    }
+
+    private static func plan(
+        _ group: GroupID,
+        at time: Timestamp,
+        _ mark: BackupMark,
+        _ repository: Repository
+    ) throws -> Plan? {
+        let copies = try repository.copies(of: group)
+        guard let start = copies.last(where: { $0.time <= time }) else { return nil }
+        let next = copies.first { $0.time > time }
+        var marks = [mark]
+        if let next,
+            case .success(let copy) = try repository.attempt(next.path) as Result<BackupCopy, _>
+        {
+            marks.append(copy.previous)
+        }
+        var plan = Plan(
+            copy: try repository.get(start.path),
+            marks: marks,
+            nextCopyAt: next?.time,
+            reached: BackupMark()
+        )
+        plan.advance(to: plan.copy.index, at: plan.copy.startedAt)
+        return plan
+    }
+
+    /// Reads segments in order, until every group has reached `time`.
+    private mutating func fetchEntries(_ progress: (String) throws -> Void) throws {
+        let first = (plans.map(\.copy.startedAt).min() ?? time) - BackupLimits.clockSlack
+        let repository = repository
+        try repository.segments(in: first...Timestamp.distantFuture) { day in
+            for start in stride(from: 0, to: day.count, by: BackupLimits.fetchesMax) {
+                guard plans.contains(where: { $0.reached.time < time }) else { return false }
+                try progress("reading the entries of \(day[start].time)")
+                try scratch.requireRoom()
+                let segments: [Result<BackupSegment, Damage>] = try day[start...].prefix(
+                    BackupLimits.fetchesMax
+                ).map(threads: BackupLimits.fetchesMax) { try repository.attempt($0.path) }
+                for segment in segments {
+                    switch segment {
+                    case .success(let segment): for run in segment.runs { try take(run) }
+                    case .failure(let found): damage = damage ?? found
+                    }
+                }
+            }
+            return true
+        }
+    }
+
+    /// Appends the entries that continue a group to that group's file, as a length and an `EntryRun`.
+    private mutating func take(_ run: EntryRun) throws {
+        let position = Int(run.group)
+        guard position < plans.count else { throw BackupError("a segment names an unknown shard") }
+        var (index, stamp) = (plans[position].reached.index, Timestamp.zero)
+        guard plans[position].reached.time < time, run.after <= index, index < run.last else {
+            return
+        }
+        var kept = EntryRun(group: run.group, after: index, base: run.base)
+        for entry in run.entries.dropFirst(Int(index.rawValue - run.after.rawValue)) {
+            // The commands of both kinds of group begin with their stamp. A no-op has none.
+            stamp = max(
+                stamp,
+                try ProtoReader.read(entry.command, unknownFields: .skip) {
+                    reader throws(DecodingFault) in try reader.plain(1) as Timestamp
+                }
+            )
+            guard stamp < time else { break }
+            kept.entries.append(entry)
+            index = index.next
+        }
+        plans[position].advance(to: index, at: stamp)
+        let (file, bytes) = (try spool(of: GroupID(rawValue: run.group)), kept.encodedBytes)
+        try file.write(contentsOf: withUnsafeBytes(of: bytes.count, Array.init) + bytes)
+        try file.close()
+    }
+
+    private func spool(of group: GroupID) throws -> FileHandle {
+        let path = "\(scratch.path)/entries-\(group.rawValue)"
+        let descriptor = open(path, O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)
+        guard descriptor >= 0 else {
+            throw BackupError("\(path): \(String(cString: strerror(errno)))")
+        }
+        return FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
+    }
+
+    /// Creates a group's store and leaves it closed. Different groups may be rebuilt concurrently.
+    package func rebuild(_ group: GroupID, at location: StoreLocation) throws {
+        try plans[Int(group.rawValue)].copy.dump.load(
+            as: group.shard.map(StoreKind.shard) ?? .system,
+            at: location
+        ) {
+            try scratch.requireRoom()
+            return try repository.get("blocks/\(group.rawValue)/\($0)")
+        }
+        let file = try spool(of: group)
+        try Self.replay(group, at: location) { _ in
+            guard let length = try file.read(upToCount: MemoryLayout<Int>.size) else { return nil }
+            try scratch.requireRoom()
+            let run = try EntryRun(
+                decoding: Array(
+                    try file.read(
+                        upToCount: length.withUnsafeBytes { $0.loadUnaligned(as: Int.self) }
+                    ) ?? Data()
+                )
+            )
+            return zip((run.after.rawValue + 1)..., run.entries).map {
+                Entry(term: $1.term, index: LogIndex($0), payload: $1.command)
+            }
+        }
+    }
+
+    /// Opens a store, applies entries with the server's own state machine, and closes it. `next`
+    /// returns the entries after an index, or nil at the end.
+    package static func replay(
+        _ group: GroupID,
+        at location: StoreLocation,
+        next: (LogIndex) throws -> [Entry]?
+    ) throws {
+        func run(_ machine: some StoredMachine) throws {
+            var (index, bytes) = ((machine as any MachineFile).applied.index, 0)
+            while let entries = try next(index) {
+                _ = try machine.apply(entries)
+                index = entries.last?.index ?? index
+                bytes += entries.reduce(0) { $0 + $1.payload.count }
+                guard bytes >= BackupLimits.segmentBytes else { continue }
+                bytes = 0
+                try machine.commit()
+                _ = try machine.checkpoint()
+            }
+            try machine.commit()
+            try machine.close()
+        }
+        guard let shard = group.shard else {
+            return try run(SystemMachine(store: SystemStore(at: location)))
+        }
+        // Only reads report damage through the closure, and a replay makes none.
+        try run(ShardMachine(store: ShardStore(at: location, shard: shard)) { _ in })
+    }
+
+    /// Returns the cases that were erased around or after `time`, ascending.
+    package func laterErasures() throws -> [CaseID] {
+        let lists: [ErasedCases] = try repository.erasures().filter {
+            $0.time + BackupLimits.clockSlack >= time
+        }.map(threads: BackupLimits.fetchesMax) { try repository.get($0.path) }
+        return Set(lists.flatMap(\.ids)).sorted()
+    }
+}

@@ -1,0 +1,103 @@
+import CaseStore
+import ClusterPrimitives
+import CoordinatorCore
+import Foundation
+import ShardRuntime
+
+// Copies of stores, and the removal of expired objects. They run beside the rounds, because a first
+// copy can take hours.
+extension Shipper {
+    /// Returns the replicas that this node should copy now.
+    package func copiesDue(_ replicas: [any BackupSource]) -> [any BackupSource] {
+        let (head, now) = (progress.withLock { $0 }, clock.now())
+        return replicas.filter { $0.leads && head[$0.group].needsCopy(plan, at: now) }
+    }
+
+    /// Uploads the blocks of a store that the target lacks. Blocks its thread.
+    package func copy(_ replica: any BackupSource, scratch: Scratch, isWanted: () -> Bool) throws {
+        let (group, machine, startedAt) = (replica.group, replica.storedMachine, clock.now())
+        let previous = progress.withLock { $0[group].mark }
+        _ = try repository.manifest()
+        guard isWanted(), ![replica].confirmedLeaders().isEmpty else { return }
+        var known = try reusableBlocks(of: group)
+        let size =
+            try FileManager.default.attributesOfItem(atPath: machine.storePath)[.size] as? UInt64
+        try scratch.requireRoom(for: size ?? 0)
+
+        // Read a snapshot file, because a reader of the live store would block its checkpoints.
+        let location = StoreLocation(directory: scratch.path, name: "copy")
+        let index = try machine.copy(to: location).index
+        let time = max(clock.now(), machine.time) + TimeSpan(milliseconds: 1)
+        let dump = try StoreDump(of: location) { block in
+            guard isWanted() else { throw CancellationError() }
+            let digest = Hex.encode(repository.digest(block.encodedBytes))
+            if let name = known[digest] { return name }
+            let name = "\(time.rawValue)-\(digest)"
+            try repository.put(block, as: "blocks/\(group.rawValue)/\(name)")
+            known[digest] = name
+            return name
+        }
+        try repository.put(
+            BackupCopy(index: index, startedAt: startedAt, previous: previous, dump: dump),
+            as: "copies/\(group.rawValue)/\(time.rawValue)-\(node)"
+        )
+        let oldest = try keptCopies(of: group).first?.time ?? time
+        progress.withLock {
+            $0[group].merge(GroupProgress(copied: index, copiedAt: time, oldestCopyAt: oldest))
+        }
+    }
+
+    /// Returns block names by digest: those of the newest copy, and those of unfinished later
+    /// copies. A former leader's `expire` can remove neither.
+    private func reusableBlocks(of group: GroupID) throws -> [String: String] {
+        let newest = try repository.copies(of: group).last
+        let used = try newest.map(blocks) ?? []
+        let blocks = try repository.blocks(of: group).filter {
+            $0.time >= plan.trustedFrom
+                && (used.contains($0.name) || $0.time > newest?.time ?? .zero)
+        }
+        return Dictionary(blocks.map { (String($0.name.drop { $0 != "-" }.dropFirst()), $0.name) })
+        { $1 }
+    }
+
+    /// A damaged copy can't be restored, so it needs no blocks.
+    private func blocks(of copy: Repository.Dated) throws -> Set<String> {
+        guard case .success(let found) = try repository.attempt(copy.path) as Result<BackupCopy, _>
+        else { return [] }
+        return Set(found.dump.tables.flatMap(\.blocks))
+    }
+
+    /// Returns the copies of the period that is kept, and the last one before it.
+    private func keptCopies(of group: GroupID) throws -> ArraySlice<Repository.Dated> {
+        let (copies, now) = (try repository.copies(of: group), clock.now())
+        return copies[(copies.lastIndex { $0.time + plan.keep <= now } ?? 0)...]
+    }
+
+    /// Removes the objects that no kept copy of a group needs. The system group's leader also removes
+    /// old segments and lists of erasures, which all groups share. Blocks its thread.
+    package func expire(_ group: GroupID) throws {
+        let head = progress.withLock { $0 }
+        let (copies, oldest) = (try repository.copies(of: group), head[group].oldestCopyAt)
+        var used = Set<String>()
+        for copy in copies where copy.time >= oldest { used.formUnion(try blocks(of: copy)) }
+        try remove(
+            (copies + repository.blocks(of: group)).filter {
+                $0.time < oldest && !used.contains($0.name)
+            }
+        )
+        guard group == .system, let first = head.groups.map(\.oldestCopyAt).min() else { return }
+
+        let end = max(.zero, first - BackupLimits.snapshotTimeMax - BackupLimits.clockSlack)
+        try repository.segments(in: .zero...end) {
+            try remove($0)
+            return true
+        }
+        try remove(repository.erasures().filter { $0.time < end })
+    }
+
+    private func remove(_ objects: [Repository.Dated]) throws {
+        _ = try objects.map(threads: BackupLimits.fetchesMax) { [repository] in
+            try repository.objects.remove($0.path)
+        }
+    }
+}

@@ -1,0 +1,104 @@
+import ArgumentParser
+import CaseClient
+import CaseProtocol
+
+struct OpenCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "open",
+        abstract: "Let a restored or recovered cluster read mailboxes, fire timers and send mail.",
+        discussion: """
+            It first says what would leave, and at a terminal asks before it goes on. The former \
+            cluster must be stopped, or both would answer your customers.
+            """
+    )
+
+    /// The number of unsent mails that are listed.
+    private static let mailsShownMax: UInt32 = 20
+
+    @Flag(help: "Only say what would happen.") var dryRun = false
+    @Flag(
+        help:
+            "Send the mails that were waiting at the restored time, although they may have arrived already."
+    ) var sendWaiting = false
+    @OptionGroup var global: GlobalOptions
+
+    func run() async throws {
+        try await Session.run(global) { session in
+            let before = try await session.client.openCluster(dryRun: true)
+            if before.stage == .closed, session.format == .table {
+                try await explain(before, session)
+            }
+            var now = before
+            if !dryRun {
+                if before.stage == .closed { try Terminal.confirm("Open the cluster?") }
+                now = try await session.client.openCluster(sendWaiting: sendWaiting)
+                if now.stage == .opening { Terminal.note(now.stage.advice) }
+                while now.stage == .opening {
+                    try await Task.sleep(for: Session.pollInterval)
+                    now = try await session.client.openCluster(dryRun: true)
+                }
+            }
+            let unread = now.mailboxes.map {
+                "\($0) can't be read: see casectl mailbox list. Its lost mail follows once it can\n"
+            }
+            try session.show(
+                .object([
+                    .init("stage", .string(now.stage.label)),
+                    .init("restored_to", Times.json(before.restoredTo)),
+                    .init("waiting_mails", .unsigned(before.waitingMails)),
+                    .init("new_mails", .unsigned(before.newMails)),
+                    .init("held_timers", .unsigned(before.heldTimers)),
+                    .init("mailboxes_to_read", .array(now.mailboxes.map { .string($0) })),
+                ]),
+                "the cluster is \(now.stage.label)\n"
+                    + (now.stage == .unspecified ? unread.joined() : "")
+            )
+        }
+    }
+
+    private func explain(_ held: ClusterOpening, _ session: Session) async throws {
+        let mailboxes = held.mailboxes.isEmpty ? "none" : held.mailboxes.joined(separator: ", ")
+        let waiting =
+            sendWaiting
+            ? "They leave, under their old Message-IDs."
+            : "They do NOT leave, and their cases go back to their owners. --send-waiting sends them."
+        try Terminal.write(
+            printable(
+                """
+                Changes since \(Times.text(held.restoredTo)) may be missing. Opening does this, in order:
+                  1. Mailboxes to read again, without acknowledgements: \(mailboxes).
+                  2. Timers run. Overdue closings, reminders and erasures, which wait one more day: \(held.heldTimers).
+                  3. Mails written since the restore, which leave: \(held.newMails).
+                     Mails that were waiting before, and may have arrived: \(held.waitingMails).\(held.waitingMails > 0 ? "\n     \(waiting)" : "")
+
+                """,
+                keepLines: true
+            )
+        )
+        let mails = try await session.client.mails(limit: Self.mailsShownMax)
+        guard mails.count > 0 else { return }
+        try session.show(mails.waiting, columns: "case_id", "entry", "since", "tries", "problem")
+        if mails.count > mails.waiting.count {
+            try Terminal.write("casectl mail list shows more\n")
+        }
+    }
+}
+
+extension PBRestoreStage {
+    var label: String {
+        switch self {
+        case .unspecified: "open"
+        case .readOnly: "read-only"
+        default: "\(self)"
+        }
+    }
+
+    var advice: String {
+        switch self {
+        case .closed: "no mail comes or leaves, and no timer fires, until: casectl cluster open"
+        case .opening: "mailboxes are being read again; timers and outgoing mail follow"
+        case .readOnly: "this is a read-only copy of a backup"
+        default: ""
+        }
+    }
+}
