@@ -39,7 +39,7 @@ struct CaseAgent: AsyncParsableCommand {
             person, with a summary. Only people end cases. When caseagent is stopped, it hands all \
             its cases to people.
             """,
-        version: "caseagent 0.1.0"
+        version: "caseagent \(ProgramVersion.text)"
     )
 
     @Option(help: "Nodes to connect to, separated by commas.")

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CaseClient
+import ClusterPrimitives
 import Foundation
 
 /// Generates load from a separate process, then verifies that the cluster stored every acknowledged
@@ -26,7 +27,7 @@ struct Casebench: AsyncParsableCommand {
               casebench browsers --browsers 2000 --in-flight 20 --duration 30s
               casebench read --server n1:7400,n2:7400,n3:7400 --ca tls/ca.pem
             """,
-        version: "casebench 0.1.0",
+        version: "casebench \(ProgramVersion.text)",
         subcommands: [
             CommentLoad.self, LifecycleLoad.self, ReadLoad.self, DeskLoad.self, BrowserLoad.self,
         ]

@@ -1,4 +1,5 @@
 import ArgumentParser
+import ClusterPrimitives
 
 /// The command-line tool for a case cluster. It accesses the cluster only through `CaseClient`.
 @main
@@ -25,7 +26,7 @@ struct Casectl: AsyncParsableCommand {
 
             \(ExitStatus.help)
             """,
-        version: "casectl 0.1.0",
+        version: "casectl \(ProgramVersion.text)",
         subcommands: [
             CaseCommand.self, BoardCommand.self, StatsCommand.self, ExportCommand.self,
             IntakeCommand.self, MailCommand.self, MailboxCommand.self, WatchCommand.self,

@@ -3,6 +3,7 @@ import CaseClient
 import CaseConsole
 import CaseFeatures
 import CaseNode
+import ClusterPrimitives
 import Foundation
 import Logging
 import ServiceLifecycle
@@ -25,7 +26,7 @@ struct CaseNodeCommand: AsyncParsableCommand {
             74 a disk failed while running; 77 this node was removed from its cluster; 78 the \
             configuration or the data directory can't be used; 1 anything else.
             """,
-        version: NodeVersion.text,
+        version: ProgramVersion.text,
         subcommands: [
             HealthCommand.self, RestoreCommand.self, RecoverCommand.self, AdminTokenCommand.self,
             DebugCommand.self,

@@ -116,7 +116,7 @@ package struct ClusterService: Sendable {
             $0.coordinator = context.system.replica.leadership.leader?.rawValue ?? 0
             $0.incarnation = state.cluster?.incarnation ?? 0
             $0.restoreStage = state.restoreStage
-            $0.version = NodeVersion.text
+            $0.version = ProgramVersion.text
             $0.clusterVersion = state.clusterVersion.rawValue
             $0.shardCount = UInt32(context.shards.count)
             $0.directoryVersion = state.directoryVersion

@@ -65,7 +65,7 @@ struct MetricSources: Sendable {
 
     private func addNode(_ page: inout MetricPage) {
         let cluster = Hex.encode(context.system.machine.state.cluster?.id ?? [])
-        page.add(.info, "\(context.node)", cluster, NodeVersion.text, value: 1)
+        page.add(.info, "\(context.node)", cluster, ProgramVersion.text, value: 1)
         page.add(.ready, value: health.objections.isEmpty ? 1 : 0)
         page.add(.loopDelay, histogram: meters.loopDelay.value)
         page.add(.drained, value: context.system.machine.state.drainedNode == context.node ? 1 : 0)
