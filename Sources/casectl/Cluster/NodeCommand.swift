@@ -23,7 +23,7 @@ struct NodeCommand: AsyncParsableCommand {
 
                 --to writes a folder with everything needed to start the node: copy it to the \
                 node's machine. The certificate is signed by the first node's own authority in \
-                casenode-data/tls, or else by the ca.key next to --ca.
+                its data directory, or else by the ca.key next to --ca.
 
                 Interrupting this command does not cancel the join; run it again to keep watching. \
                 `casectl node set` corrects a wrong address, and `casectl node remove` undoes the \
@@ -83,7 +83,7 @@ struct NodeCommand: AsyncParsableCommand {
         /// If a node on this machine has created its own peer certificate (`peer.pem`), that node's
         /// CA is used. Otherwise the CA that casectl trusts is used.
         private func signingDirectory() throws -> String {
-            let own = GlobalOptions.dataDirectory + "/tls"
+            let own = global.dataDirectory() + "/tls"
             let files = FileManager.default
             let isOwn = files.fileExists(atPath: own + "/peer.pem")
             let roots = isOwn ? own + "/ca.pem" : global.trustedRoots() ?? own + "/ca.pem"

@@ -63,7 +63,7 @@ extension CaseClientError {
             """
             no certificates to trust were found, so plain text was tried, which \(servers) may not \
             accept: pass the certificates with --ca or CASECTL_CA; the first start of a node \
-            writes them to casenode-data/tls/ca.pem
+            writes them to casenode-data/tls/ca.pem; for a node installed as a service, use sudo
             """
         case .unavailable, .deadlineExceeded:
             outcomeUnknown && idempotencyKey != nil

@@ -26,7 +26,7 @@ struct GlobalOptions: ParsableArguments {
         help: ArgumentHelp(
             """
             A file with the access token. [env: CASECTL_TOKEN_FILE; default: \
-            casenode-data/admin.token, if it exists]
+            admin.token in casenode-data or, without --server, in /var/lib/casenode]
             """,
             valueName: "path"
         ),
@@ -37,8 +37,9 @@ struct GlobalOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             """
-            The certificates to trust, PEM. [env: CASECTL_CA; default: casenode-data/tls/ca.pem, \
-            if it exists; without any, plain text to loopback]
+            The certificates to trust, PEM. [env: CASECTL_CA; default: tls/ca.pem in \
+            casenode-data or, without --server, in /var/lib/casenode; \
+            without any, plain text to loopback]
             """,
             valueName: "path"
         ),
@@ -108,7 +109,22 @@ struct KeyOption: ParsableArguments {
 
 extension GlobalOptions {
     /// The default data directory of a node.
-    static let dataDirectory = "casenode-data"
+    private static let localDirectory = "casenode-data"
+    /// The data directory of the node that the Debian package runs.
+    private static let serviceDirectory = "/var/lib/casenode"
+
+    /// Returns the directory with the default token and certificates. The service's directory is
+    /// used only with the default server, so that its admin token never goes to another cluster.
+    func dataDirectory(
+        _ environment: [String: String] = ProcessInfo.processInfo.environment
+    ) -> String {
+        let files = FileManager.default
+        guard server == nil, environment["CASECTL_SERVER"] == nil,
+            !files.fileExists(atPath: Self.localDirectory),
+            files.fileExists(atPath: Self.serviceDirectory)
+        else { return Self.localDirectory }
+        return Self.serviceDirectory
+    }
 
     func deadline() throws -> Duration {
         guard let span = TimeSpan(timeout), span.milliseconds > 0 else {
@@ -132,7 +148,6 @@ extension GlobalOptions {
     /// How long a node may be unreachable before a command fails. It is short because a user is
     /// waiting at the prompt.
     static let unreachableDeadline = Duration.milliseconds(800)
-    private static let standardRoots = "\(dataDirectory)/tls/ca.pem"
 
     func servers(_ environment: [String: String] = ProcessInfo.processInfo.environment) -> String {
         server ?? environment["CASECTL_SERVER"] ?? "127.0.0.1:\(CaseEndpoint.portDefault)"
@@ -149,7 +164,7 @@ extension GlobalOptions {
     func trustedRoots(
         _ environment: [String: String] = ProcessInfo.processInfo.environment
     ) -> String? {
-        let standard = Self.standardRoots
+        let standard = dataDirectory(environment) + "/tls/ca.pem"
         let found = FileManager.default.fileExists(atPath: standard) ? standard : nil
         return ca ?? environment["CASECTL_CA"] ?? found
     }
@@ -175,7 +190,7 @@ extension GlobalOptions {
             return token
         }
         if let path = tokenFile ?? environment["CASECTL_TOKEN_FILE"] { return try Self.read(path) }
-        let standard = "\(Self.dataDirectory)/admin.token"
+        let standard = dataDirectory(environment) + "/admin.token"
         return FileManager.default.fileExists(atPath: standard) ? try Self.read(standard) : nil
     }
 
