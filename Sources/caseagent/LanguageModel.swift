@@ -81,6 +81,7 @@ struct LanguageModel {
 
     private func post(_ body: [UInt8]) throws -> [UInt8] {
         guard let handle = curl_easy_init() else { throw Fault("no memory") }
+        if let path = getenv("SSL_CERT_FILE") { ccurl_set_text(handle, CURLOPT_CAINFO, path) }
         defer { curl_easy_cleanup(handle) }
         var headers = curl_slist_append(nil, "content-type: application/json")
         if !key.isEmpty { headers = curl_slist_append(headers, "authorization: Bearer \(key)") }

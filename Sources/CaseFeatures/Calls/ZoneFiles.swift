@@ -3,8 +3,9 @@ import Foundation
 
 /// Reads the machine's time zone database.
 package enum ZoneFiles {
-    /// The database's location on Debian and most other systems.
-    package static let directory = "/usr/share/zoneinfo"
+    /// The database's location. `TZDIR` overrides the usual one, as it does for the C library.
+    package static let directory =
+        ProcessInfo.processInfo.environment["TZDIR"] ?? "/usr/share/zoneinfo"
 
     /// A zone's rules; nil if there is no such zone here, or its file can't be read.
     ///
