@@ -97,6 +97,7 @@ services:
     volumes:
       - data-1:/var/lib/casenode
       - tls-1:/etc/casecluster/tls:ro
+      - backups:/var/backups/casecluster
     ports:
       - "127.0.0.1:${CASECLUSTER_PORT_1:-7401}:7400"
       - "127.0.0.1:${CASECLUSTER_DESK_1:-7481}:7480"
@@ -114,6 +115,7 @@ services:
     volumes:
       - data-2:/var/lib/casenode
       - tls-2:/etc/casecluster/tls:ro
+      - backups:/var/backups/casecluster
     ports:
       - "127.0.0.1:${CASECLUSTER_PORT_2:-7402}:7400"
       - "127.0.0.1:${CASECLUSTER_DESK_2:-7482}:7480"
@@ -131,6 +133,7 @@ services:
     volumes:
       - data-3:/var/lib/casenode
       - tls-3:/etc/casecluster/tls:ro
+      - backups:/var/backups/casecluster
     ports:
       - "127.0.0.1:${CASECLUSTER_PORT_3:-7403}:7400"
       - "127.0.0.1:${CASECLUSTER_DESK_3:-7483}:7480"
@@ -154,6 +157,7 @@ services:
     volumes:
       - data-4:/var/lib/casenode
       - tls-4:/etc/casecluster/tls:ro
+      - backups:/var/backups/casecluster
     ports:
       - "127.0.0.1:${CASECLUSTER_PORT_4:-7404}:7400"
 
@@ -206,5 +210,7 @@ volumes:
   tls-2:
   tls-3:
   tls-4:
+  # A backup target that all nodes see. It is on the same machine, so copy it elsewhere or use S3.
+  backups:
   authority:
   client:

@@ -1,5 +1,5 @@
-# Container engine helpers, sourced by Deploy/test-containers. Sets engine (podman or docker) and
-# compose_command, and builds the image.
+# Container engine helpers, sourced by Deploy/test-containers and Deploy/try-package. Sets engine
+# (podman or docker) and compose_command, and builds the image.
 
 swift_image=docker.io/library/swift:6.3-bookworm
 runtime_image=docker.io/library/debian:bookworm-slim
@@ -8,7 +8,7 @@ made_image=localhost/casecluster-base:bookworm
 own_tools=$PWD/.build/container-tools
 
 skip() {
-    echo "skipped: Deploy/test-containers: $1"
+    echo "skipped: Deploy/${0##*/}: $1"
     exit 0
 }
 
@@ -103,17 +103,8 @@ build_image() { # image name, directory of prebuilt programs
         programs=given
         echo "  skipped: building the programs inside (there is no $swift_image here); those of $2 are taken"
         if [ ! -x "$2/casenode" ]; then Deploy/prepare && Deploy/build; fi
+        CASECLUSTER_BIN=$2 Deploy/package --fast deb
     fi
-    # The Containerfile refers to this folder, so it must exist even if it is empty.
-    rm -rf .build/container
-    mkdir -p .build/container
-    if [ $programs = given ]; then
-        local program
-        for program in casenode casectl; do
-            strip -o ".build/container/$program" "$2/$program" || cp "$2/$program" .build/container/
-        done
-    fi
-    if [ ! -x "$2/casebench" ]; then Deploy/prepare && Deploy/build --product casebench; fi
     local options=()
     # Only the older docker image format supports health checks. Docker uses it by default.
     if [ "$engine" = podman ]; then options=(--format docker); fi
