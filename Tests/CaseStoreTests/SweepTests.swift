@@ -38,6 +38,31 @@ import Testing
         #expect(try fixture.record(solved).status == .closed)
     }
 
+    @Test func aRestoreDelaysOnlyTheClosingsThatWereOverdueAtItsOpening() throws {
+        let overdue = try resolve()
+        let parked = try fixture.succeed(People.anna, newCase(asOwner: true)).id
+        try fixture.succeed(People.anna, .park(reason: "r", until: noon + .days(7)), on: parked)
+        fixture.log.now = noon + .days(2)
+        let later = try resolve()
+        fixture.log.now = noon + .days(10)
+        let result = try fixture.apply(
+            .sweepAfterRestore(
+                epoch: firstEpoch,
+                asOf: fixture.log.now,
+                limit: 9,
+                heldThrough: noon + .days(8)
+            )
+        )
+        #expect(result == .swept(count: 2, more: false, nextDueAt: nil))
+        #expect(
+            try [overdue, parked, later].map { try fixture.record($0).status } == [
+                .resolved, .open, .closed,
+            ]
+        )
+        _ = try sweep(asOf: fixture.log.now)
+        #expect(try fixture.record(overdue).status == .closed)
+    }
+
     @Test func nothingClosesEarly() throws {
         let id = try resolve()
         let due = noon + window

@@ -79,6 +79,23 @@ class Cluster:
             raise Refused(f"{' '.join(words)}: {done.stdout}{done.stderr}")
         return [json.loads(line) for line in done.stdout.splitlines()]
 
+    def refuses(self, reason, *words, **options):
+        try:
+            self.ctl(*words, **options)
+        except Refused as error:
+            assert reason in str(error), error
+        else:
+            raise AssertionError(f"not refused: {words}")
+
+    def offline(self, node, *words):
+        """Runs a subcommand of casenode on a stopped node's directory, and returns its report."""
+        done = subprocess.run(
+            [f"{BIN}/casenode", *words, "--peer-secret-file", "secret", "--data-directory", f"data-{node}",
+             "--node-id", str(node), "--output", "json"], cwd=self.work, capture_output=True, text=True)
+        if done.returncode:
+            raise Refused(done.stderr)
+        return json.loads(done.stdout)
+
     def add(self, name, *options):
         self.ctl("admin", "agent", "add", name, *options)
         self.ctl("admin", "token", "issue", name, "--to", f"{name}.token")
