@@ -255,7 +255,7 @@ extension MetricFamily {
         "casecluster_log_full",
         .gauge,
         [],
-        "1 while the disk has no room for the log and writes are refused; else 0."
+        "1 while the disk has no room for the log or a store and writes are refused; else 0."
     )
     static let storeBytes = MetricFamily(
         "casecluster_store_bytes",

@@ -139,7 +139,7 @@ struct MetricSources: Sendable {
         page.add(.logWrite, histogram: meters.logWrite.value)
         page.add(.logSegments, value: log.segmentsKnown)
         page.add(.logBytes, value: log.segmentsKnown * log.segmentBytesEach)
-        page.add(.logFull, value: log.isFull ? 1 : 0)
+        page.add(.logFull, value: log.lacksRoom ? 1 : 0)
         for group in groups {
             page.add(.storeBytes, group.label, value: group.storeBytes)
             page.add(.storeWAL, group.label, value: group.storeWALBytes)
