@@ -123,7 +123,7 @@ import Testing
     /// The tags must be consecutive from 1, which detects an enum case missing from the lists
     /// above.
     @Test func theListsHoldEveryCase() {
-        #expect(Self.commands.map(\.fieldNumber).sorted() == (1...28).map { UInt8($0) })
+        #expect(Self.commands.map(\.fieldNumber).sorted() == (1...28).map { UInt8($0) } + [33])
         #expect(Self.refusals.map(\.fieldNumber).sorted() == (1...18).map { UInt8($0) })
     }
 
