@@ -22,6 +22,15 @@ extension BackupHead {
         return first...last
     }
 
+    /// The period that covers each group's last gap. Nil if no gap is among the restorable times.
+    package var gap: (from: Timestamp, until: Timestamp)? {
+        let gaps = groups.filter { $0.gapUntil > $0.oldestCopyAt }
+        guard let from = gaps.map(\.gapFrom).min(), let until = gaps.map(\.gapUntil).max() else {
+            return nil
+        }
+        return (from, until)
+    }
+
     /// Counts the groups that were copied since `time`. The last one counts only when a restore can
     /// use all these copies.
     package func groupsCopied(since time: Timestamp) -> Int {
@@ -33,6 +42,7 @@ extension BackupHead {
     mutating func merge(_ other: BackupHead) {
         guard other.begunAt == begunAt else { return }
         segmentAt = max(segmentAt, other.segmentAt)
+        isForked = isForked || other.isForked
         for (position, progress) in zip(groups.indices, other.groups) {
             groups[position].merge(progress)
         }
@@ -56,6 +66,8 @@ extension GroupProgress {
 
     mutating func merge(_ other: GroupProgress) {
         base = max(base, other.base)
+        gapFrom = max(gapFrom, other.gapFrom)
+        gapUntil = max(gapUntil, other.gapUntil)
         shipped = max(shipped, other.shipped)
         if (other.mark.index, other.mark.time) > (mark.index, mark.time) { mark = other.mark }
         copied = max(copied, other.copied)

@@ -27,7 +27,13 @@ package struct Repository: Sendable {
 
     /// Checks the arguments without contacting the target. `key` has 64 hexadecimal digits, or is
     /// empty for no encryption.
-    package init(_ target: BackupTarget, secret: String, key: String) throws {
+    /// With `isPatient`, a failed S3 request is repeated for a minute instead of a second.
+    package init(
+        _ target: BackupTarget,
+        secret: String,
+        key: String,
+        isPatient: Bool = false
+    ) throws {
         guard let key = Hex.decode(key), [0, SealedBytes.keyBytes].contains(key.count) else {
             throw BackupError(
                 "the key must have 64 hexadecimal digits, as from: openssl rand -hex 32"
@@ -35,7 +41,7 @@ package struct Repository: Sendable {
         }
         (location, self.key) = (target.location, key)
         if location.hasPrefix(S3Store.scheme) {
-            objects = try S3Store(target, secret: secret)
+            objects = try S3Store(target, secret: secret, isPatient: isPatient)
         } else if location.hasPrefix("/") {
             objects = DirectoryStore(root: location)
         } else {
@@ -130,8 +136,10 @@ package struct Repository: Sendable {
                 "\(location) holds the backup of another cluster: choose an empty folder. A restored cluster counts as a new one"
             )
         }
-        // Write even an unchanged manifest, to test the credentials.
-        try put(own, as: "manifest")
+        if found == nil { try put(own, as: "manifest") }
+        // Test the right to delete now. The first expiry is weeks away.
+        try put(own, as: "probe")
+        try objects.remove("probe")
         return own.begunAt
     }
 

@@ -35,10 +35,12 @@ package struct Restorer: Sendable {
     package var groups: [GroupID] { manifest.groups }
 
     /// Fetches the entries into `scratch`. A nil `time` means the latest that can be restored.
+    /// `skipsLastCopy` reaches the same state from the copies before, with more entries.
     /// - Throws: if the backup does not reach `time`. The error names the nearest times that it does.
     package init(
         _ repository: Repository,
         at time: Timestamp?,
+        skipsLastCopy: Bool = false,
         scratch: Scratch,
         progress: (String) throws -> Void
     ) throws {
@@ -54,7 +56,15 @@ package struct Restorer: Sendable {
         let extent =
             head.restorable.map { "; it reaches from \($0.lowerBound) to \($0.upperBound)" } ?? ""
         plans = try groups.map(threads: BackupLimits.fetchesMax) { group in
-            guard let plan = try Self.plan(group, at: time, head[group].mark, repository) else {
+            guard
+                let plan = try Self.plan(
+                    group,
+                    at: time,
+                    head[group].mark,
+                    repository,
+                    skipsLastCopy: skipsLastCopy
+                )
+            else {
                 throw BackupError("the backup has no copy of \(group) from before \(time)\(extent)")
             }
             return plan
@@ -65,7 +75,7 @@ package struct Restorer: Sendable {
             ), plan.reached.time < time
         else { return }
         let resumption = plans.filter { $0.reached.time < time }.compactMap(\.nextCopyAt).max()
-        throw BackupError(
+        throw Damage(
             "the backup lacks the entries of \(group) up to \(time)"
                 + (damage.map { " (\($0))" } ?? "")
                 + ": restore --at \(plan.reached.time)"
@@ -77,10 +87,12 @@ package struct Restorer: Sendable {
         _ group: GroupID,
         at time: Timestamp,
         _ mark: BackupMark,
-        _ repository: Repository
+        _ repository: Repository,
+        skipsLastCopy: Bool
     ) throws -> Plan? {
         let copies = try repository.copies(of: group)
-        guard let start = copies.last(where: { $0.time <= time }) else { return nil }
+        guard let start = copies.filter({ $0.time <= time }).suffix(skipsLastCopy ? 2 : 1).first
+        else { return nil }
         let next = copies.first { $0.time > time }
         var marks = [mark]
         if let next,

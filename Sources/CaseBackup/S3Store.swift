@@ -9,7 +9,8 @@ import Synchronization
 final class S3Store: ObjectStore {
     static let scheme = "s3://"
     /// S3 expects clients to repeat a request that fails on its side.
-    private static let attemptsMax = 3
+    private let attemptsMax: Int
+    /// The first pause between two attempts. It doubles each time.
     private static let retrySeconds = 0.25
     /// A request fails if nothing moves for this long.
     private static let stalledSecondsMax = 20
@@ -32,7 +33,8 @@ final class S3Store: ObjectStore {
     private let secret: String
     private let idle = Mutex<[Connection]>([])
 
-    init(_ target: BackupTarget, secret: String) throws {
+    init(_ target: BackupTarget, secret: String, isPatient: Bool) throws {
+        attemptsMax = isPatient ? 9 : 3
         let parts = target.location.dropFirst(Self.scheme.count).split(separator: "/")
         region = target.region.isEmpty ? "us-east-1" : target.region
         // Debian's libcurl signs a path as it is written, so allow nothing that needs escaping.
@@ -70,21 +72,26 @@ final class S3Store: ObjectStore {
 
     func list(_ folder: String) throws -> [String] {
         let path = prefix + (folder.isEmpty ? "" : folder + "/")
-        var (names, token) = (Set<String>(), "")
-        repeat {
+        var (names, last) = (Set<String>(), "")
+        while true {
+            // Page by name. A continuation token may contain a plus, which some libcurl versions sign wrongly.
             let query = OAuthTokens.query([
-                "list-type": "2", "prefix": path, "delimiter": "/", "continuation-token": token,
+                "list-type": "2", "prefix": path, "delimiter": "/", "start-after": last,
             ])
             let page = String(decoding: try request("GET", "?" + query) ?? [], as: UTF8.self)
-            guard page.contains("<ListBucketResult") else {
+            // The tilde sorts after all of a subfolder's names.
+            let keys =
+                Self.elements("Key", page)
+                + Self.elements("Prefix", page).filter { $0 != path }.map { $0 + "~" }
+            names.formUnion(keys.map { String($0.dropFirst(path.count).prefix { $0 != "/" }) })
+            if Self.elements("IsTruncated", page) == ["false"] {
+                return names.subtracting([""]).sorted()
+            }
+            guard let next = keys.max(), next > last else {
                 throw BackupError("\(bucketURL): the server does not answer as S3 does")
             }
-            for key in Self.elements("Key", page) + Self.elements("Prefix", page) {
-                names.insert(String(key.dropFirst(path.count).prefix { $0 != "/" }))
-            }
-            token = Self.elements("NextContinuationToken", page).first ?? ""
-        } while !token.isEmpty
-        return names.subtracting([""]).sorted()
+            last = next
+        }
     }
 
     /// Returns the texts of an XML element. A backup's names contain nothing that XML escapes.
@@ -102,8 +109,8 @@ final class S3Store: ObjectStore {
         let (code, status, response) = perform(method, bucketURL + path, body)
         if code == CURLE_OK, (200..<300).contains(status) { return response }
         let isTransient = code != CURLE_OK || status >= 500 || status == 429
-        if isTransient, attempt < Self.attemptsMax {
-            Thread.sleep(forTimeInterval: Self.retrySeconds * Double(attempt))
+        if isTransient, attempt < attemptsMax {
+            Thread.sleep(forTimeInterval: Self.retrySeconds * Double(1 << (attempt - 1)))
             return try request(method, path, body, attempt: attempt + 1)
         }
         guard code == CURLE_OK else { throw BackupError("\(MailServerError(code, at: bucketURL))") }

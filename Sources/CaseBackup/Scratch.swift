@@ -12,15 +12,20 @@ package struct Scratch: Sendable {
         _ path: String,
         _ body: (Scratch) throws -> Value
     ) throws -> Value {
+        try empty(path)
+        let result = Result { try body(Scratch(path: path)) }
+        try remove(path)
+        return try result.get()
+    }
+
+    /// Creates a private directory, in place of any that exists.
+    package static func empty(_ path: String) throws {
         try remove(path)
         try FileManager.default.createDirectory(
             atPath: path,
             withIntermediateDirectories: true,
             attributes: [.posixPermissions: 0o700]
         )
-        let result = Result { try body(Scratch(path: path)) }
-        try remove(path)
-        return try result.get()
     }
 
     /// Removes a directory if it exists.

@@ -10,13 +10,14 @@ extension Shipper {
     /// Returns the replicas that this node should copy now.
     package func copiesDue(_ replicas: [any BackupSource]) -> [any BackupSource] {
         let (head, now) = (progress.withLock { $0 }, clock.now())
+        guard self.head != nil, !head.isForked else { return [] }
         return replicas.filter { $0.leads && head[$0.group].needsCopy(plan, at: now) }
     }
 
     /// Uploads the blocks of a store that the target lacks. Blocks its thread.
     package func copy(_ replica: any BackupSource, scratch: Scratch, isWanted: () -> Bool) throws {
         let (group, machine, startedAt) = (replica.group, replica.storedMachine, clock.now())
-        let previous = progress.withLock { $0[group].mark }
+        let before = progress.withLock { $0[group] }
         _ = try repository.manifest()
         guard isWanted(), ![replica].confirmedLeaders().isEmpty else { return }
         var known = try reusableBlocks(of: group)
@@ -38,13 +39,16 @@ extension Shipper {
             return name
         }
         try repository.put(
-            BackupCopy(index: index, startedAt: startedAt, previous: previous, dump: dump),
+            BackupCopy(index: index, startedAt: startedAt, previous: before.mark, dump: dump),
             as: "copies/\(group.rawValue)/\(time.rawValue)-\(node)"
         )
         let oldest = try keptCopies(of: group).first?.time ?? time
-        progress.withLock {
-            $0[group].merge(GroupProgress(copied: index, copiedAt: time, oldestCopyAt: oldest))
+        var next = GroupProgress(copied: index, copiedAt: time, oldestCopyAt: oldest)
+        if !before.isWhole, before.mark.time > .zero {
+            (next.gapFrom, next.gapUntil) = (before.mark.time, time)
         }
+        progress.withLock { $0[group].merge(next) }
+        unexpired.withLock { _ = $0.insert(group) }
     }
 
     /// Returns block names by digest: those of the newest copy, and those of unfinished later
@@ -73,9 +77,20 @@ extension Shipper {
         return copies[(copies.lastIndex { $0.time + plan.keep <= now } ?? 0)...]
     }
 
+    package var isExpiryDue: Bool { unexpired.withLock { !$0.isEmpty } }
+
+    /// Removes the objects that new copies have made obsolete. Blocks its thread.
+    package func expire() throws {
+        // The system group goes last, because its turn needs the oldest copy of every shard.
+        for group in unexpired.withLock({ $0 }).sorted().reversed() {
+            try expire(group)
+            unexpired.withLock { _ = $0.remove(group) }
+        }
+    }
+
     /// Removes the objects that no kept copy of a group needs. The system group's leader also removes
     /// old segments and lists of erasures, which all groups share. Blocks its thread.
-    package func expire(_ group: GroupID) throws {
+    private func expire(_ group: GroupID) throws {
         let head = progress.withLock { $0 }
         let (copies, oldest) = (try repository.copies(of: group), head[group].oldestCopyAt)
         var used = Set<String>()

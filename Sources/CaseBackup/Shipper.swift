@@ -22,6 +22,8 @@ package final class Shipper: Sendable {
     private let published = Mutex<BackupHead?>(nil)
     /// Lets one round run at a time.
     private let round = Mutex(())
+    /// The groups that have a new copy, and whose expired objects are not removed yet.
+    let unexpired = Mutex<Set<GroupID>>([])
 
     package init(
         _ plan: BackupPlan,
@@ -73,6 +75,7 @@ package final class Shipper: Sendable {
             let leaders = replicas.confirmedLeaders().map {
                 ($0, ($0.storedMachine as any MachineFile).applied.index)
             }
+            try refuseFork(leaders)
             try shipErasures(leaders.map(\.0))
             try shipEntries(leaders)
             let next = progress.withLock { head in
@@ -87,6 +90,20 @@ package final class Shipper: Sendable {
             try repository.put(next, as: "heads/\(node)")
             published.withLock { $0 = next }
         }
+    }
+
+    /// Ends the backup for good if the cluster has gone back in time, as after a virtual machine was
+    /// reverted to a snapshot. Its new entries would reuse indexes, and a restore would mix both histories.
+    private func refuseFork(_ leaders: [(any BackupSource, LogIndex)]) throws {
+        let head = progress.withLock { head in
+            if leaders.contains(where: { $1 < head[$0.group].shipped }) { head.isForked = true }
+            return head
+        }
+        guard head.isForked else { return }
+        try repository.put(head, as: "heads/\(node)")
+        throw BackupError(
+            "\(repository.location) has changes that this cluster has lost: restore it, or start a backup in a new folder"
+        )
     }
 
     private func shipEntries(_ leaders: [(any BackupSource, LogIndex)]) throws {

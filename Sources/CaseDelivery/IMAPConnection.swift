@@ -108,12 +108,12 @@ package final class IMAPConnection: @unchecked Sendable {
         return literal ?? (lines.contains { $0.contains("<0> \"\"") } ? [] : nil)
     }
 
-    /// Moves messages. Never sends a plain EXPUNGE, which would also destroy mail that a person marked as deleted.
-    package func move(_ uids: [UInt32], to folder: String) throws {
+    /// Moves messages, to the inbox if `folder` is nil. Never sends a plain EXPUNGE, which would also destroy mail that a person marked as deleted.
+    package func move(_ uids: [UInt32], to folder: String?) throws {
         guard !uids.isEmpty else { return }
         let set = uids.map(String.init).joined(separator: ",")
         let canMove = capabilities.contains("MOVE")
-        try run("UID \(canMove ? "MOVE" : "COPY") \(set) \(path(folder))")
+        try run("UID \(canMove ? "MOVE" : "COPY") \(set) \(folder.map(path) ?? "INBOX")")
         guard !canMove else { return }
         try run("UID STORE \(set) +FLAGS.SILENT (\\Deleted)")
         if capabilities.contains("UIDPLUS") { try run("UID EXPUNGE \(set)") }

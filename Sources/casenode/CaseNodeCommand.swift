@@ -85,7 +85,8 @@ struct CaseNodeCommand: AsyncParsableCommand {
             let group = ServiceGroup(
                 services: [GreetingNode(node: node, greeting: greeting)]
                     + [console].compactMap { $0 },
-                gracefulShutdownSignals: [.sigterm, .sigint],
+                gracefulShutdownSignals: [.sigterm, .sigint]
+                    + (readerToken == nil ? [] : [.sighup]),
                 logger: logger
             )
             try await group.run()

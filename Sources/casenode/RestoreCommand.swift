@@ -67,7 +67,7 @@ struct RestoreCommand: AsyncParsableCommand {
                 "data-directory": temporary, "listen-port": "\(Self.readOnlyPort)",
             ]) { given, _ in given }
             let configuration = try NodeConfiguration(sources: [("flag", { values[$0.name] })])
-            do { try restore(configuration) } catch {
+            do { try Self.removing(temporary) { try restore(configuration) } } catch {
                 try Scratch.remove(temporary)
                 throw error
             }
@@ -80,14 +80,32 @@ struct RestoreCommand: AsyncParsableCommand {
         }
     }
 
+    /// Runs `body`, and removes a directory if a signal ends the process meanwhile. It holds decrypted cases.
+    private static func removing(_ path: String, onSignalDuring body: () throws -> Void) throws {
+        let sources = [SIGINT, SIGTERM, SIGHUP].map { number in
+            let source = DispatchSource.makeSignalSource(signal: number)
+            source.setEventHandler {
+                // The restore goes on creating files, so let another program take this process's place.
+                let words =
+                    ["sh", "-c", "rm -rf \"$0\"; exit \(128 + number)", path].map {
+                        (word: String) in strdup(word)
+                    } + [nil]
+                execv("/bin/sh", words)
+                _exit(128 + number)
+            }
+            source.activate()
+            return source
+        }
+        defer { for source in sources { source.cancel() } }
+        try body()
+    }
+
     private func restore(_ configuration: NodeConfiguration) throws {
-        let (repository, time) = try (
-            repository(), time(members: configuration.initialMembers.count)
-        )
+        let time = try time(members: configuration.initialMembers.count)
         // Fail on a mistyped target or key before the data directory is touched.
-        _ = try repository.manifest()
+        _ = try repository(isPatient: false).manifest()
         let report = try Restore(configuration, needsData: false, progress: showProgress).run(
-            from: repository,
+            from: repository(isPatient: true),
             at: time,
             secretKeys: secretKeys,
             replaces: replace,
@@ -101,7 +119,7 @@ struct RestoreCommand: AsyncParsableCommand {
         try report.show(lines, as: output)
     }
 
-    private func repository() throws -> Repository {
+    private func repository(isPatient: Bool) throws -> Repository {
         let environment = ProcessInfo.processInfo.environment
         var key = ""
         if let keyFile {
@@ -121,7 +139,8 @@ struct RestoreCommand: AsyncParsableCommand {
                 accessKey: environment["AWS_ACCESS_KEY_ID"] ?? ""
             ),
             secret: environment["AWS_SECRET_ACCESS_KEY"] ?? "",
-            key: key
+            key: key,
+            isPatient: isPatient
         )
     }
 
@@ -207,7 +226,7 @@ extension RestoreReport {
         let others =
             nodes.count > 1
             ? "Restore all of the nodes \(nodes.map(String.init).joined(separator: ", ")): each must print the cluster \(cluster)."
-            : nil
+            : "This node is the whole new cluster. Don't repeat the command on other nodes: join them later, with empty data directories."
         let steps = [
             others,
             "Start the node. It writes a new admin token to \(adminToken).",

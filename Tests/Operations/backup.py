@@ -2,6 +2,7 @@
 import datetime
 import os
 import pathlib
+import shutil
 import signal
 import sys
 
@@ -65,15 +66,22 @@ with Cluster() as cluster:
     start()
     until("the backup catches up", lambda: (now := backup("status"))["restorable_until"] and now["restorable_until"] > four and not now["problems"])
     assert [restored(*KEY, "--at", time) for time in (two, three, four)] == [2, 3, 4]
+    newest = max(objects("copies/1/*"))
+    content = newest.read_bytes()
+    newest.write_bytes(content[:-1])
+    assert restored(*KEY) == 4, "the copy before a damaged one was not used"
+    newest.write_bytes(content)
 
     # Entries that are gone from the log leave a gap, which a restore refuses and a drill accepts.
     backup("stop")
     cluster.stop(1)
+    shutil.copytree(cluster.work / "data-1", cluster.work / "snapshot")
     start()
     in_gap = create()
     until("the log is compacted", lambda: all(
         group["checkpoint_index"] == group["commit_index"] for group in cluster.ctl("admin", "cluster", "status")[0]["groups"]))
     backup("create", "backup", *KEY)
+    assert (now := backup("status"))["gap_from"] < in_gap < now["gap_until"]
     error = restored(*KEY, "--at", in_gap)
     assert [restored(*KEY, "--at", word) for word in error.split(": restore")[1].split() if word.endswith("Z")] == [4, 5], error
     assert backup("verify")["drill_cases"] == 5
@@ -111,4 +119,12 @@ with Cluster() as cluster:
     start()
     until("a new admin token", (cluster.work / "data-1/admin.token").exists)
     assert cluster.ctl("admin", "cluster", "open")[0]["stage"] == "open" and not backup("status")["target"]
-    print("the backup survived an outage and a crash, refused a gap, found damage and expired")
+
+    # A machine that is reverted to an old snapshot must not write a second history into the backup.
+    cluster.stop(1)
+    shutil.rmtree(cluster.work / "data-1")
+    (cluster.work / "snapshot").rename(cluster.work / "data-1")
+    start()
+    cluster.refuses("has changes that this cluster has lost", "admin", "backup", "create", "backup", *KEY)
+    assert restored(*KEY) == 6
+    print("the backup survived an outage and a crash, refused a gap and a fork, found damage and expired")

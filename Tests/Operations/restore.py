@@ -38,6 +38,11 @@ CLOCK_SECONDS = 0.02
 written = []  # Each case's id, and the times at which it was sent and acknowledged.
 
 
+def s3_put(path):
+    return not subprocess.call(["curl", "-sf", "-XPUT", "--aws-sigv4", "aws:amz:us-east-1:s3", "--user", "test:s3-sesame",
+                                f"{os.environ['AWS_ENDPOINT_URL']}/{path}"])
+
+
 @contextlib.contextmanager
 def target():
     if not shutil.which("weed"):
@@ -54,8 +59,7 @@ def target():
             ["weed", "server", "-dir=.", "-s3", "-s3.config=users", "-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-volume.max=50",
              "-master.volumeSizeLimitMB=256", *ports], cwd=folder, stdout=log, stderr=log) as server:
         try:
-            until("the bucket is made", lambda: not subprocess.call(
-                ["curl", "-sf", "-XPUT", "--aws-sigv4", "aws:amz:us-east-1:s3", "--user", "test:s3-sesame", f"127.0.0.1:{port}/backups"]))
+            until("the bucket is made", lambda: s3_put("backups"))
             yield "s3://backups/centre/one"
         finally:
             server.kill()
@@ -123,7 +127,10 @@ with MailSystem() as post, Cluster() as cluster, target() as place, concurrent.f
     cluster.ctl("admin", "mailbox", "add", "help@example.com", "--queue", "mail", "--imap", IMAP, "--smtp", SMTP,
                 "--password-file", "-", text=PASSWORD)
     (cluster.work / "file").write_bytes(os.urandom(2_500_000))
-    with_file, erased = create("--file", "file"), create()
+    with_file, private = create("--file", "file"), letter("Private", "Forget this.", "ben")
+    post.send(private)
+    post.take("ben")
+    erased = titled("Private")[0]["id"]
     post.send(letter("Early", "Before the backup."))
     post.take("ann")
     early = titled("Early")[0]["id"]
@@ -133,6 +140,9 @@ with MailSystem() as post, Cluster() as cluster, target() as place, concurrent.f
     try:
         await_cases(wish.cases // 3)
         cluster.ctl("admin", "backup", "create", place, "--key-file", "backup.key")
+        if place.startswith("s3:"):
+            # S3 lists 1,000 names at a time. These sort before the real segments, and push them onto a second page.
+            assert s3_put(f"{place[5:]}/entries/{stamp(time.time())[:10]}/0x[1-1000]")
         await_cases(wish.cases * 2 // 3)
         leader = cluster.ctl("admin", "cluster", "status")[0]["coordinator"]
         cluster.stop(leader, signal.SIGKILL)
@@ -149,9 +159,11 @@ with MailSystem() as post, Cluster() as cluster, target() as place, concurrent.f
         second = math.ceil(time.time()) + 3
         case("park", parked, "--reason", "part", "--until", stamp(second + 2))
         until("the named second has passed", lambda: written[-1][1] > second + 1)
+        post.send(letter("Re: Private", "And this.", "ben", answers=private))
+        until("the reply has left the inbox", lambda: len(post.files("help", "Cases")) == 3)
         case("erase", erased, "--reason", "asked for")
         post.send(letter("Late", "After the named second.", "ben"))
-        until("the late mail has left the inbox", lambda: len(post.files("help", "Cases")) == 2)
+        until("the late mail has left the inbox", lambda: len(post.files("help", "Cases")) == 4)
         last = time.time()
         until("the backup has had its time", lambda: time.time() > last + LAG_SECONDS_MAX)
     finally:
@@ -196,7 +208,7 @@ with MailSystem() as post, Cluster() as cluster, target() as place, concurrent.f
     assert not post.files("ann") and post.files("help") and case("show", parked)["status"] == "parked"
 
     assert cluster.ctl("admin", "cluster", "open")[0]["stage"] == "open"
-    assert len(titled("Late")) == len(titled("Early")) == 1
+    assert len(titled("Late")) == len(titled("Early")) == len(post.files("help", "Refused")) == 1
     until("new mail is read", lambda: titled("Meanwhile"))
     until("timers run", lambda: case("show", parked)["status"] == "open")
     until("no mail waits", lambda: not cluster.ctl("admin", "mail", "list"))

@@ -74,18 +74,23 @@ package struct BackupHead: Hashable, Sendable, ProtoMessage {
     package var groups: [GroupProgress]
     /// The time in the name of the newest segment.
     package var segmentAt: Timestamp
+    /// True once a leader had fewer entries than the backup. Nothing more may be added then.
+    package var isForked: Bool
 
     package init(
         begunAt: Timestamp,
         groups: [GroupProgress] = [],
-        segmentAt: Timestamp = .zero
+        segmentAt: Timestamp = .zero,
+        isForked: Bool = false
     ) {
         self.begunAt = begunAt
         self.groups = groups
         self.segmentAt = segmentAt
+        self.isForked = isForked
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.isForked)
         writer.plain(3, self.segmentAt)
         writer.repeated(2, self.groups)
         writer.plain(1, self.begunAt)
@@ -95,6 +100,7 @@ package struct BackupHead: Hashable, Sendable, ProtoMessage {
         self.begunAt = try reader.plain(1)
         self.groups = try reader.repeated(2)
         self.segmentAt = try reader.plain(3)
+        self.isForked = try reader.plain(4)
     }
 }
 
@@ -111,6 +117,9 @@ package struct GroupProgress: Hashable, Sendable, ProtoMessage {
     package var oldestCopyAt: Timestamp
     /// The target lists all erasures before this time of the shard.
     package var erasuresBefore: Timestamp
+    /// The last period whose entries were lost before they could be shipped.
+    package var gapFrom: Timestamp
+    package var gapUntil: Timestamp
 
     package init(
         base: LogIndex = .zero,
@@ -119,7 +128,9 @@ package struct GroupProgress: Hashable, Sendable, ProtoMessage {
         copied: LogIndex = .zero,
         copiedAt: Timestamp = .zero,
         oldestCopyAt: Timestamp = .zero,
-        erasuresBefore: Timestamp = .zero
+        erasuresBefore: Timestamp = .zero,
+        gapFrom: Timestamp = .zero,
+        gapUntil: Timestamp = .zero
     ) {
         self.base = base
         self.shipped = shipped
@@ -128,9 +139,13 @@ package struct GroupProgress: Hashable, Sendable, ProtoMessage {
         self.copiedAt = copiedAt
         self.oldestCopyAt = oldestCopyAt
         self.erasuresBefore = erasuresBefore
+        self.gapFrom = gapFrom
+        self.gapUntil = gapUntil
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(9, self.gapUntil)
+        writer.plain(8, self.gapFrom)
         writer.plain(7, self.erasuresBefore)
         writer.plain(6, self.oldestCopyAt)
         writer.plain(5, self.copiedAt)
@@ -148,6 +163,8 @@ package struct GroupProgress: Hashable, Sendable, ProtoMessage {
         self.copiedAt = try reader.plain(5)
         self.oldestCopyAt = try reader.plain(6)
         self.erasuresBefore = try reader.plain(7)
+        self.gapFrom = try reader.plain(8)
+        self.gapUntil = try reader.plain(9)
     }
 }
 

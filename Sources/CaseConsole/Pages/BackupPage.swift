@@ -34,12 +34,17 @@ struct BackupPage {
         let isBehind =
             session.now.timeIntervalSince1970 - Double(status.restorableUntil) / 1_000
             > Self.lagSecondsMax
+        let doubtful = max(status.gapUntil, status.damagedBefore)
+        let gap: HTML =
+            doubtful == 0
+            ? .nothing
+            : #"<p class="soon">\#(phrases("Some times can't be restored before:", "Vissa tidpunkter kan inte återställas före:")) \#(Frame.time(doubtful))</p>"#
         let times: HTML =
             status.restorableUntil == 0
             ? .nothing
             : "<p>\(phrases("Earliest time to restore:", "Tidigaste tidpunkt att återställa:")) \(Frame.time(status.restorableFrom))<br>\(phrases("Latest:", "Senaste:")) \(Frame.time(status.restorableUntil))</p>"
         return """
-            <section><h2>\(status.target.location)</h2><p class="soft">\(status.encrypted ? phrases("Encrypted", "Krypterad") : phrases("Not encrypted", "Inte krypterad"))</p>\(times)
+            <section><h2>\(status.target.location)</h2><p class="soft">\(status.encrypted ? phrases("Encrypted", "Krypterad") : phrases("Not encrypted", "Inte krypterad"))</p>\(times)\(gap)
             \(Frame.alert(isBehind ? phrases("The latest changes are not in the backup.", "De senaste ändringarna finns inte i säkerhetskopian.") : ""))
             \(status.problems.map { Frame.alert("\(phrases("Node", "Nod")) \($0.node): \($0.reason)") })</section>
             """

@@ -116,7 +116,8 @@ package final class BackupJobs: Sendable {
             await reportProblem()
         case (.copies, let shipper?) where isDue: await copy(shipper)
         case (.drill, let shipper?)
-        where context.system.isLeader && record.needsDrill(at: context.clock.now()):
+        where context.system.isLeader
+            && record.needsDrill(at: head?.restorable?.upperBound ?? .zero):
             await attempt(job) { try await drill(shipper, after: record) }
         default: break
         }
@@ -184,9 +185,12 @@ package final class BackupJobs: Sendable {
                         try Scratch.with(scratchPath + "/copy") {
                             try shipper.copy(replica, scratch: $0) { isWanted(shipper) }
                         }
-                        if isWanted(shipper) { try shipper.expire(replica.group) }
+
                     }
                 } catch { failure = error }
+            }
+            if shipper.isExpiryDue, isWanted(shipper) {
+                do { try await onThread(shipper.expire) } catch { failure = error }
             }
             guard let failure, isWanted(shipper) else { return }
             state.withLock { $0.notBefore[.copies] = .now + Self.copyRetry }
@@ -219,6 +223,7 @@ package final class BackupJobs: Sendable {
                 }
             } catch {
                 (drill.finishedAt, drill.problem) = (context.clock.now(), "\(error)")
+                drill.foundDamage = error is Damage
                 log.notice("the backup failed its drill", metadata: ["reason": "\(error)"])
             }
             // Cancellation also ends the stream, and must not count as a passed drill.
@@ -234,9 +239,10 @@ package final class BackupJobs: Sendable {
 
 extension BackupRecord {
     /// A drill is due on request, once a week, and if a former coordinator left one unfinished.
-    fileprivate func needsDrill(at now: Timestamp) -> Bool {
+    /// The week is measured by the backup's own `end`, so that it can catch up after a long stop.
+    fileprivate func needsDrill(at end: Timestamp) -> Bool {
         drillRequestedAt > drill.startedAt || drill.startedAt > .zero && drill.finishedAt == .zero
-            || max(drill.startedAt, plan.begunAt) + BackupLimits.drillInterval <= now
+            || max(drill.startedAt, plan.begunAt) + BackupLimits.drillInterval <= end
     }
 }
 

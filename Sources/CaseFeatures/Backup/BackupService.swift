@@ -45,6 +45,12 @@ struct BackupService: Sendable {
         status.groupsCopied = UInt32(head?.groupsCopied(since: record.plan.requestedAt) ?? 0)
         status.restorableFrom = head?.restorable?.lowerBound.rawValue ?? 0
         status.restorableUntil = head?.restorable?.upperBound.rawValue ?? 0
+        if let gap = head?.gap {
+            (status.gapFrom, status.gapUntil) = (gap.from.rawValue, gap.until.rawValue)
+        }
+        if record.plan.trustedFrom.rawValue > status.restorableFrom {
+            status.damagedBefore = record.plan.trustedFrom.rawValue
+        }
         return status
     }
 
@@ -85,6 +91,11 @@ struct BackupService: Sendable {
         func seal(_ text: String) throws -> [UInt8] {
             text.isEmpty ? [] : try context.secretKeys.seal(text)
         }
+        var trustedFrom = Timestamp.zero
+        if let old, old.plan.begunAt == begunAt {
+            let isNewDamage = old.drill.foundDamage && old.drill.startedAt >= old.plan.trustedFrom
+            trustedFrom = isNewDamage ? now : old.plan.trustedFrom
+        }
         let plan = try BackupPlan(
             target: target,
             secret: seal(request.secret),
@@ -92,7 +103,7 @@ struct BackupService: Sendable {
             keep: keep,
             begunAt: begunAt,
             requestedAt: now,
-            trustedFrom: old?.drill.problem.isEmpty == false ? now : old?.plan.trustedFrom ?? .zero
+            trustedFrom: trustedFrom
         )
         try await context.proposeSystem(.putBackup(plan), by: actor)
         return status

@@ -17,6 +17,8 @@ struct IntakeJob: Sendable {
     /// The key that identifies the contact. If a different contact already uses the same key, part
     /// of the content hash is appended to make it unique.
     var key: String
+    /// True if the mail is read a second time, after a restore.
+    var isReread = false
     /// The case of an earlier call or chat record with the same ID, which this contact continues.
     private var begun: CaseID?
 
@@ -366,6 +368,12 @@ struct IntakeJob: Sendable {
         case (.deleted, .nobody):
             try await self.record(record.id)
             return try await respond(record.id, .attached, duplicate: false)
+        case (.deleted, _) where isReread && record.isErased:
+            // A new case would bring back the words that the erasure removed.
+            throw WireError.invalid(
+                "mail",
+                "was read again after a restore, and answers an erased case"
+            )
         case (.closed, .nobody), (.archived, .nobody): break
         case (.deleted, _), (.closed, _), (.archived, _), (.resolved, .stranger):
             return try await create(after: record, by: speaker)

@@ -94,6 +94,7 @@ struct IntakeService: Sendable {
             alsoFor: alsoFor,
             origin: "\(contact.channel.rawValue) via \(origin)"
         )
+        job.isReread = isReread
         await gate.enter(contact.externalKey)
         defer { gate.leave(contact.externalKey) }
         let response = try await job.run()

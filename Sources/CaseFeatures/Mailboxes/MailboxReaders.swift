@@ -45,6 +45,9 @@ final class MailboxReaders: Sendable {
         var breaks: [UInt32: Int] = [:]
         /// These were taken on this connection, but the server refused to move them to their folder.
         var unmoved: [UInt32: String] = [:]
+        /// The UID in the folder "Cases" that is being read again after a restore, and how often the
+        /// connection broke on it.
+        var reread: (uid: UInt32, breaks: Int) = (0, 0)
     }
 
     private let accounts: MailAccounts
@@ -125,7 +128,7 @@ final class MailboxReaders: Sendable {
                     }
                 }
                 leftovers.unmoved = [:]
-                if mailbox.needsRereading { try await reread(mailbox, connection) }
+                if mailbox.needsRereading { try await reread(mailbox, connection, &leftovers) }
                 while true {
                     let began = context.clock.now()
                     await report(
@@ -169,7 +172,11 @@ final class MailboxReaders: Sendable {
 
     /// Submits the mail that the former cluster may have taken after the restored time. Intake skips
     /// the mails that the cases still hold.
-    private func reread(_ mailbox: Mailbox, _ connection: IMAPConnection) async throws {
+    private func reread(
+        _ mailbox: Mailbox,
+        _ connection: IMAPConnection,
+        _ leftovers: inout Leftovers
+    ) async throws {
         let cut = context.system.machine.state.restoration?.cut ?? .zero
         let uids = try await blocking {
             try connection.select(Self.casesFolder)
@@ -179,7 +186,22 @@ final class MailboxReaders: Sendable {
             }
             return try connection.search("UID \(first):* UNDELETED")
         }
-        for uid in uids { _ = try await take(uid, from: mailbox, connection, isReread: true) }
+        for uid in uids where uid >= leftovers.reread.uid {
+            if uid > leftovers.reread.uid { leftovers.reread = (uid, 0) }
+            // A mail that can't be fetched goes back to the inbox, where it is retried without blocking others.
+            var folder: String?
+            if leftovers.reread.breaks < Self.breaksMax {
+                do {
+                    folder = try await take(uid, from: mailbox, connection, isReread: true)
+                } catch  where error is MailServerError || error is IMAPConnection.Refusal {
+                    leftovers.reread.breaks += 1
+                    throw error
+                }
+            }
+            if folder != Self.casesFolder {
+                try await blocking { [folder] in try connection.move([uid], to: folder) }
+            }
+        }
         try await blocking { try connection.select() }
         try await accounts.update(mailbox.address) { $0.needsRereading = false }
     }

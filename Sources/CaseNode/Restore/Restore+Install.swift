@@ -68,11 +68,7 @@ extension Restore {
         )
         let ends =
             "\(system.applied.index) \(shards.map(\.state.appliedIndex)) \(shards.flatMap(\.erased))"
-        let id = Array(
-            SHA256Digest(hashing: inputs.encodedBytes + ends.utf8).bytes.prefix(
-                ClusterFounding.idBytes
-            )
-        )
+        let id = try clusterID(of: inputs.encodedBytes + ends.utf8, isAlone: members.count == 1)
         let commands =
             try [
                 .restore(
@@ -112,7 +108,8 @@ extension Restore {
                 node: node,
                 cluster: id,
                 origin: members.count == 1 ? .alone : nil,
-                former: configuration.expectedCluster ?? directory.formerClusterID ?? former.id
+                former: configuration.expectedCluster
+                    ?? (outcome.cut == nil ? directory.formerClusterID ?? former.id : nil)
             )
         )
         return RestoreReport(
@@ -134,6 +131,20 @@ extension Restore {
             replacedData: hadData,
             adminToken: directory.adminTokenPath
         )
+    }
+
+    private func clusterID(of inputs: [UInt8], isAlone: Bool) throws -> [UInt8] {
+        guard !isAlone else { return ServiceContext.randomBytes(ClusterFounding.idBytes) }
+        let id = Array(SHA256Digest(hashing: inputs).bytes.prefix(ClusterFounding.idBytes))
+        // A member that still has the data of the first attempt would be taken for one of the second.
+        guard id != directory.clusterID || access(directory.foundedPath, F_OK) != 0 else {
+            throw ConfigurationError(
+                option: "at",
+                reason:
+                    "this node has already run from the same restore: name a time that is a millisecond earlier, on all members"
+            )
+        }
+        return id
     }
 
     /// As at a bootstrap, a member's peer address stands in for its client address until it starts.
@@ -254,11 +265,7 @@ extension Restore {
         _ groups: [(GroupID, SnapshotID, voters: [NodeID])]
     ) throws {
         let (path, files) = (directory.restoringPath + "/log", SystemFiles())
-        try FileManager.default.createDirectory(
-            atPath: path,
-            withIntermediateDirectories: false,
-            attributes: [.posixPermissions: 0o700]
-        )
+        try Scratch.empty(path)
         let (log, _) = try ReplicationLog.open(
             directory: path,
             fileSystem: POSIXFileSystem(),

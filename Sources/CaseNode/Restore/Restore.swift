@@ -50,6 +50,13 @@ package struct Restore: Sendable {
         replaces: Bool,
         isReadOnly: Bool
     ) throws -> RestoreReport {
+        guard configuration.join.isEmpty else {
+            throw ConfigurationError(
+                option: "join",
+                reason:
+                    "restore only on the cluster's first node, and then join the others to it again"
+            )
+        }
         guard replaces || !directory.hasData else {
             throw ConfigurationError(
                 option: "data-directory",
@@ -69,10 +76,15 @@ package struct Restore: Sendable {
                     )
                 }
             }
-            let restorer = try Restorer(repository, at: time, scratch: scratch, progress: progress)
-            _ = try restorer.groups.map(threads: BackupLimits.fetchesMax) { group in
-                try restorer.rebuild(group, at: directory.location(of: group, in: storePath))
-                progress("\(group) is restored")
+            let restorer: Restorer
+            do {
+                restorer = try rebuild(from: repository, at: time, skipsLastCopy: false, scratch)
+            } catch let damage as Damage {
+                progress("\(damage); trying older copies")
+                // The first error is the one that tells the operator what to do.
+                do {
+                    restorer = try rebuild(from: repository, at: time, skipsLastCopy: true, scratch)
+                } catch is Damage { throw damage }
             }
             return try install(
                 Outcome(
@@ -85,12 +97,32 @@ package struct Restore: Sendable {
         }
     }
 
+    private func rebuild(
+        from repository: Repository,
+        at time: Timestamp?,
+        skipsLastCopy: Bool,
+        _ scratch: Scratch
+    ) throws -> Restorer {
+        for path in [storePath, scratch.path] { try Scratch.empty(path) }
+        let restorer = try Restorer(
+            repository,
+            at: time,
+            skipsLastCopy: skipsLastCopy,
+            scratch: scratch,
+            progress: progress
+        )
+        _ = try restorer.groups.map(threads: BackupLimits.fetchesMax) { group in
+            try restorer.rebuild(group, at: directory.location(of: group, in: storePath))
+            progress("\(group) is restored")
+        }
+        return restorer
+    }
+
     /// Makes a cluster of this node alone, with every entry in its log. An entry that is not known
     /// to be committed counts too, because the leader may have acknowledged it.
     package func recover(keepsTokens: Bool, acceptsMissingShards: Bool) throws -> RestoreReport {
         try staging { scratch in
             // Opening a log or a store can repair it, so open copies.
-            try Scratch.remove(storePath)
             try FileManager.default.copyItem(atPath: directory.storePath, toPath: storePath)
             try FileManager.default.copyItem(
                 atPath: directory.logPath,
@@ -137,16 +169,28 @@ package struct Restore: Sendable {
 
     private func staging(_ body: (Scratch) throws -> RestoreReport) throws -> RestoreReport {
         defer { directory.release() }
-        try Scratch.remove(directory.restoringPath)
-        try FileManager.default.createDirectory(
-            atPath: storePath,
-            withIntermediateDirectories: true,
-            attributes: [.posixPermissions: 0o700]
-        )
+        try requireOneFileSystem()
+        try Scratch.empty(directory.restoringPath)
         let result = Result { try Scratch.with(directory.scratchPath, body) }
         try Scratch.remove(storePath)
         try giveToOwner()
         return try result.get()
+    }
+
+    /// Refuses a log or a store behind a link or on another disk, because it could not be moved aside.
+    private func requireOneFileSystem() throws {
+        var (home, part) = (stat(), stat())
+        for path in [directory.logPath, directory.storePath] {
+            guard stat(directory.path, &home) == 0, lstat(path, &part) == 0,
+                part.st_mode & S_IFMT == S_IFDIR, part.st_dev == home.st_dev
+            else {
+                throw DataDirectoryError.io(
+                    path: path,
+                    reason:
+                        "is a link or a mount point: use a plain copy of the data directory (cp -aL)"
+                )
+            }
+        }
     }
 
     /// Gives the files to the directory's owner, so that the service can use a restore made by root.

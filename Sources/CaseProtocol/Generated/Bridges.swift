@@ -187,6 +187,7 @@ extension PBBackupDrill {
         self.shards = value.shards
         self.cases = value.cases
         self.problem = value.problem
+        self.foundDamage = value.foundDamage
     }
 }
 

@@ -156,6 +156,9 @@ public nonisolated struct PBBackupDrill: Sendable {
   /// The reason why the drill failed. Empty if it has not.
   public var problem: String = String()
 
+  /// True if the backup itself is damaged, rather than out of reach.
+  public var foundDamage: Bool = false
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -256,6 +259,23 @@ public nonisolated struct PBBackupStatus: @unchecked Sendable {
   public var verifiedAt: Int64 {
     get {_storage._verifiedAt}
     set {_uniqueStorage()._verifiedAt = newValue}
+  }
+
+  /// Some times between these two can't be restored, because the target was away for too long.
+  public var gapFrom: Int64 {
+    get {_storage._gapFrom}
+    set {_uniqueStorage()._gapFrom = newValue}
+  }
+
+  public var gapUntil: Int64 {
+    get {_storage._gapUntil}
+    set {_uniqueStorage()._gapUntil = newValue}
+  }
+
+  /// A drill found damage before this time. Later drills check only newer objects.
+  public var damagedBefore: Int64 {
+    get {_storage._damagedBefore}
+    set {_uniqueStorage()._damagedBefore = newValue}
   }
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -433,7 +453,7 @@ nonisolated extension PBBackupRequest: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension PBBackupDrill: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".BackupDrill"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}started_at\0\u{3}finished_at\0\u{1}shards\0\u{1}cases\0\u{1}problem\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}started_at\0\u{3}finished_at\0\u{1}shards\0\u{1}cases\0\u{1}problem\0\u{3}found_damage\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -446,6 +466,7 @@ nonisolated extension PBBackupDrill: SwiftProtobuf.Message, SwiftProtobuf._Messa
       case 3: try { try decoder.decodeSingularUInt32Field(value: &self.shards) }()
       case 4: try { try decoder.decodeSingularUInt64Field(value: &self.cases) }()
       case 5: try { try decoder.decodeSingularStringField(value: &self.problem) }()
+      case 6: try { try decoder.decodeSingularBoolField(value: &self.foundDamage) }()
       default: break
       }
     }
@@ -467,6 +488,9 @@ nonisolated extension PBBackupDrill: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if !self.problem.isEmpty {
       try visitor.visitSingularStringField(value: self.problem, fieldNumber: 5)
     }
+    if self.foundDamage != false {
+      try visitor.visitSingularBoolField(value: self.foundDamage, fieldNumber: 6)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -476,6 +500,7 @@ nonisolated extension PBBackupDrill: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if lhs.shards != rhs.shards {return false}
     if lhs.cases != rhs.cases {return false}
     if lhs.problem != rhs.problem {return false}
+    if lhs.foundDamage != rhs.foundDamage {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -518,7 +543,7 @@ nonisolated extension PBBackupProblem: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension PBBackupStatus: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".BackupStatus"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}target\0\u{1}encrypted\0\u{1}keep\0\u{3}requested_at\0\u{1}groups\0\u{3}groups_copied\0\u{3}restorable_from\0\u{3}restorable_until\0\u{1}problems\0\u{3}drill_requested_at\0\u{1}drill\0\u{3}verified_at\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}target\0\u{1}encrypted\0\u{1}keep\0\u{3}requested_at\0\u{1}groups\0\u{3}groups_copied\0\u{3}restorable_from\0\u{3}restorable_until\0\u{1}problems\0\u{3}drill_requested_at\0\u{1}drill\0\u{3}verified_at\0\u{3}gap_from\0\u{3}gap_until\0\u{3}damaged_before\0")
 
   fileprivate class _StorageClass {
     var _target: PBBackupTarget? = nil
@@ -533,6 +558,9 @@ nonisolated extension PBBackupStatus: SwiftProtobuf.Message, SwiftProtobuf._Mess
     var _drillRequestedAt: Int64 = 0
     var _drill: PBBackupDrill? = nil
     var _verifiedAt: Int64 = 0
+    var _gapFrom: Int64 = 0
+    var _gapUntil: Int64 = 0
+    var _damagedBefore: Int64 = 0
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -555,6 +583,9 @@ nonisolated extension PBBackupStatus: SwiftProtobuf.Message, SwiftProtobuf._Mess
       _drillRequestedAt = source._drillRequestedAt
       _drill = source._drill
       _verifiedAt = source._verifiedAt
+      _gapFrom = source._gapFrom
+      _gapUntil = source._gapUntil
+      _damagedBefore = source._damagedBefore
     }
   }
 
@@ -585,6 +616,9 @@ nonisolated extension PBBackupStatus: SwiftProtobuf.Message, SwiftProtobuf._Mess
         case 10: try { try decoder.decodeSingularInt64Field(value: &_storage._drillRequestedAt) }()
         case 11: try { try decoder.decodeSingularMessageField(value: &_storage._drill) }()
         case 12: try { try decoder.decodeSingularInt64Field(value: &_storage._verifiedAt) }()
+        case 13: try { try decoder.decodeSingularInt64Field(value: &_storage._gapFrom) }()
+        case 14: try { try decoder.decodeSingularInt64Field(value: &_storage._gapUntil) }()
+        case 15: try { try decoder.decodeSingularInt64Field(value: &_storage._damagedBefore) }()
         default: break
         }
       }
@@ -633,6 +667,15 @@ nonisolated extension PBBackupStatus: SwiftProtobuf.Message, SwiftProtobuf._Mess
       if _storage._verifiedAt != 0 {
         try visitor.visitSingularInt64Field(value: _storage._verifiedAt, fieldNumber: 12)
       }
+      if _storage._gapFrom != 0 {
+        try visitor.visitSingularInt64Field(value: _storage._gapFrom, fieldNumber: 13)
+      }
+      if _storage._gapUntil != 0 {
+        try visitor.visitSingularInt64Field(value: _storage._gapUntil, fieldNumber: 14)
+      }
+      if _storage._damagedBefore != 0 {
+        try visitor.visitSingularInt64Field(value: _storage._damagedBefore, fieldNumber: 15)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -654,6 +697,9 @@ nonisolated extension PBBackupStatus: SwiftProtobuf.Message, SwiftProtobuf._Mess
         if _storage._drillRequestedAt != rhs_storage._drillRequestedAt {return false}
         if _storage._drill != rhs_storage._drill {return false}
         if _storage._verifiedAt != rhs_storage._verifiedAt {return false}
+        if _storage._gapFrom != rhs_storage._gapFrom {return false}
+        if _storage._gapUntil != rhs_storage._gapUntil {return false}
+        if _storage._damagedBefore != rhs_storage._damagedBefore {return false}
         return true
       }
       if !storagesAreEqual {return false}

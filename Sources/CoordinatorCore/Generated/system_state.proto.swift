@@ -60,22 +60,27 @@ package struct BackupDrill: Hashable, Sendable, ProtoMessage {
     package var cases: UInt64
     /// The reason why the drill failed. Empty if it has not.
     package var problem: String
+    /// True if the backup itself is damaged, rather than out of reach.
+    package var foundDamage: Bool
 
     package init(
         startedAt: Timestamp = .zero,
         finishedAt: Timestamp = .zero,
         shards: UInt32 = 0,
         cases: UInt64 = 0,
-        problem: String = ""
+        problem: String = "",
+        foundDamage: Bool = false
     ) {
         self.startedAt = startedAt
         self.finishedAt = finishedAt
         self.shards = shards
         self.cases = cases
         self.problem = problem
+        self.foundDamage = foundDamage
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.foundDamage)
         writer.plain(5, self.problem)
         writer.plain(4, self.cases)
         writer.plain(3, self.shards)
@@ -89,6 +94,7 @@ package struct BackupDrill: Hashable, Sendable, ProtoMessage {
         self.shards = try reader.plain(3)
         self.cases = try reader.plain(4)
         self.problem = try reader.plain(5)
+        self.foundDamage = try reader.plain(6)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -97,6 +103,7 @@ package struct BackupDrill: Hashable, Sendable, ProtoMessage {
         guard left.shards == right.shards else { return false }
         guard left.cases == right.cases else { return false }
         guard left.problem.hasSameBytes(as: right.problem) else { return false }
+        guard left.foundDamage == right.foundDamage else { return false }
         return true
     }
 }

@@ -125,7 +125,7 @@ package struct Coordinator: Sendable {
             behind: state.nightsBehind,
             nextNumber: state.nextNightNumber,
             running: state.runningNight,
-            erasureCutoff: state.erasureCutoff,
+            erasureCutoff: state.recentOpening(at: now) == nil ? state.erasureCutoff : nil,
             shardCount: state.shardCount
         )
         isOnHold = state.isOnHold

@@ -59,7 +59,7 @@ extension SystemState {
     /// The first version whose clusters can wait to be opened. A restore raises older data to it.
     package static let restoreVersion: ClusterVersion = 4
     /// How long overdue closings wait after the opening, so that people can repeat lost changes.
-    package static let graceAfterRestore = TimeSpan.days(1)
+    private static let graceAfterRestore = TimeSpan.days(1)
 
     /// True from a restore until an admin opens the cluster.
     package var isClosed: Bool { restoration != nil && restoration?.openedAt == nil }
@@ -69,6 +69,11 @@ extension SystemState {
     package var isOnHold: Bool {
         guard restoration != nil else { return false }
         return isClosed || mailboxTable.count { $0.needsRereading && $0.problem.isEmpty } > 0
+    }
+
+    /// Returns the time of the opening while overdue closings and erasures still wait, else nil.
+    package func recentOpening(at now: Timestamp) -> Timestamp? {
+        restoration?.openedAt.flatMap { now < $0 + Self.graceAfterRestore ? $0 : nil }
     }
 
     /// Whether a mail written at `time` must stay unsent, since the former cluster may have sent it.

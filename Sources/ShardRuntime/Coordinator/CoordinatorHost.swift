@@ -285,9 +285,7 @@ package final class CoordinatorHost: ShardListener {
     /// Chooses a sweep that skips the timers which an unread or a lost reply may have stopped.
     private func sweep(_ epoch: Epoch, asOf: Timestamp, limit: UInt32) -> ShardCommand {
         let awaitsMail = awaitsMail.withLock { $0 }()
-        if let opened = system.machine.state.restoration?.openedAt,
-            asOf < opened + SystemState.graceAfterRestore
-        {
+        if let opened = system.machine.state.recentOpening(at: asOf) {
             return .sweepAfterRestore(
                 epoch: epoch,
                 asOf: asOf,

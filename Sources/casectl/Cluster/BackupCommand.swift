@@ -124,7 +124,9 @@ struct BackupCommand: AsyncParsableCommand {
                 guard status.drill.problem.isEmpty, status.verifiedAt > 0 else {
                     throw Failure(
                         .badInput,
-                        "the drill failed. If the backup is damaged, run casectl backup create again: it then copies everything anew"
+                        status.drill.foundDamage
+                            ? "the backup is damaged: run casectl backup create again, which copies everything anew"
+                            : "the drill failed"
                     )
                 }
             }
@@ -194,6 +196,10 @@ extension BackupStatus {
                 ? "not known yet"
                 : "\(Times.text(restorableFrom)) to \(Times.text(restorableUntil)) (\(age) ago)"
         )
+        if gapUntil > 0 { lines.add("GAP", "\(Times.text(gapFrom)) to \(Times.text(gapUntil))") }
+        if damagedBefore > 0 {
+            lines.add("DAMAGED", "some times before \(Times.text(damagedBefore))")
+        }
         lines.add("drill", drillText)
         if verifiedAt != drill.finishedAt { lines.add("last passed", Times.text(verifiedAt)) }
         for problem in problems { lines.add("PROBLEM", "node \(problem.node): \(problem.reason)") }
@@ -217,6 +223,8 @@ extension BackupStatus {
                     }
                 )
             ),
+            .init("gap_from", Times.json(gapFrom)), .init("gap_until", Times.json(gapUntil)),
+            .init("damaged_before", Times.json(damagedBefore)),
             .init("verified_at", Times.json(verifiedAt)), .init("drill_running", .bool(isDrilling)),
             .init("drill_cases", .unsigned(drill.cases)),
             .init("drill_problem", .optional(drill.problem)),
