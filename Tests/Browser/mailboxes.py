@@ -233,6 +233,17 @@ def few_calls(case):
     assert page <= 3 and solve <= 6
 
 
+def backup(admin):
+    admin.page.get_by_role("link", name="Backup").click()
+    admin.see("There is no backup", "main")
+    node.ctl("backup", "create", str(work / "backup"))
+    admin.page.reload()
+    admin.see("No drill has passed yet", "main")
+    admin.page.get_by_role("button", name="Run a drill now").click()
+    admin.see("Last passed:", "main", 60)
+    look(admin, "backup")
+
+
 parser = argparse.ArgumentParser(usage=__doc__)
 parser.add_argument("--megabytes", type=int, default=5)
 parser.add_argument("--pictures", type=pathlib.Path)
@@ -246,6 +257,7 @@ with MailSystem() as post, sync_playwright() as playwright:
     large_mail(eva, answer)
     third_party_and_customer(eva, case)
     by_password(admin)
+    backup(admin)
     for context in browser.contexts:
         context.close()
     hostile_html()
