@@ -1,3 +1,4 @@
+import CaseBackup
 import CaseModel
 import ClusterPrimitives
 import CoordinatorCore
@@ -24,6 +25,10 @@ extension Node {
             try await network?.start()
             try await network?.assertNothingLost(parts)
             network?.follow(system.machine)
+            if system.machine.state.backup != nil {
+                // This group runs before the backup's jobs do, and may hold entries that a crash left unshipped.
+                Shipper.keepUnshipped(in: [system], nil, at: parts.clock.now())
+            }
             system.start()
             try await ClusterBootstrap(
                 parts: parts,

@@ -65,7 +65,7 @@ with Cluster() as cluster:
     (cluster.work / "away").rename(place)
     start()
     until("the backup catches up", lambda: (now := backup("status"))["restorable_until"] and now["restorable_until"] > four and not now["problems"])
-    assert [restored(*KEY, "--at", time) for time in (two, three, four)] == [2, 3, 4]
+    assert (counts := [restored(*KEY, "--at", time) for time in (two, three, four)]) == [2, 3, 4], counts
     newest = max(objects("copies/1/*"))
     content = newest.read_bytes()
     newest.write_bytes(content[:-1])

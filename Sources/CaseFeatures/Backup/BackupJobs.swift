@@ -25,7 +25,8 @@ package final class BackupJobs: Sendable {
         var shipper: Shipper?
         var problems: [Job: String] = [:]
         var notBefore: [Job: ContinuousClock.Instant] = [:]
-        var isKeeping = false
+        /// True at first, because the system group starts by keeping its entries.
+        var isKeeping = true
         var isStopped = false
     }
 
