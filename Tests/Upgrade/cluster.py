@@ -32,6 +32,11 @@ def peer(node):
 
 
 class Cluster:
+    trust = ["--plaintext"]
+
+    def protection(self, node):
+        return ["--plaintext", "--peer-secret-file", "secret"]
+
     def __enter__(self):
         self.folder = tempfile.TemporaryDirectory()
         self.work, self.processes = pathlib.Path(self.folder.name), {}
@@ -49,7 +54,7 @@ class Cluster:
     def start(self, node, program, *options):
         with open(self.work / f"{node}.log", "w") as log:
             self.processes[node] = subprocess.Popen(
-                [*program, "--plaintext", "--peer-secret-file", "secret", "--data-directory", f"data-{node}",
+                [*program, *self.protection(node), "--data-directory", f"data-{node}",
                  "--node-id", str(node), "--listen-port", str(PORT + node), "--peer-listen-port", str(PORT + 10 + node),
                  *options], cwd=self.work, stdout=log, stderr=log)
 
@@ -72,7 +77,7 @@ class Cluster:
         """Runs casectl with somebody's token, and returns the lines of its JSON."""
         token = next(self.work.glob("data-*/admin.token")) if who == "admin" else self.work / f"{who}.token"
         done = subprocess.run(
-            [f"{BIN}/casectl", *words, "--plaintext", "--token-file", token, "--output", "json", "--timeout", "30s",
+            [f"{BIN}/casectl", *words, *self.trust, "--token-file", token, "--output", "json", "--timeout", "30s",
              "--server", ",".join(f"127.0.0.1:{PORT + node}" for node in nodes)],
             cwd=self.work, input=text, capture_output=True, text=True, timeout=PATIENCE_SECONDS)
         if done.returncode:
