@@ -138,15 +138,6 @@ groups:
           description: Drain the node. Look for a failing disk, a throttled volume or another busy program.
           runbook: Deploy/running.md#maintenance
 
-      - alert: CaseClusterOutOfDescriptors
-        expr: process_open_fds{job="casecluster"} / process_max_fds > 0.9
-        for: 1m
-        labels: {severity: warning}
-        annotations:
-          summary: "The node at {{ $labels.instance }} has nearly all the open files that it may have."
-          description: Raise LimitNOFILE and restart the node.
-          runbook: Deploy/running.md#limits
-
       - alert: CaseClusterOverloaded
         expr: sum by (job) (rate(casecluster_calls_total{code="RESOURCE_EXHAUSTED"}[1m])) > 1
         for: 70s
