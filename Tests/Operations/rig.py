@@ -55,7 +55,9 @@ class Rig(Cluster):
             self.run(f"{BIN}/casectl", "tls", "node", "--directory", "tls", "--id", node, "--hosts", hosts)
         self.restart(*NODES)
         self.await_ready()
-        self.add("sara", "--role", "supervisor")
+        self.ctl("admin", "agent", "add", "sara", "--role", "supervisor")
+        # Ask one node only: with three on a busy machine the call was repeated, and a repeated call shows no secret.
+        self.ctl("admin", "token", "issue", "sara", "--to", "sara.token", nodes=[1])
 
     def restart(self, *nodes, under=()):
         for node in self.processes.keys() & nodes:

@@ -55,8 +55,6 @@ def check_retention():
     for node in list(rig.processes):
         rig.stop(node, signal.SIGKILL)
     rig.restart(*NODES, under=rig.shifted(367))
-    rig.ctl("admin", "token", "issue", "sara", "--to", "later.token")
-    (rig.work / "later.token").replace(rig.work / "sara.token")
     young = rig.create()
     rig.case("close", young, "--notes", "done")
     until("the old case is erased", lambda: rig.case("show", old)["status"] == "deleted")
