@@ -118,21 +118,9 @@ package struct FigureKey: Hashable, Comparable, Sendable {
     package var agent: PrincipalID?
     /// The channel through which the case was created.
     package var channel: Channel
+}
 
-    package init(
-        quarter: Int64,
-        queue: QueueID,
-        team: TeamID,
-        agent: PrincipalID?,
-        channel: Channel
-    ) {
-        self.quarter = quarter
-        self.queue = queue
-        self.team = team
-        self.agent = agent
-        self.channel = channel
-    }
-
+extension FigureKey {
     init(_ record: CaseRecord, agent: PrincipalID?, at: Timestamp) {
         self.init(
             quarter: at.rawValue / Self.quarterMilliseconds,

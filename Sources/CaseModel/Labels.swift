@@ -78,9 +78,6 @@ extension Channel {
     /// The channel's label: `email`, `chat`, `call` or `api`.
     package var label: String { Self.labels[self] }
 
-    /// Parses a label. Returns nil if it is unknown.
-    package init?(label: String) { self.init(label, \.label) }
-
     /// The term used in Swedish contact centres.
     package var swedish: String {
         switch self {

@@ -43,8 +43,6 @@ package struct WireError: Error, Sendable {
     package enum Code {
         /// The request is invalid regardless of the current state.
         package static let invalidArgument = 3
-        /// The deadline passed; the outcome of a command is unknown.
-        package static let deadlineExceeded = 4
         /// The case does not exist, or the caller may not see it.
         package static let notFound = 5
         /// The idempotency key was already used with different content.
@@ -59,8 +57,6 @@ package struct WireError: Error, Sendable {
         package static let aborted = 10
         /// The requested feed position is too old.
         package static let outOfRange = 11
-        /// An internal server error occurred.
-        package static let `internal` = 13
         /// The cluster can't serve the request right now. The caller should retry with the same
         /// idempotency key.
         package static let unavailable = 14

@@ -146,8 +146,6 @@ enum Damm32 {
         return shifted & 32 != 0 ? (shifted ^ 0b100101) & 31 : shifted
     }
 
-    static func fold(_ digits: some Sequence<UInt8>) -> UInt8 { digits.reduce(0, fold) }
-
     /// Adds one digit to the running checksum.
     static func fold(_ before: UInt8, _ digit: UInt8) -> UInt8 { double(before ^ digit) }
 

@@ -89,14 +89,6 @@ package struct RPCMetadata: Sendable, Equatable, ExpressibleByDictionaryLiteral 
         }
     }
 
-    /// All text values of a name.
-    package func all(_ name: String) -> [String] {
-        entries.compactMap { entry in
-            guard entry.name == name, case .text(let text) = entry.value else { return nil }
-            return text
-        }
-    }
-
     /// Returns the first binary value for a name.
     package func bytes(_ name: String) -> [UInt8]? {
         for entry in entries where entry.name == name {

@@ -22,8 +22,6 @@ package struct RaftStatus: Sendable {
     package var durableIndex: LogIndex
     /// The size of the unapplied payloads in the leader's log.
     package var uncommittedBytes: UInt64
-    /// The number of reads waiting for a read index.
-    package var readsPending: Int
     /// The target of the current leadership transfer, or `NodeID.none`.
     package var transferee: NodeID
     /// The current membership.
@@ -99,7 +97,6 @@ extension RaftCore {
             lastIndex: log.lastIndex,
             durableIndex: log.unstable.offset.previous,
             uncommittedBytes: uncommittedBytes,
-            readsPending: reads.count,
             transferee: transferee,
             configuration: configuration,
             isMembershipSettled: role == .leader && !configuration.isJoint

@@ -13,8 +13,6 @@ package enum LogOperation: String, Hashable, Sendable {
     case synchronizeDirectory
     /// Reserving space.
     case preallocate
-    /// Setting a file's length.
-    case truncate
     case rename
     case remove
 }

@@ -14,8 +14,6 @@ package protocol LogFile: AnyObject {
     /// Sets the length to at least `bytes` and reserves the space, so that writing can't run out of
     /// it.
     func preallocate(bytes: UInt64) throws(LogError)
-    /// Sets the file's length.
-    func truncate(bytes: UInt64) throws(LogError)
     /// Closes the file. Call it only once. Later operations fail.
     func close()
 }

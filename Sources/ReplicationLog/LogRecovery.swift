@@ -26,20 +26,6 @@ struct LogRecovery {
         var report: RecoveryReport
     }
 
-    init(
-        fileSystem: any LogFileSystem,
-        directory: String,
-        configuration: LogConfiguration,
-        identity: LogIdentity,
-        observer: LogPhaseObserver?
-    ) {
-        self.fileSystem = fileSystem
-        self.directory = directory
-        self.configuration = configuration
-        self.identity = identity
-        self.observer = observer
-    }
-
     func run(_ opening: LogOpening) throws(LogError) -> Parts {
         switch opening {
         case .createIfMissing: try fileSystem.makeDirectory(directory)

@@ -181,8 +181,4 @@ private final class POSIXFile: LogFile {
             throw failure(.preallocate, path)
         }
     }
-
-    func truncate(bytes: UInt64) throws(LogError) {
-        guard ftruncate(descriptor, off_t(bytes)) == 0 else { throw failure(.truncate, path) }
-    }
 }

@@ -23,10 +23,6 @@ extension ReplicationLog {
         return held.term(at: index.rawValue)
     }
 
-    /// Returns the size of a group's entries, including headers. This is the space that compaction
-    /// could free.
-    package func entryBytes(_ group: GroupID) -> UInt64 { groups[group]?.entries.bytes ?? 0 }
-
     /// Reads entries, including those that are not durable yet.
     ///
     /// - Parameters:

@@ -126,11 +126,6 @@ extension SystemResult {
         if case .refused(let refusal) = self { return refusal }
         return nil
     }
-
-    var receipt: SystemReceipt? {
-        if case .accepted(let receipt) = self { return receipt }
-        return nil
-    }
 }
 
 extension DirectoryEntry {

@@ -117,7 +117,5 @@ private final class FaultyFile: LogFile {
         try base.preallocate(bytes: bytes)
     }
 
-    func truncate(bytes: UInt64) throws(LogError) { try base.truncate(bytes: bytes) }
-
     func close() { base.close() }
 }

@@ -119,12 +119,6 @@ private final class SimulatedLogFile: LogFile {
         }
     }
 
-    func truncate(bytes: UInt64) throws(LogError) {
-        try translating(.truncate, path) { () throws(DiskFault) in
-            try disk.resize(inode, to: Int(bytes), life)
-        }
-    }
-
     func close() {
         if isLock, life == disk.life { disk.locks.remove(path) }
     }

@@ -160,8 +160,6 @@ struct SimulatedReplica {
 
     // MARK: State machine
 
-    var entriesToApply: Int { applying.count }
-
     /// Applies and returns the oldest pending entries.
     mutating func apply(_ count: Int) -> [Entry] {
         let batch = Array(applying.prefix(count))

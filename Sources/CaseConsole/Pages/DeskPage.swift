@@ -18,12 +18,6 @@ struct DeskPage {
 
     private var phrases: Phrases { session.phrases }
 
-    init(session: Session, content: Desk.Content, client: CaseClient) {
-        self.session = session
-        self.content = content
-        self.client = client
-    }
-
     var html: HTML {
         let waiting = content.counts[.mine] ?? 0
         let title = content.opened?.record.title ?? title(of: content.view)

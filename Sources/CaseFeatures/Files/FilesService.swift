@@ -19,8 +19,6 @@ struct FilesService: Sendable {
     private let turns = KeyedLock()
     private let allowances = CallRates(burstSeconds: 3_600)
 
-    init(cases: CasesService) { self.cases = cases }
-
     @Sendable func upload(
         _ request: PBUploadRequest,
         _ actor: Actor

@@ -44,7 +44,6 @@ extension SystemState {
     package var principals: [DirectoryEntry] { principalTable.sorted }
     /// The principals who may own cases, sorted by id.
     package var owners: [DirectoryEntry] { principalTable.sorted { $0.role.mayOwn } }
-    package var principalCount: Int { principalTable.count }
     /// All tokens, including expired and revoked ones, sorted by id.
     package var tokens: [AccessToken] { tokenTable.sorted }
     package func team(_ id: TeamID) -> Team? { teamTable[TextKey(id.rawValue)] }

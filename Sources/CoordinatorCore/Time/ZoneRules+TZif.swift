@@ -6,7 +6,6 @@ extension ZoneRules {
     package static let fileBytesMax = 64 * 1_024
 
     private static let magic = Array("TZif".utf8)
-    private static let headerBytes = 44
 
     /// The count fields of a TZif header.
     private struct Counts {

@@ -119,9 +119,6 @@ final class ClientConnection: HTTP2ConnectionDelegate {
 
     /// Closes the connection after its open calls have ended.
     func drain() { handle.handler?.drain() }
-
-    /// Closes the connection immediately.
-    func abort() { handle.handler?.abort() }
 }
 
 /// The pool's handle to a connection.

@@ -43,8 +43,6 @@ package struct RPCRouter: Sendable {
     /// Creates an empty router, which returns UNIMPLEMENTED for every path.
     package init() {}
 
-    package var paths: [String] { methods.keys.sorted() }
-
     /// Registers a unary method. `handler` runs on the connection's event loop and must not block.
     /// It may complete the call later, from any thread.
     package mutating func unary(

@@ -92,10 +92,6 @@ package final class PeerLink: Sendable {
     /// Whether the peer has sent its hello and the connection has not failed or timed out since.
     package var isOpen: Bool { shared.withLock { $0.isOpen } }
 
-    /// The total number of messages dropped because the outbox was full or the peer was
-    /// unreachable.
-    package var dropped: UInt64 { shared.withLock { $0.outbox.dropped } }
-
     /// The link's lifetime counters and its current state, for metrics.
     package var figures: (sentBytes: UInt64, opened: UInt64, dropped: UInt64, isOpen: Bool) {
         shared.withLock { ($0.sentBytes, $0.opened, $0.outbox.dropped, $0.isOpen) }

@@ -141,10 +141,6 @@ package final class PeerLinks: PeerTransport {
         node == handshake.node || link(node)?.isOpen == true
     }
 
-    /// The total number of messages dropped per peer because the outbox was full or the peer was
-    /// unreachable.
-    package var dropped: [NodeID: UInt64] { state.withLock { $0.links }.mapValues(\.dropped) }
-
     /// The metrics of each link, sorted by peer.
     package var figures:
         [(node: NodeID, sentBytes: UInt64, opened: UInt64, dropped: UInt64, isOpen: Bool)]

@@ -111,34 +111,8 @@ package struct ReplicaRecovery: Sendable {
         let hasChanged = !membership.isEmpty
         return (
             memory.asRecovered(applied: applied.index, hasChanged: hasChanged),
-            hardState(found)
+            found.hardState
         )
-    }
-
-    /// Returns the stored hard state, with its term raised to the last entry's term if necessary.
-    /// This is needed because a crash during a large write can persist the entries but not the hard
-    /// state.
-    ///
-    /// Clearing the vote is safe. Votes are persisted before they are sent, so this node has sent
-    /// no vote in the newer term.
-    private func hardState(_ found: RecoveredGroup) -> HardState {
-        guard found.last.term > found.hardState.term else { return found.hardState }
-        let state = HardState(
-            term: found.last.term,
-            vote: .none,
-            commit: found.hardState.commit
-        )
-        log.submit(
-            LogWriter.Job(
-                write: ReplicaWrite(
-                    group: found.group,
-                    hardState: state,
-                    entries: [],
-                    needsReceipt: false
-                )
-            )
-        )
-        return state
     }
 
     /// Returns the membership at the store's applied index. Uses the store's membership, or

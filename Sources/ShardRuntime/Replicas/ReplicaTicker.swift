@@ -35,7 +35,6 @@ package final class ReplicaTicker: Sendable {
     private struct State {
         var replicas: [Ticked] = []
         var task: RepeatedTask?
-        var isStopped = false
         var ticks = 0
     }
 
@@ -75,7 +74,6 @@ package final class ReplicaTicker: Sendable {
     /// Stops the timer. A tick that is already in progress may still be delivered.
     package func stop() {
         let task = state.withLock { state in
-            state.isStopped = true
             state.replicas = []
             defer { state.task = nil }
             return state.task

@@ -15,21 +15,9 @@ package struct FaultPlan: Hashable, Codable, Sendable {
         /// The plan's duration, in milliseconds.
         package var lasts: Int
         /// The number of nodes.
-        package var nodes: Int
+        package var nodes = 3
         /// The kinds of faults to include.
-        package var kinds: [FaultKind]
-
-        package init(
-            seed: UInt64,
-            lasts: Int,
-            nodes: Int = 3,
-            kinds: [FaultKind] = FaultKind.allCases
-        ) {
-            self.seed = seed
-            self.lasts = lasts
-            self.nodes = nodes
-            self.kinds = kinds
-        }
+        package var kinds = FaultKind.allCases
     }
 
     /// The settings from which the plan was generated.

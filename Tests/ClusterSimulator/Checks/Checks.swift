@@ -40,7 +40,6 @@ final class Checks {
         /// One record for each overwrite of log entries, with the first overwritten index and the
         /// term of the leader that caused it.
         var replaced: [(from: LogIndex, inTerm: Term)] = []
-        var wasApplied = LogIndex.zero
     }
 
     /// The observed history of one group.

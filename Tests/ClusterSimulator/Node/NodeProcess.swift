@@ -370,9 +370,6 @@ final class NodeProcess: @unchecked Sendable {
         }
     }
 
-    /// Returns the timestamp that a command proposed now would get.
-    func time() -> Timestamp { clock?.now() ?? .zero }
-
     var monotonicMilliseconds: Int64 { node.clock.monotonicMilliseconds(at: world.now) }
 
     func loopTime() -> Int64 { world.draw(0...200) }

@@ -17,9 +17,6 @@ struct EventQueue {
     private var heap: [Event] = []
     private var planned: UInt64 = 0
 
-    var isEmpty: Bool { heap.isEmpty }
-    var count: Int { heap.count }
-
     /// Schedules an action at `time`, in microseconds.
     mutating func add(at time: Int64, _ action: @escaping Action) {
         planned += 1
