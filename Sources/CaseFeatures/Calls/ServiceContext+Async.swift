@@ -44,9 +44,10 @@ extension ServiceContext {
 
     /// Authenticates the caller. If that fails, brings the local directory up to date and tries
     /// again.
-    func authenticated(_ call: RPCContext) async throws -> Actor {
+    func authenticated(_ call: RPCContext, asAdmin: Bool) async throws -> Actor {
         try await withCheckedThrowingContinuation { continuation in
-            attempt(call) { actor in
+            attempt(call) { actor throws(WireError) in
+                if asAdmin, actor.role != .admin { throw .forbidden(actor.role, needs: "an admin") }
                 continuation.resume(returning: actor)
             } orElse: { error in
                 continuation.resume(throwing: error)

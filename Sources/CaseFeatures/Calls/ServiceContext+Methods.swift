@@ -39,11 +39,12 @@ extension ServiceContext {
     func serve<Request, Response>(
         _ router: inout RPCRouter,
         _ method: ProtocolMethod<Request, Response>,
+        toAdmins: Bool = false,
         _ handler: @escaping @Sendable (Request, Actor) async throws -> Response
     ) {
         router.unary(method) { [self] (request, call: RPCContext) in
             do {
-                return try await handler(request, authenticated(call))
+                return try await handler(request, authenticated(call, asAdmin: toAdmins))
             } catch let error as WireError {
                 throw RPCStatus(error)
             }
@@ -57,10 +58,7 @@ extension ServiceContext {
         since version: ClusterVersion = .first,
         _ handler: @escaping @Sendable (Request, Actor) async throws -> Response
     ) {
-        serve(&router, method) { [self] request, actor in
-            guard actor.role == .admin else {
-                throw WireError.forbidden(actor.role, needs: "an admin")
-            }
+        serve(&router, method, toAdmins: true) { [self] request, actor in
             let failure = await withCheckedContinuation { waiter in
                 system.read { waiter.resume(returning: $0) }
             }

@@ -103,14 +103,9 @@ package struct ClusterService: Sendable {
             $0.clusterID = Hex.encode(state.cluster?.id ?? [])
             $0.nodeID = context.node.rawValue
             $0.nodes = state.activeMembers.map { member in
-                PBNodeStatus.with {
-                    $0.nodeID = member.id.rawValue
-                    $0.address = context.clientAddress(of: member.id) ?? ""
-                    $0.peerAddress = member.peerAddress
-                    $0.alive = context.isAlive(member.id)
-                    $0.drained = state.drainedNode == member.id
-                    $0.versionKnown = member.versionKnown.rawValue
-                }
+                var node = context.status(of: member)
+                node.versionKnown = member.versionKnown.rawValue
+                return node
             }
             $0.groups = groups.sorted { $0.group < $1.group }
             $0.coordinator = context.system.replica.leadership.leader?.rawValue ?? 0

@@ -21,62 +21,42 @@ struct NodesService: Sendable {
     let calls: RPCPeerClient?
 
     func register(in router: inout RPCRouter) {
-        router.unary(ClusterMethods.addNode, calling: add)
-        router.unary(ClusterMethods.setNode, calling: correct)
-        router.unary(ClusterMethods.removeNode, calling: remove)
-        router.unary(ClusterMethods.drainNode, calling: drain)
-        router.unary(ClusterMethods.nodeProgress, calling: progress)
-    }
-
-    private func asAdmin<Response>(
-        _ reply: MessageReply<Response>,
-        _ body: @escaping @Sendable (Actor) async throws(WireError) -> Response
-    ) {
-        context.answering(reply) { [context] actor throws(WireError) in
-            guard actor.role == .admin else { throw .forbidden(actor.role, needs: "an admin") }
-            Task {
-                do throws(WireError) {
-                    guard await context.system.isCurrent() else {
-                        throw context.wireError(.notLeader(leader: context.system.leader))
-                    }
-                    reply.complete(try await body(actor))
-                } catch {
-                    reply.fail(RPCStatus(error))
-                }
-            }
-        }
+        context.serveAdmin(&router, ClusterMethods.addNode, add)
+        context.serveAdmin(&router, ClusterMethods.setNode, correct)
+        context.serveAdmin(&router, ClusterMethods.removeNode, remove)
+        context.serveAdmin(&router, ClusterMethods.drainNode, drain)
+        context.serveAdmin(&router, ClusterMethods.nodeProgress, progress)
     }
 
     // MARK: Joining
 
     @Sendable
-    private func add(_ request: PBAddNodeRequest, _ reply: MessageReply<PBAddNodeResponse>) {
-        asAdmin(reply) { [self] actor throws(WireError) in
-            guard calls != nil else { throw .noPeers }
-            let (member, lost) = try read(request)
-            let known = context.system.machine.state.member(member.id)
-            // Compare only the peer address, because the node may have reported a new client
-            // address since it joined.
-            let isKnown =
-                known?.isActive == true && known?.member.peerAddress == member.peerAddress
-            if let lost {
-                let record = context.system.machine.state.member(lost)
-                if record?.successor != member.id {
-                    let joining = isKnown ? known?.member ?? member : member
-                    try await propose(.replaceMember(lost, with: joining), by: actor)
-                }
-            } else if !isKnown {
-                if let known {
-                    guard known.isActive else {
-                        let next = context.system.machine.state.nextNodeID
-                        throw .wasRemoved(member.id, next: next)
-                    }
-                    throw .joinsElsewhere(known.member)
-                }
-                try await propose(.addMember(member), by: actor)
+    private func add(_ request: PBAddNodeRequest, _ actor: Actor) async throws -> PBAddNodeResponse
+    {
+        guard calls != nil else { throw WireError.noPeers }
+        let (member, lost) = try read(request)
+        let known = context.system.machine.state.member(member.id)
+        // Compare only the peer address, because the node may have reported a new client
+        // address since it joined.
+        let isKnown =
+            known?.isActive == true && known?.member.peerAddress == member.peerAddress
+        if let lost {
+            let record = context.system.machine.state.member(lost)
+            if record?.successor != member.id {
+                let joining = isKnown ? known?.member ?? member : member
+                try await context.proposeSystem(.replaceMember(lost, with: joining), by: actor)
             }
-            return response()
+        } else if !isKnown {
+            if let known {
+                guard known.isActive else {
+                    let next = context.system.machine.state.nextNodeID
+                    throw WireError.wasRemoved(member.id, next: next)
+                }
+                throw WireError.joinsElsewhere(known.member)
+            }
+            try await context.proposeSystem(.addMember(member), by: actor)
         }
+        return response()
     }
 
     private func read(
@@ -131,13 +111,6 @@ struct NodesService: Sendable {
         return target
     }
 
-    private func propose(_ command: SystemCommand, by actor: Actor) async throws(WireError) {
-        let result: Result<SystemReceipt, WireError> = await withCheckedContinuation { waiter in
-            context.proposeSystem(command, by: actor, scope: nil) { waiter.resume(returning: $0) }
-        }
-        _ = try result.get()
-    }
-
     private func response() -> PBAddNodeResponse {
         PBAddNodeResponse.with {
             $0.clusterID = Hex.encode(context.system.machine.state.cluster?.id ?? [])
@@ -146,17 +119,7 @@ struct NodesService: Sendable {
     }
 
     private var nodes: [PBNodeStatus] {
-        context.system.machine.state.activeMembers.map(status)
-    }
-
-    private func status(_ member: Member) -> PBNodeStatus {
-        PBNodeStatus.with {
-            $0.nodeID = member.id.rawValue
-            $0.address = context.clientAddress(of: member.id) ?? ""
-            $0.peerAddress = member.peerAddress
-            $0.alive = context.isAlive(member.id)
-            $0.drained = context.system.machine.state.drainedNode == member.id
-        }
+        context.system.machine.state.activeMembers.map(context.status)
     }
 
     // MARK: Correcting
@@ -173,81 +136,77 @@ struct NodesService: Sendable {
     @Sendable
     private func correct(
         _ request: PBSetNodeRequest,
-        _ reply: MessageReply<PBSetNodeResponse>
-    ) {
-        asAdmin(reply) { [self] actor throws(WireError) in
-            var member = try member(request.nodeID)
-            let address = try target(request.peerAddress, of: member.id).description
-            let state = context.system.machine.state
-            let takesPart = state.hasTakenPart(member.id)
-            let other = state.activeMembers.first {
-                $0.id != member.id && $0.peerAddress == address
-                    || $0.clientAddress == address
-                        && (takesPart || $0.id != member.id)
-            }
-            if let other {
-                throw WireError.invalid(
-                    "peer_address",
-                    "\(address) is already used by node \(other.id)"
-                )
-            }
-            // A member that has never connected has not reported a client address, so use the peer
-            // address.
-            if !takesPart { member.clientAddress = address }
-            member.peerAddress = address
-            try await propose(.updateMember(member), by: actor)
-            let changed = member
-            return PBSetNodeResponse.with { $0.node = status(changed) }
+        _ actor: Actor
+    ) async throws -> PBSetNodeResponse {
+        var member = try member(request.nodeID)
+        let address = try target(request.peerAddress, of: member.id).description
+        let state = context.system.machine.state
+        let takesPart = state.hasTakenPart(member.id)
+        let other = state.activeMembers.first {
+            $0.id != member.id && $0.peerAddress == address
+                || $0.clientAddress == address
+                    && (takesPart || $0.id != member.id)
         }
+        if let other {
+            throw WireError.invalid(
+                "peer_address",
+                "\(address) is already used by node \(other.id)"
+            )
+        }
+        // A member that has never connected has not reported a client address, so use the peer
+        // address.
+        if !takesPart { member.clientAddress = address }
+        member.peerAddress = address
+        try await context.proposeSystem(.updateMember(member), by: actor)
+        return PBSetNodeResponse.with { $0.node = context.status(of: member) }
     }
 
     @Sendable
     private func remove(
         _ request: PBRemoveNodeRequest,
-        _ reply: MessageReply<PBRemoveNodeResponse>
-    ) {
-        asAdmin(reply) { [self] actor throws(WireError) in
-            let state = context.system.machine.state
-            let node = NodeID(request.nodeID)
-            if state.member(node)?.isActive != false {
-                let member = try member(request.nodeID)
-                if let shard = state.shardNeeding(member.id) { throw .votes(member.id, shard) }
-                try await propose(.removeMember(member.id), by: actor)
-            }
-            return PBRemoveNodeResponse.with { $0.nodes = nodes }
+        _ actor: Actor
+    ) async throws -> PBRemoveNodeResponse {
+        let state = context.system.machine.state
+        let node = NodeID(request.nodeID)
+        if state.member(node)?.isActive != false {
+            let member = try member(request.nodeID)
+            if let shard = state.shardNeeding(member.id) { throw WireError.votes(member.id, shard) }
+            try await context.proposeSystem(.removeMember(member.id), by: actor)
         }
+        return PBRemoveNodeResponse.with { $0.nodes = nodes }
     }
 
     // MARK: Draining
 
     @Sendable
-    private func drain(_ request: PBDrainNodeRequest, _ reply: MessageReply<PBDrainNodeResponse>) {
-        asAdmin(reply) { [self] actor throws(WireError) in
-            let node = try member(request.nodeID).id
-            if request.undo {
-                try await propose(.drainMember(node, isDrained: false), by: actor)
-                return PBDrainNodeResponse()
-            }
-            switch context.system.machine.state.drainedNode {
-            case .some(node): break
-            case .some(let other):
-                throw .isNeeded(
-                    node,
-                    "node \(other) is drained: first casectl node undrain \(other)"
-                )
-            case nil:
-                let count = await groupsNeeding(node, mayLead: true)
-                guard count == 0 else {
-                    throw .isNeeded(
-                        node,
-                        "\(count) groups have no quorum without it: see casectl cluster status"
-                    )
-                }
-                try await propose(.drainMember(node, isDrained: true), by: actor)
-            }
-            let count = await groupsNeeding(node, mayLead: false)
-            return PBDrainNodeResponse.with { $0.groupsNeeding = UInt32(count) }
+    private func drain(
+        _ request: PBDrainNodeRequest,
+        _ actor: Actor
+    ) async throws -> PBDrainNodeResponse {
+        let node = try member(request.nodeID).id
+        if request.undo {
+            try await context.proposeSystem(.drainMember(node, isDrained: false), by: actor)
+            return PBDrainNodeResponse()
         }
+        switch context.system.machine.state.drainedNode {
+        case .some(node): break
+        case .some(let other):
+            throw WireError.isNeeded(
+                node,
+                "node \(other) is drained: first casectl node undrain \(other)"
+            )
+        case nil:
+            let count = await groupsNeeding(node, mayLead: true)
+            guard count == 0 else {
+                throw WireError.isNeeded(
+                    node,
+                    "\(count) groups have no quorum without it: see casectl cluster status"
+                )
+            }
+            try await context.proposeSystem(.drainMember(node, isDrained: true), by: actor)
+        }
+        let count = await groupsNeeding(node, mayLead: false)
+        return PBDrainNodeResponse.with { $0.groupsNeeding = UInt32(count) }
     }
 
     /// Counts the groups for which no leader confirms a quorum of caught-up voters without `node`.
@@ -273,15 +232,13 @@ struct NodesService: Sendable {
     @Sendable
     private func progress(
         _ request: PBNodeProgressRequest,
-        _ reply: MessageReply<PBNodeProgressResponse>
-    ) {
-        asAdmin(reply) { [self] actor throws(WireError) in
-            let node = try member(request.nodeID).id
-            let state = context.system.machine.state
-            let led = await led()
-            return NodeProgress(node: node, state: state, led: led)
-                .response(isAlive: context.isAlive(node))
-        }
+        _ actor: Actor
+    ) async throws -> PBNodeProgressResponse {
+        let node = try member(request.nodeID).id
+        let state = context.system.machine.state
+        let led = await led()
+        return NodeProgress(node: node, state: state, led: led)
+            .response(isAlive: context.isAlive(node))
     }
 
     /// Collects each group's replication status from its leader. Leaders that do not respond are
@@ -363,6 +320,18 @@ private struct NodeProgress {
     private func role(in placement: ShardPlacement) -> PBReplicaRole {
         if placement.target.contains(node) { return .voter }
         return state.learnersWanted(of: placement).contains(node) ? .learner : .none
+    }
+}
+
+extension ServiceContext {
+    func status(of member: Member) -> PBNodeStatus {
+        PBNodeStatus.with {
+            $0.nodeID = member.id.rawValue
+            $0.address = clientAddress(of: member.id) ?? ""
+            $0.peerAddress = member.peerAddress
+            $0.alive = isAlive(member.id)
+            $0.drained = system.machine.state.drainedNode == member.id
+        }
     }
 }
 

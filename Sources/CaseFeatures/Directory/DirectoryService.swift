@@ -41,8 +41,8 @@ struct DirectoryService: Sendable {
         unary(&router, DirectoryMethods.removeTeam) { request throws(WireError) in
             .removeTeam(TeamID(try named(request.name, "name")))
         }
-        router.unary(DirectoryMethods.putQueue, waiting: putQueue)
-        router.unary(DirectoryMethods.removeQueue, waiting: removeQueue)
+        context.serve(&router, DirectoryMethods.putQueue, putQueue)
+        context.serve(&router, DirectoryMethods.removeQueue, removeQueue)
         unary(&router, DirectoryMethods.revokeToken) { request throws(WireError) in
             .revokeToken(try named(request.name, "name"))
         }
@@ -303,24 +303,19 @@ struct DirectoryService: Sendable {
     @Sendable
     private func putQueue(
         _ request: PBPutQueueRequest,
-        _ call: RPCContext
+        _ actor: Actor
     ) async throws -> PBDirectoryReceipt {
-        do {
-            let actor = try await context.authenticated(call)
-            let command = try self.command(request)
-            let id = QueueID(request.queue.name)
-            let known = context.system.machine.state.queue(id)
-            let receipt = try await carryOut(
-                command,
-                request,
-                by: actor,
-                method: DirectoryMethods.putQueue.path
-            )
-            if case .putQueue(let queue) = command { await tellShards(of: queue, before: known) }
-            return receipt
-        } catch let error as WireError {
-            throw RPCStatus(error)
-        }
+        let command = try self.command(request)
+        let id = QueueID(request.queue.name)
+        let known = context.system.machine.state.queue(id)
+        let receipt = try await carryOut(
+            command,
+            request,
+            by: actor,
+            method: DirectoryMethods.putQueue.path
+        )
+        if case .putQueue(let queue) = command { await tellShards(of: queue, before: known) }
+        return receipt
     }
 
     /// Propagates an added or changed queue to the shards. For a new queue, also tells the shards
@@ -338,44 +333,39 @@ struct DirectoryService: Sendable {
     @Sendable
     private func removeQueue(
         _ request: PBNameRequest,
-        _ call: RPCContext
+        _ actor: Actor
     ) async throws -> PBDirectoryReceipt {
+        let id = QueueID(try named(request.name, "name"))
+        let command = SystemCommand.removeQueue(id)
+        if let refusal = context.system.machine.state.refusal(of: command, by: actor.id) {
+            throw WireError(refusal)
+        }
         do {
-            let actor = try await context.authenticated(call)
-            let id = QueueID(try named(request.name, "name"))
-            let command = SystemCommand.removeQueue(id)
-            if let refusal = context.system.machine.state.refusal(of: command, by: actor.id) {
-                throw WireError(refusal)
-            }
-            do {
-                let count = try await close(id, until: context.clock.now() + Self.removalTime)
-                guard count == 0 else {
-                    let cases = count == 1 ? "a case that has" : "\(count) cases that have"
-                    throw WireError(
-                        .inUse(field: "queue", id: "queue \(id)", by: "\(cases) not ended")
-                    )
-                }
-            } catch {
-                await reopen(id)
-                throw error
-            }
-            do {
-                return try await carryOut(
-                    command,
-                    request,
-                    by: actor,
-                    method: DirectoryMethods.removeQueue.path
+            let count = try await close(id, until: context.clock.now() + Self.removalTime)
+            guard count == 0 else {
+                let cases = count == 1 ? "a case that has" : "\(count) cases that have"
+                throw WireError(
+                    .inUse(field: "queue", id: "queue \(id)", by: "\(cases) not ended")
                 )
-            } catch let error as WireError
-                where !error.detail.outcomeUnknown && error.code != WireError.Code.notFound
-            {
-                // Reopen only if the queue certainly still exists. After other errors it stays
-                // closed until `removalTime` expires.
-                await reopen(id)
-                throw error
             }
-        } catch let error as WireError {
-            throw RPCStatus(error)
+        } catch {
+            await reopen(id)
+            throw error
+        }
+        do {
+            return try await carryOut(
+                command,
+                request,
+                by: actor,
+                method: DirectoryMethods.removeQueue.path
+            )
+        } catch let error as WireError
+            where !error.detail.outcomeUnknown && error.code != WireError.Code.notFound
+        {
+            // Reopen only if the queue certainly still exists. After other errors it stays
+            // closed until `removalTime` expires.
+            await reopen(id)
+            throw error
         }
     }
 

@@ -53,12 +53,9 @@ struct ServiceRules: Sendable {
     /// Updates all shards immediately, including those led by other nodes, so that the next case
     /// gets the current service levels.
     static func tellAll(_ context: ServiceContext) async {
-        let failure = await withCheckedContinuation { waiter in
-            context.system.read { waiter.resume(returning: $0) }
-        }
+        guard await context.system.isCurrent() else { return }
         let state = context.system.machine.state
         let (version, service) = (state.directoryVersion, state.service)
-        guard failure == nil else { return }
         await withDiscardingTaskGroup { group in
             for shard in context.shards {
                 group.addTask {
