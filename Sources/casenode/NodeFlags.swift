@@ -49,42 +49,13 @@ struct NodeFlags: ParsableArguments {
     /// The values of the flags that were passed, keyed by option name.
     var values: [String: String] {
         var values: [String: String] = [:]
-        values["data-directory"] = dataDirectory
-        values["listen-host"] = listenHost
-        values["listen-port"] = listenPort
-        values["operations-listen-host"] = operationsListenHost
-        values["operations-listen-port"] = operationsListenPort
-        values["console-listen-host"] = consoleListenHost
-        values["console-listen-port"] = consoleListenPort
+        for case (let label?, let flag as Option<String?>) in Mirror(reflecting: self).children {
+            // The wrapper of `listenPort` has the label `_listenPort`.
+            let name = label.dropFirst().map { $0.isUppercase ? "-\($0.lowercased())" : "\($0)" }
+            values[name.joined()] = flag.wrappedValue
+        }
+        values["config"] = nil
         values["plaintext"] = plaintext ? "true" : nil
-        values["certificate"] = certificate
-        values["key"] = key
-        values["client-roots"] = clientRoots
-        values["shards"] = shards
-        values["mail-secret-file"] = mailSecretFile
-        values["node-id"] = nodeId
-        values["initial-members"] = initialMembers
-        values["join"] = join
-        values["cluster-id"] = clusterId
-        values["cluster-token"] = clusterToken
-        values["peer-listen-host"] = peerListenHost
-        values["peer-listen-port"] = peerListenPort
-        values["advertise"] = advertise
-        values["peer-certificate"] = peerCertificate
-        values["peer-key"] = peerKey
-        values["peer-roots"] = peerRoots
-        values["peer-secret-file"] = peerSecretFile
-        values["admin-token-file"] = adminTokenFile
-        values["cluster-version-max"] = clusterVersionMax
-        values["log-segment-bytes"] = logSegmentBytes
-        values["checkpoint-entries"] = checkpointEntries
-        values["checkpoint-milliseconds"] = checkpointMilliseconds
-        values["retained-log-bytes"] = retainedLogBytes
-        values["in-flight-per-shard"] = inFlightPerShard
-        values["store-threads"] = storeThreads
-        values["loop-threads"] = loopThreads
-        values["log-level"] = logLevel
-        values["phase-report"] = phaseReport
         return values
     }
 
