@@ -18,7 +18,7 @@ struct MailCommand: AsyncParsableCommand {
         subcommands: [List.self, Retry.self]
     )
 
-    struct List: AsyncParsableCommand {
+    struct List: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
             abstract: "List unsent mails, oldest first, with the reason."
@@ -29,25 +29,23 @@ struct MailCommand: AsyncParsableCommand {
 
         @OptionGroup var global: GlobalOptions
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                let mails = try await session.client.mails(limit: limit)
-                try session.show(
-                    mails.waiting,
-                    columns: "case_id",
-                    "entry",
-                    "since",
-                    "tries",
-                    "next_at",
-                    "problem"
-                )
-                guard session.format == .table, mails.count > mails.waiting.count else { return }
-                try Terminal.write("\(mails.waiting.count) of \(mails.count)\n")
-            }
+        func run(_ session: Session) async throws {
+            let mails = try await session.client.mails(limit: limit)
+            try session.show(
+                mails.waiting,
+                columns: "case_id",
+                "entry",
+                "since",
+                "tries",
+                "next_at",
+                "problem"
+            )
+            guard session.format == .table, mails.count > mails.waiting.count else { return }
+            try Terminal.write("\(mails.waiting.count) of \(mails.count)\n")
         }
     }
 
-    struct Retry: AsyncParsableCommand {
+    struct Retry: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "retry",
             abstract: "Retry failed mails now, for all cases or for one."
@@ -58,14 +56,12 @@ struct MailCommand: AsyncParsableCommand {
 
         @OptionGroup var global: GlobalOptions
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                let count = try await session.client.retryMails(of: id)
-                try session.show(
-                    .object([.init("count", .unsigned(count))]),
-                    "\(count) \(count == 1 ? "mail is" : "mails are") tried now\n"
-                )
-            }
+        func run(_ session: Session) async throws {
+            let count = try await session.client.retryMails(of: id)
+            try session.show(
+                .object([.init("count", .unsigned(count))]),
+                "\(count) \(count == 1 ? "mail is" : "mails are") tried now\n"
+            )
         }
     }
 }

@@ -16,7 +16,7 @@ struct MailboxCommand: AsyncParsableCommand {
         subcommands: [Add.self, List.self, Test.self, Remove.self, Provider.self]
     )
 
-    struct Add: AsyncParsableCommand {
+    struct Add: SessionCommand {
         static let configuration = CommandConfiguration(
             abstract: "Connect a mailbox by password, or replace its sign-in."
         )
@@ -31,45 +31,41 @@ struct MailboxCommand: AsyncParsableCommand {
         @Option(help: "The queue that gets its mail. Default: the default queue.") var queue = ""
         @OptionGroup var global: GlobalOptions
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                let mailbox = MailboxEntry.with {
-                    ($0.address, $0.imap, $0.smtp, $0.user, $0.queue) = (
-                        address, imap, smtp, user, queue
-                    )
-                }
-                try await session.client.connect(mailbox, password: Files.secret(in: passwordFile))
-                try session.show(
-                    .object([.init("address", .string(address))]),
-                    "\(address) is connected; check sending with casectl mailbox test\n"
+        func run(_ session: Session) async throws {
+            let mailbox = MailboxEntry.with {
+                ($0.address, $0.imap, $0.smtp, $0.user, $0.queue) = (
+                    address, imap, smtp, user, queue
                 )
             }
+            try await session.client.connect(mailbox, password: Files.secret(in: passwordFile))
+            try session.show(
+                .object([.init("address", .string(address))]),
+                "\(address) is connected; check sending with casectl mailbox test\n"
+            )
         }
     }
 
-    struct List: AsyncParsableCommand {
+    struct List: SessionCommand {
         static let configuration = CommandConfiguration(
             abstract: "List mailboxes and their problems."
         )
 
         @OptionGroup var global: GlobalOptions
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                try session.show(
-                    try await session.client.mailboxes().mailboxes,
-                    columns: "address",
-                    "queue",
-                    "imap",
-                    "provider",
-                    "takes_tags",
-                    "problem"
-                )
-            }
+        func run(_ session: Session) async throws {
+            try session.show(
+                try await session.client.mailboxes().mailboxes,
+                columns: "address",
+                "queue",
+                "imap",
+                "provider",
+                "takes_tags",
+                "problem"
+            )
         }
     }
 
-    struct Test: AsyncParsableCommand {
+    struct Test: SessionCommand {
         static let configuration = CommandConfiguration(
             abstract: "Send a test mail to the mailbox, and show each step until it is a case."
         )
@@ -79,37 +75,35 @@ struct MailboxCommand: AsyncParsableCommand {
             String
         @OptionGroup var global: GlobalOptions
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                let key = session.client.makeKey()
-                var shown = 0
-                while true {
-                    let progress = try await session.client.testMailbox(
-                        address,
-                        replyTo: replyTo,
-                        key: key
+        func run(_ session: Session) async throws {
+            let key = session.client.makeKey()
+            var shown = 0
+            while true {
+                let progress = try await session.client.testMailbox(
+                    address,
+                    replyTo: replyTo,
+                    key: key
+                )
+                for step in progress.steps.dropFirst(shown) {
+                    try session.show(
+                        .object([
+                            .init("step", .string(step.name)),
+                            .init("milliseconds", .unsigned(UInt64(step.milliseconds))),
+                        ]),
+                        "\(Double(step.milliseconds / 100) / 10) s  \(step.words.english)\n"
                     )
-                    for step in progress.steps.dropFirst(shown) {
-                        try session.show(
-                            .object([
-                                .init("step", .string(step.name)),
-                                .init("milliseconds", .unsigned(UInt64(step.milliseconds))),
-                            ]),
-                            "\(Double(step.milliseconds / 100) / 10) s  \(step.words.english)\n"
-                        )
-                    }
-                    shown = progress.steps.count
-                    guard progress.problem.isEmpty else {
-                        throw Failure(.badInput, progress.problem)
-                    }
-                    guard !progress.done else { return }
-                    try await Task.sleep(for: .milliseconds(250))
                 }
+                shown = progress.steps.count
+                guard progress.problem.isEmpty else {
+                    throw Failure(.badInput, progress.problem)
+                }
+                guard !progress.done else { return }
+                try await Task.sleep(for: .milliseconds(250))
             }
         }
     }
 
-    struct Remove: AsyncParsableCommand {
+    struct Remove: SessionCommand {
         static let configuration = CommandConfiguration(
             abstract: "Stop reading a mailbox, and forget its sign-in. No mail is deleted."
         )
@@ -117,18 +111,16 @@ struct MailboxCommand: AsyncParsableCommand {
         @Argument(help: "The mailbox's address.") var address: String
         @OptionGroup var global: GlobalOptions
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                try await session.client.removeMailbox(address)
-                try session.show(
-                    .object([.init("address", .string(address))]),
-                    "\(address) is removed\n"
-                )
-            }
+        func run(_ session: Session) async throws {
+            try await session.client.removeMailbox(address)
+            try session.show(
+                .object([.init("address", .string(address))]),
+                "\(address) is removed\n"
+            )
         }
     }
 
-    struct Provider: AsyncParsableCommand {
+    struct Provider: SessionCommand {
         static let configuration = CommandConfiguration(
             abstract:
                 "Add or change an OAuth provider; options that are not given keep their values."
@@ -146,22 +138,20 @@ struct MailboxCommand: AsyncParsableCommand {
         @Option(help: "The SMTP server.") var smtp = ""
         @OptionGroup var global: GlobalOptions
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                let provider = MailProviderEntry.with {
-                    ($0.name, $0.clientID, $0.scopes) = (name, clientID, scopes)
-                    ($0.authorizeURL, $0.tokenURL) = (authorizeURL, tokenURL)
-                    ($0.imap, $0.smtp) = (imap, smtp)
-                }
-                try await session.client.put(
-                    provider,
-                    clientSecret: clientSecretFile.map(Files.secret) ?? ""
-                )
-                try session.show(
-                    .object([.init("name", .string(name))]),
-                    "\(name) is stored; sign in under \"Mailboxes\" on the desk\n"
-                )
+        func run(_ session: Session) async throws {
+            let provider = MailProviderEntry.with {
+                ($0.name, $0.clientID, $0.scopes) = (name, clientID, scopes)
+                ($0.authorizeURL, $0.tokenURL) = (authorizeURL, tokenURL)
+                ($0.imap, $0.smtp) = (imap, smtp)
             }
+            try await session.client.put(
+                provider,
+                clientSecret: clientSecretFile.map(Files.secret) ?? ""
+            )
+            try session.show(
+                .object([.init("name", .string(name))]),
+                "\(name) is stored; sign in under \"Mailboxes\" on the desk\n"
+            )
         }
     }
 }

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CaseClient
 
-struct WatchCommand: AsyncParsableCommand {
+struct WatchCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "watch",
         abstract: "Follow changes of cases as they happen.",
@@ -40,18 +40,16 @@ struct WatchCommand: AsyncParsableCommand {
         if let count, count < 1 { throw ValidationError("--count: at least 1") }
     }
 
-    func run() async throws {
-        try await Session.run(global) { session in
-            let request = WatchRequest.with {
-                $0.fromStart = fromStart
-                $0.resumeToken = resumeToken
-                $0.caseID = caseID
-                if filter.query != CaseFilter() { $0.list = filter.query }
-            }
-            let following = Task { try await follow(request, session) }
-            Terminal.whenOutputCloses { following.cancel() }
-            try await following.value
+    func run(_ session: Session) async throws {
+        let request = WatchRequest.with {
+            $0.fromStart = fromStart
+            $0.resumeToken = resumeToken
+            $0.caseID = caseID
+            if filter.query != CaseFilter() { $0.list = filter.query }
         }
+        let following = Task { try await follow(request, session) }
+        Terminal.whenOutputCloses { following.cancel() }
+        try await following.value
     }
 
     private func follow(_ request: WatchRequest, _ session: Session) async throws {

@@ -2,7 +2,7 @@ import ArgumentParser
 import CaseClient
 import ClusterPrimitives
 
-struct BoardCommand: AsyncParsableCommand {
+struct BoardCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "board",
         abstract: "Show each agent's load and the waiting cases.",
@@ -26,16 +26,14 @@ struct BoardCommand: AsyncParsableCommand {
 
     @OptionGroup var global: GlobalOptions
 
-    func run() async throws {
-        try await Session.run(global) { session in
-            guard follow, session.format == .table, Screen.isPossible else {
-                let board = try await session.client.board()
-                return try session.show(board.json, board.text(at: Times.now))
-            }
-            try await Screen.follow(every: Self.interval) {
-                let board = try await session.client.board()
-                return "casectl board   \(Times.now)   q quits\n\n" + board.text(at: Times.now)
-            }
+    func run(_ session: Session) async throws {
+        guard follow, session.format == .table, Screen.isPossible else {
+            let board = try await session.client.board()
+            return try session.show(board.json, board.text(at: Times.now))
+        }
+        try await Screen.follow(every: Self.interval) {
+            let board = try await session.client.board()
+            return "casectl board   \(Times.now)   q quits\n\n" + board.text(at: Times.now)
         }
     }
 }

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CaseClient
 
-struct ExportCommand: AsyncParsableCommand {
+struct ExportCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "export",
         abstract: "Write cases and their full history to standard output.",
@@ -31,30 +31,28 @@ struct ExportCommand: AsyncParsableCommand {
 
     @OptionGroup var global: GlobalOptions
 
-    func run() async throws {
-        try await Session.run(global) { session in
-            var query = filter.query
-            if query.statuses.isEmpty {
-                query.statuses = CaseState.allCases.filter { $0 != .unspecified }
-            }
-            if let since {
-                query.changedSince = try Times.instant(since, now: Times.now, isPast: true)
-            }
-            query.order = .created
-            query.pageSize = 500
-            var meter = ProgressMeter(isShown: progress || Terminal.isWatched)
-            var done = 0
-            for try await found in session.client.cases(query) {
-                do {
-                    try await write(found.id, session.client)
-                    done += 1
-                } catch let error as CaseClientError where error.code == .notFound {
-                    continue  // The case is no longer visible to this caller.
-                }
-                meter.show("\(done) cases")
-            }
-            meter.end("\(done) cases")
+    func run(_ session: Session) async throws {
+        var query = filter.query
+        if query.statuses.isEmpty {
+            query.statuses = CaseState.allCases.filter { $0 != .unspecified }
         }
+        if let since {
+            query.changedSince = try Times.instant(since, now: Times.now, isPast: true)
+        }
+        query.order = .created
+        query.pageSize = 500
+        var meter = ProgressMeter(isShown: progress || Terminal.isWatched)
+        var done = 0
+        for try await found in session.client.cases(query) {
+            do {
+                try await write(found.id, session.client)
+                done += 1
+            } catch let error as CaseClientError where error.code == .notFound {
+                continue  // The case is no longer visible to this caller.
+            }
+            meter.show("\(done) cases")
+        }
+        meter.end("\(done) cases")
     }
 
     private func write(_ id: String, _ client: CaseClient) async throws {

@@ -25,7 +25,7 @@ extension Session {
     }
 }
 
-struct FileCommand: AsyncParsableCommand {
+struct FileCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "file",
         abstract: "Write an entry's attachment to standard output.",
@@ -41,18 +41,16 @@ struct FileCommand: AsyncParsableCommand {
         guard position > 0 else { throw ValidationError("positions count from 1") }
     }
 
-    func run() async throws {
-        try await Session.run(global) { session in
-            for number in UInt32(0)... {
-                let chunk = try await session.client.file(
-                    caseID,
-                    entry: entry,
-                    index: position - 1,
-                    chunk: number
-                )
-                try Terminal.write(chunk.content)
-                guard chunk.more else { return }
-            }
+    func run(_ session: Session) async throws {
+        for number in UInt32(0)... {
+            let chunk = try await session.client.file(
+                caseID,
+                entry: entry,
+                index: position - 1,
+                chunk: number
+            )
+            try Terminal.write(chunk.content)
+            guard chunk.more else { return }
         }
     }
 }

@@ -2,7 +2,7 @@ import ArgumentParser
 import CaseClient
 import Foundation
 
-struct ShowCommand: AsyncParsableCommand {
+struct ShowCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show one case.",
@@ -19,22 +19,20 @@ struct ShowCommand: AsyncParsableCommand {
 
     @OptionGroup var global: GlobalOptions
 
-    func run() async throws {
-        try await Session.run(global) { session in
-            let (record, age) = try await staleness.read { limit in
-                try await session.client.getStale(caseID, ageMax: limit)
-            } _: {
-                try await session.client.get(caseID)
-            }
-            try session.show(record.json.aged(age), session.text(record))
-            if full {
-                let pages = HistoryPages(caseID: caseID, wholeTexts: true, staleness: staleness)
-                _ = try await pages.read(session) { entry, age in
-                    try session.show(entry.json.aged(age), entry.conversation)
-                }
-            }
-            session.noteAge(age)
+    func run(_ session: Session) async throws {
+        let (record, age) = try await staleness.read { limit in
+            try await session.client.getStale(caseID, ageMax: limit)
+        } _: {
+            try await session.client.get(caseID)
         }
+        try session.show(record.json.aged(age), session.text(record))
+        if full {
+            let pages = HistoryPages(caseID: caseID, wholeTexts: true, staleness: staleness)
+            _ = try await pages.read(session) { entry, age in
+                try session.show(entry.json.aged(age), entry.conversation)
+            }
+        }
+        session.noteAge(age)
     }
 }
 
@@ -74,7 +72,7 @@ struct FilterOptions: ParsableArguments {
     }
 }
 
-struct ListCommand: AsyncParsableCommand {
+struct ListCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
         abstract: "List cases that you may see.",
@@ -160,37 +158,35 @@ struct ListCommand: AsyncParsableCommand {
         return query
     }
 
-    func run() async throws {
-        try await Session.run(global) { session in
-            let time = order == .due ? "PROMISED" : "UPDATED"
-            let ended = showsEnds ? ["ENDED"] : []
-            var table = Table(
-                ["ID", "STATUS", "PRIORITY", "QUEUE", "OWNER", time] + ended + ["TITLE"]
-            )
-            var oldest: Duration?
-            var left = all ? Int.max : limit
-            var reach: CaseListReach?
-            var query = query
-            repeat {
-                let (page, age) = try await staleness.read { limit in
-                    try await session.client.listStale(query, ageMax: limit)
-                } _: {
-                    try await session.client.list(query)
-                }
-                if let age { oldest = max(oldest ?? .zero, age) }
-                for record in page.cases.prefix(left) {
-                    try show(record, age, session, &table)
-                }
-                left -= page.cases.count
-                // Stop if the page token did not advance, to avoid an endless loop.
-                if page.nextPageToken == query.pageToken { break }
-                query.pageToken = page.nextPageToken
-                reach = page.hasReach ? page.reach : nil
-            } while left > 0 && !query.pageToken.isEmpty
-            if session.format == .table { try Terminal.write(table.text) }
-            if let reach, session.format == .table { Terminal.note("casectl: \(reach.text)") }
-            session.noteAge(oldest)
-        }
+    func run(_ session: Session) async throws {
+        let time = order == .due ? "PROMISED" : "UPDATED"
+        let ended = showsEnds ? ["ENDED"] : []
+        var table = Table(
+            ["ID", "STATUS", "PRIORITY", "QUEUE", "OWNER", time] + ended + ["TITLE"]
+        )
+        var oldest: Duration?
+        var left = all ? Int.max : limit
+        var reach: CaseListReach?
+        var query = query
+        repeat {
+            let (page, age) = try await staleness.read { limit in
+                try await session.client.listStale(query, ageMax: limit)
+            } _: {
+                try await session.client.list(query)
+            }
+            if let age { oldest = max(oldest ?? .zero, age) }
+            for record in page.cases.prefix(left) {
+                try show(record, age, session, &table)
+            }
+            left -= page.cases.count
+            // Stop if the page token did not advance, to avoid an endless loop.
+            if page.nextPageToken == query.pageToken { break }
+            query.pageToken = page.nextPageToken
+            reach = page.hasReach ? page.reach : nil
+        } while left > 0 && !query.pageToken.isEmpty
+        if session.format == .table { try Terminal.write(table.text) }
+        if let reach, session.format == .table { Terminal.note("casectl: \(reach.text)") }
+        session.noteAge(oldest)
     }
 
     private func show(
@@ -226,7 +222,7 @@ extension CaseListReach {
     }
 }
 
-struct HistoryCommand: AsyncParsableCommand {
+struct HistoryCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "history",
         abstract: "Show what happened to a case, oldest first.",
@@ -246,16 +242,14 @@ struct HistoryCommand: AsyncParsableCommand {
 
     @OptionGroup var global: GlobalOptions
 
-    func run() async throws {
-        try await Session.run(global) { session in
-            var table = Table("NR", "VERSION", "AT", "ACTION", "ACTOR", "WHAT")
-            let pages = HistoryPages(caseID: caseID, wholeTexts: full, staleness: staleness)
-            let oldest = try await pages.read(session, after: after) { entry, age in
-                try show(entry, age, session, &table)
-            }
-            if session.format == .table { try Terminal.write(table.text) }
-            session.noteAge(oldest)
+    func run(_ session: Session) async throws {
+        var table = Table("NR", "VERSION", "AT", "ACTION", "ACTOR", "WHAT")
+        let pages = HistoryPages(caseID: caseID, wholeTexts: full, staleness: staleness)
+        let oldest = try await pages.read(session, after: after) { entry, age in
+            try show(entry, age, session, &table)
         }
+        if session.format == .table { try Terminal.write(table.text) }
+        session.noteAge(oldest)
     }
 
     private func show(
@@ -321,7 +315,7 @@ struct HistoryPages {
     }
 }
 
-struct VerifyCommand: AsyncParsableCommand {
+struct VerifyCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "verify",
         abstract: "Have the cluster recompute a case's audit chain.",
@@ -333,30 +327,28 @@ struct VerifyCommand: AsyncParsableCommand {
 
     @OptionGroup var global: GlobalOptions
 
-    func run() async throws {
-        try await Session.run(global) { session in
-            let found = try await session.client.verify(caseID)
-            let head = Hexadecimal.text(found.head)
-            let json = JSONValue.object([
-                .init("valid", .bool(found.valid)),
-                .init("links", .unsigned(found.links)),
-                .init("broken_version", found.valid ? .null : .unsigned(found.brokenVersion)),
-                .init("erased", .unsigned(found.erased)),
-                .init("head", .optional(head)),
-            ])
-            let verdict =
-                found.valid ? "holds" : "is BROKEN at version \(found.brokenVersion)"
-            try session.show(
-                json,
-                "the chain \(verdict): \(found.links) links, \(found.erased) with erased content, "
-                    + "head \(head)\n"
-            )
-            guard found.valid else { throw ExitCode(ExitStatus.someFailed.rawValue) }
-        }
+    func run(_ session: Session) async throws {
+        let found = try await session.client.verify(caseID)
+        let head = Hexadecimal.text(found.head)
+        let json = JSONValue.object([
+            .init("valid", .bool(found.valid)),
+            .init("links", .unsigned(found.links)),
+            .init("broken_version", found.valid ? .null : .unsigned(found.brokenVersion)),
+            .init("erased", .unsigned(found.erased)),
+            .init("head", .optional(head)),
+        ])
+        let verdict =
+            found.valid ? "holds" : "is BROKEN at version \(found.brokenVersion)"
+        try session.show(
+            json,
+            "the chain \(verdict): \(found.links) links, \(found.erased) with erased content, "
+                + "head \(head)\n"
+        )
+        guard found.valid else { throw ExitCode(ExitStatus.someFailed.rawValue) }
     }
 }
 
-struct RawCommand: AsyncParsableCommand {
+struct RawCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "raw",
         abstract: "Write the raw message that came with an entry to standard output.",
@@ -374,10 +366,8 @@ struct RawCommand: AsyncParsableCommand {
 
     @OptionGroup var global: GlobalOptions
 
-    func run() async throws {
-        try await Session.run(global) { session in
-            let bytes = try await session.client.raw(caseID, entry: number)
-            try Terminal.write(Data(bytes))
-        }
+    func run(_ session: Session) async throws {
+        let bytes = try await session.client.raw(caseID, entry: number)
+        try Terminal.write(Data(bytes))
     }
 }

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CaseClient
 
-struct StatsCommand: AsyncParsableCommand {
+struct StatsCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "stats",
         abstract: "Show daily statistics: cases, response times and ratings.",
@@ -32,32 +32,30 @@ struct StatsCommand: AsyncParsableCommand {
 
     @OptionGroup var global: GlobalOptions
 
-    func run() async throws {
-        try await Session.run(global) { session in
-            let rows = try await session.client.figures(days: days, by: by)
-            guard !csv else { return try Terminal.write(Figures.csv(rows, by)) }
-            var table = Table(
-                ["DAY"] + by.map { $0.label.uppercased() } + [
-                    "CREATED", "SOLVED", "CLOSED", "REOPENED", "BACKLOG", "AT ONCE", "FIRST ANSWER",
-                    "SOLUTION", "RATING", "IN TIME",
-                ]
-            )
-            for row in rows { table.add([row.day] + by.map(row.part) + row.cells) }
-            var lines = ""
-            if by.isEmpty, let now = rows.last {
-                lines = "now: \(now.waiting) waiting, \(now.open) open, \(now.pending) pending\n\n"
-                if rows.count > 1 {
-                    lines = """
-                        created \(Self.sparkline(rows.map(\.created)))
-                        backlog \(Self.sparkline(rows.map(\.backlog)))
-                        \(lines)
-                        """
-                }
+    func run(_ session: Session) async throws {
+        let rows = try await session.client.figures(days: days, by: by)
+        guard !csv else { return try Terminal.write(Figures.csv(rows, by)) }
+        var table = Table(
+            ["DAY"] + by.map { $0.label.uppercased() } + [
+                "CREATED", "SOLVED", "CLOSED", "REOPENED", "BACKLOG", "AT ONCE", "FIRST ANSWER",
+                "SOLUTION", "RATING", "IN TIME",
+            ]
+        )
+        for row in rows { table.add([row.day] + by.map(row.part) + row.cells) }
+        var lines = ""
+        if by.isEmpty, let now = rows.last {
+            lines = "now: \(now.waiting) waiting, \(now.open) open, \(now.pending) pending\n\n"
+            if rows.count > 1 {
+                lines = """
+                    created \(Self.sparkline(rows.map(\.created)))
+                    backlog \(Self.sparkline(rows.map(\.backlog)))
+                    \(lines)
+                    """
             }
-            switch session.format {
-            case .table: try Terminal.write(lines + table.text)
-            case .json: for row in rows { try Terminal.write(row.json(by).text + "\n") }
-            }
+        }
+        switch session.format {
+        case .table: try Terminal.write(lines + table.text)
+        case .json: for row in rows { try Terminal.write(row.json(by).text + "\n") }
         }
     }
 

@@ -75,7 +75,7 @@ struct ClusterCommand: AsyncParsableCommand {
         }
     }
 
-    struct Nights: AsyncParsableCommand {
+    struct Nights: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "nights",
             abstract: "Show nightly archive runs, the latest first."
@@ -86,16 +86,14 @@ struct ClusterCommand: AsyncParsableCommand {
 
         @OptionGroup var global: GlobalOptions
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                try session.show(
-                    try await session.client.nights(count: count),
-                    columns: "number",
-                    "boundary",
-                    "shards_done",
-                    "finished"
-                )
-            }
+        func run(_ session: Session) async throws {
+            try session.show(
+                try await session.client.nights(count: count),
+                columns: "number",
+                "boundary",
+                "shards_done",
+                "finished"
+            )
         }
     }
 }

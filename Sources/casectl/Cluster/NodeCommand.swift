@@ -10,7 +10,7 @@ struct NodeCommand: AsyncParsableCommand {
         subcommands: [Join.self, Correct.self, Remove.self, Replace.self, Drain.self, Undrain.self]
     )
 
-    struct Join: AsyncParsableCommand {
+    struct Join: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "join",
             abstract: "Add a node and wait until it has all its replicas.",
@@ -60,21 +60,19 @@ struct NodeCommand: AsyncParsableCommand {
 
         @OptionGroup var global: GlobalOptions
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                let address = NodeFolder.address(peerAddress)
-                let authority = try to.map { _ in try signingDirectory() }
-                let added = try await session.client.addNode(id, peerAddress: address)
-                let entry = NodeEntry(id: id, lost: nil, added: added, folder: to)
-                if let to, let authority {
-                    try NodeFolder(path: to, id: id)
-                        .write(added, join: entry.join, address: address, authority: authority)
-                }
-                // Skip the startup instructions if the node is already running.
-                let runs = added.nodes.contains { $0.nodeID == id && $0.alive }
-                if !runs || session.format == .json { try await entry.show(session) }
-                if !noWait { try await NodeFollower(session: session, node: id).run() }
+        func run(_ session: Session) async throws {
+            let address = NodeFolder.address(peerAddress)
+            let authority = try to.map { _ in try signingDirectory() }
+            let added = try await session.client.addNode(id, peerAddress: address)
+            let entry = NodeEntry(id: id, lost: nil, added: added, folder: to)
+            if let to, let authority {
+                try NodeFolder(path: to, id: id)
+                    .write(added, join: entry.join, address: address, authority: authority)
             }
+            // Skip the startup instructions if the node is already running.
+            let runs = added.nodes.contains { $0.nodeID == id && $0.alive }
+            if !runs || session.format == .json { try await entry.show(session) }
+            if !noWait { try await NodeFollower(session: session, node: id).run() }
         }
 
         /// Returns the directory of the CA that will sign the new node's certificate. Call this
@@ -102,7 +100,7 @@ struct NodeCommand: AsyncParsableCommand {
         }
     }
 
-    struct Replace: AsyncParsableCommand {
+    struct Replace: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "replace",
             abstract: "Replace a node that has lost its disk or is being retired.",
@@ -144,17 +142,15 @@ struct NodeCommand: AsyncParsableCommand {
             }
         }
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                let added = try await session.client.addNode(
-                    id,
-                    peerAddress: NodeFolder.address(peerAddress),
-                    replacing: lost
-                )
-                let entry = NodeEntry(id: id, lost: lost, added: added, folder: nil)
-                try await entry.show(session)
-                if !noWait { try await NodeFollower(session: session, node: id).run() }
-            }
+        func run(_ session: Session) async throws {
+            let added = try await session.client.addNode(
+                id,
+                peerAddress: NodeFolder.address(peerAddress),
+                replacing: lost
+            )
+            let entry = NodeEntry(id: id, lost: lost, added: added, folder: nil)
+            try await entry.show(session)
+            if !noWait { try await NodeFollower(session: session, node: id).run() }
         }
     }
 }

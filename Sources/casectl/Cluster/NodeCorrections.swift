@@ -3,7 +3,7 @@ import CaseClient
 
 extension NodeCommand {
     /// Implements `casectl node set`.
-    struct Correct: AsyncParsableCommand {
+    struct Correct: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "set",
             abstract: "Change the address at which other nodes reach a node.",
@@ -30,21 +30,19 @@ extension NodeCommand {
 
         @OptionGroup var global: GlobalOptions
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                let node = try await session.client.setNode(
-                    id,
-                    peerAddress: NodeFolder.address(peerAddress)
-                )
-                try session.show(
-                    node.json,
-                    "the others look for node \(id) at \(node.peerAddress)\n"
-                )
-            }
+        func run(_ session: Session) async throws {
+            let node = try await session.client.setNode(
+                id,
+                peerAddress: NodeFolder.address(peerAddress)
+            )
+            try session.show(
+                node.json,
+                "the others look for node \(id) at \(node.peerAddress)\n"
+            )
         }
     }
 
-    struct Remove: AsyncParsableCommand {
+    struct Remove: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "remove",
             abstract: "Undo a join.",
@@ -62,15 +60,13 @@ extension NodeCommand {
 
         @OptionGroup var global: GlobalOptions
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                let left = try await session.client.removeNode(id)
-                try session.show(
-                    .object([.init("nodes", .array(left.map(\.json)))]),
-                    "node \(id) is no member any more; left: "
-                        + left.map { "\($0.nodeID)" }.joined(separator: ", ") + "\n"
-                )
-            }
+        func run(_ session: Session) async throws {
+            let left = try await session.client.removeNode(id)
+            try session.show(
+                .object([.init("nodes", .array(left.map(\.json)))]),
+                "node \(id) is no member any more; left: "
+                    + left.map { "\($0.nodeID)" }.joined(separator: ", ") + "\n"
+            )
         }
     }
 }

@@ -2,7 +2,7 @@ import ArgumentParser
 import CaseClient
 
 extension NodeCommand {
-    struct Drain: AsyncParsableCommand {
+    struct Drain: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "drain",
             abstract: "Move all work off a node, and wait until it is safe to stop.",
@@ -26,30 +26,28 @@ extension NodeCommand {
 
         @OptionGroup var global: GlobalOptions
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                let end = ContinuousClock.now + .seconds(Self.secondsMax)
-                // The call itself waits while groups need the node, so the loop has no pause.
-                while try await session.client.drainNode(id) > 0 {
-                    guard ContinuousClock.now < end else {
-                        throw Failure(
-                            .unavailable,
-                            """
-                            node \(id) is drained but NOT safe to stop: groups still need it after \
-                            \(Self.secondsMax) s. See casectl cluster status
-                            """
-                        )
-                    }
+        func run(_ session: Session) async throws {
+            let end = ContinuousClock.now + .seconds(Self.secondsMax)
+            // The call itself waits while groups need the node, so the loop has no pause.
+            while try await session.client.drainNode(id) > 0 {
+                guard ContinuousClock.now < end else {
+                    throw Failure(
+                        .unavailable,
+                        """
+                        node \(id) is drained but NOT safe to stop: groups still need it after \
+                        \(Self.secondsMax) s. See casectl cluster status
+                        """
+                    )
                 }
-                try session.show(
-                    .object([.init("node_id", .unsigned(id)), .init("drained", .bool(true))]),
-                    "node \(id) leads nothing and is safe to stop; afterwards: casectl node undrain \(id)\n"
-                )
             }
+            try session.show(
+                .object([.init("node_id", .unsigned(id)), .init("drained", .bool(true))]),
+                "node \(id) leads nothing and is safe to stop; afterwards: casectl node undrain \(id)\n"
+            )
         }
     }
 
-    struct Undrain: AsyncParsableCommand {
+    struct Undrain: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "undrain",
             abstract: "Let a drained node take calls and lead shards again."
@@ -60,14 +58,12 @@ extension NodeCommand {
 
         @OptionGroup var global: GlobalOptions
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                try await session.client.drainNode(id, undo: true)
-                try session.show(
-                    .object([.init("node_id", .unsigned(id)), .init("drained", .bool(false))]),
-                    "node \(id) may take calls and lead shards again\n"
-                )
-            }
+        func run(_ session: Session) async throws {
+            try await session.client.drainNode(id, undo: true)
+            try session.show(
+                .object([.init("node_id", .unsigned(id)), .init("drained", .bool(false))]),
+                "node \(id) may take calls and lead shards again\n"
+            )
         }
     }
 }

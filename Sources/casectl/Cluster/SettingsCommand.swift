@@ -14,7 +14,7 @@ struct SettingsCommand: AsyncParsableCommand {
         subcommands: [List.self, Set.self]
     )
 
-    struct List: AsyncParsableCommand {
+    struct List: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
             abstract: "List all settings with their values."
@@ -22,16 +22,14 @@ struct SettingsCommand: AsyncParsableCommand {
 
         @OptionGroup var global: GlobalOptions
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                try session.show(
-                    try await session.client.settings(),
-                    columns: "name",
-                    "value",
-                    "default",
-                    "description"
-                )
-            }
+        func run(_ session: Session) async throws {
+            try session.show(
+                try await session.client.settings(),
+                columns: "name",
+                "value",
+                "default",
+                "description"
+            )
         }
     }
 

@@ -4,7 +4,7 @@ import ClusterPrimitives
 import Foundation
 import Synchronization
 
-struct TopCommand: AsyncParsableCommand {
+struct TopCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "top",
         abstract: "Watch nodes and groups live: leaders, lag, rates, times, disk.",
@@ -49,21 +49,19 @@ struct TopCommand: AsyncParsableCommand {
         return .milliseconds(span.milliseconds)
     }
 
-    func run() async throws {
-        try await Session.run(global) { session in
-            let watcher = TopWatcher(session.client)
-            do {
-                if once || session.format == .json || !Screen.isPossible {
-                    try await printSamples(watcher, session)
-                } else {
-                    try await live(watcher)
-                }
-            } catch {
-                await watcher.shutdown()
-                throw error
+    func run(_ session: Session) async throws {
+        let watcher = TopWatcher(session.client)
+        do {
+            if once || session.format == .json || !Screen.isPossible {
+                try await printSamples(watcher, session)
+            } else {
+                try await live(watcher)
             }
+        } catch {
             await watcher.shutdown()
+            throw error
         }
+        await watcher.shutdown()
     }
 
     /// Prints samples one after another. Waits one interval before each sample, so that its rates

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CaseClient
 
-struct UpgradeCommand: AsyncParsableCommand {
+struct UpgradeCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "upgrade",
         abstract:
@@ -24,46 +24,44 @@ struct UpgradeCommand: AsyncParsableCommand {
     var dryRun = false
     @OptionGroup var global: GlobalOptions
 
-    func run() async throws {
-        try await Session.run(global) { session in
-            let status = try await session.client.clusterStatus()
-            let (current, known) = (status.clusterVersion, status.nodes.map(\.versionKnown))
-            let (common, newest) = (known.min() ?? current, known.max() ?? current)
-            let raises = common > current && !dryRun
-            if raises { try await session.client.upgrade(to: common) }
-            let behind = status.nodes.filter { $0.versionKnown < newest }.map {
-                "node \($0.nodeID)"
-            }.joined(separator: ", ")
-            let verdict =
-                if raises { "raised from \(current) to \(common)" } else if common > current {
-                    "\(current); all nodes know \(common): casectl cluster upgrade raises it"
-                } else if behind.isEmpty { "\(current), the newest that its nodes know" } else {
-                    "\(current); not all nodes know \(newest)"
-                }
-            var table = Table("NODE", "ADDRESS", "KNOWS", "STATE")
-            let nodes = status.nodes.map { node -> JSONValue in
-                table.add(
-                    "\(node.nodeID)",
-                    node.address,
-                    "\(node.versionKnown)",
-                    node.alive ? "up" : "down"
-                )
-                return .object([
-                    .init("node_id", .unsigned(node.nodeID)),
-                    .init("version_known", .unsigned(UInt64(node.versionKnown))),
-                    .init("alive", .bool(node.alive)),
-                ])
+    func run(_ session: Session) async throws {
+        let status = try await session.client.clusterStatus()
+        let (current, known) = (status.clusterVersion, status.nodes.map(\.versionKnown))
+        let (common, newest) = (known.min() ?? current, known.max() ?? current)
+        let raises = common > current && !dryRun
+        if raises { try await session.client.upgrade(to: common) }
+        let behind = status.nodes.filter { $0.versionKnown < newest }.map {
+            "node \($0.nodeID)"
+        }.joined(separator: ", ")
+        let verdict =
+            if raises { "raised from \(current) to \(common)" } else if common > current {
+                "\(current); all nodes know \(common): casectl cluster upgrade raises it"
+            } else if behind.isEmpty { "\(current), the newest that its nodes know" } else {
+                "\(current); not all nodes know \(newest)"
             }
-            try session.show(
-                .object([
-                    .init("version", .unsigned(UInt64(raises ? common : current))),
-                    .init("raised", .bool(raises)), .init("nodes", .array(nodes)),
-                ]),
-                "\(table.text)cluster version: \(verdict)\n"
+        var table = Table("NODE", "ADDRESS", "KNOWS", "STATE")
+        let nodes = status.nodes.map { node -> JSONValue in
+            table.add(
+                "\(node.nodeID)",
+                node.address,
+                "\(node.versionKnown)",
+                node.alive ? "up" : "down"
             )
-            guard dryRun || raises || behind.isEmpty else {
-                throw Failure(.refused, "restart \(behind) with the new program first")
-            }
+            return .object([
+                .init("node_id", .unsigned(node.nodeID)),
+                .init("version_known", .unsigned(UInt64(node.versionKnown))),
+                .init("alive", .bool(node.alive)),
+            ])
+        }
+        try session.show(
+            .object([
+                .init("version", .unsigned(UInt64(raises ? common : current))),
+                .init("raised", .bool(raises)), .init("nodes", .array(nodes)),
+            ]),
+            "\(table.text)cluster version: \(verdict)\n"
+        )
+        guard dryRun || raises || behind.isEmpty else {
+            throw Failure(.refused, "restart \(behind) with the new program first")
         }
     }
 }

@@ -20,7 +20,7 @@ struct AgentCommand: AsyncParsableCommand {
         ]
     )
 
-    struct Relieve: AsyncParsableCommand {
+    struct Relieve: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "relieve",
             abstract: "Return all of an agent's cases to their queues, or to a colleague.",
@@ -44,20 +44,18 @@ struct AgentCommand: AsyncParsableCommand {
 
         @OptionGroup var global: GlobalOptions
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                var receipts: [CommandReceipt] = []
-                var failure: CaseClientError?
-                do throws(CaseClientError) {
-                    try await session.client.relieve(name, to: to, reason: reason) {
-                        receipts.append($0)
-                    }
-                } catch { failure = error }
-                // Print the receipts before throwing, because a failure does not undo the moves
-                // that succeeded.
-                for receipt in receipts { try session.show(receipt) }
-                if let failure { throw failure }
-            }
+        func run(_ session: Session) async throws {
+            var receipts: [CommandReceipt] = []
+            var failure: CaseClientError?
+            do throws(CaseClientError) {
+                try await session.client.relieve(name, to: to, reason: reason) {
+                    receipts.append($0)
+                }
+            } catch { failure = error }
+            // Print the receipts before throwing, because a failure does not undo the moves
+            // that succeeded.
+            for receipt in receipts { try session.show(receipt) }
+            if let failure { throw failure }
         }
     }
 

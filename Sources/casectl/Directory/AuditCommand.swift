@@ -21,7 +21,7 @@ struct AuditCommand: AsyncParsableCommand {
         defaultSubcommand: List.self
     )
 
-    struct List: AsyncParsableCommand {
+    struct List: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
             abstract: "List changes, the latest first."
@@ -35,26 +35,24 @@ struct AuditCommand: AsyncParsableCommand {
 
         @OptionGroup var global: GlobalOptions
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                let changes = try await session.client.changes(below: below, limit: limit)
-                var table = Table("NUMBER", "AT", "BY", "FROM", "WHAT", "CHANGED")
-                for change in changes {
-                    table.add(
-                        "\(change.number)",
-                        Times.text(change.at),
-                        "\(change.by) (\(change.role.label))",
-                        change.origin,
-                        change.title,
-                        change.summary
-                    )
-                }
-                try session.show(rows: changes.map(\.json), table)
+        func run(_ session: Session) async throws {
+            let changes = try await session.client.changes(below: below, limit: limit)
+            var table = Table("NUMBER", "AT", "BY", "FROM", "WHAT", "CHANGED")
+            for change in changes {
+                table.add(
+                    "\(change.number)",
+                    Times.text(change.at),
+                    "\(change.by) (\(change.role.label))",
+                    change.origin,
+                    change.title,
+                    change.summary
+                )
             }
+            try session.show(rows: changes.map(\.json), table)
         }
     }
 
-    struct Verify: AsyncParsableCommand {
+    struct Verify: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "verify",
             abstract: "Recompute the chain of changes.",
@@ -66,23 +64,21 @@ struct AuditCommand: AsyncParsableCommand {
 
         @OptionGroup var global: GlobalOptions
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                let found = try await session.client.verifyChanges()
-                let head = Hexadecimal.text(found.head)
-                let isValid = found.broken == 0
-                let verdict = isValid ? "holds" : "is BROKEN at change \(found.broken)"
-                try session.show(
-                    .object([
-                        .init("valid", .bool(isValid)),
-                        .init("changes", .unsigned(found.count)),
-                        .init("broken", isValid ? .null : .unsigned(found.broken)),
-                        .init("head", .string(head)),
-                    ]),
-                    "the chain \(verdict): \(found.count) changes, head \(head)\n"
-                )
-                guard isValid else { throw ExitCode(ExitStatus.someFailed.rawValue) }
-            }
+        func run(_ session: Session) async throws {
+            let found = try await session.client.verifyChanges()
+            let head = Hexadecimal.text(found.head)
+            let isValid = found.broken == 0
+            let verdict = isValid ? "holds" : "is BROKEN at change \(found.broken)"
+            try session.show(
+                .object([
+                    .init("valid", .bool(isValid)),
+                    .init("changes", .unsigned(found.count)),
+                    .init("broken", isValid ? .null : .unsigned(found.broken)),
+                    .init("head", .string(head)),
+                ]),
+                "the chain \(verdict): \(found.count) changes, head \(head)\n"
+            )
+            guard isValid else { throw ExitCode(ExitStatus.someFailed.rawValue) }
         }
     }
 }

@@ -63,7 +63,7 @@ private struct AddEntry<Options: EntryOptions>: AsyncParsableCommand {
     }
 }
 
-private struct SetEntry<Options: EntryOptions>: AsyncParsableCommand {
+private struct SetEntry<Options: EntryOptions>: SessionCommand {
     static var configuration: CommandConfiguration {
         CommandConfiguration(
             commandName: "set",
@@ -76,15 +76,13 @@ private struct SetEntry<Options: EntryOptions>: AsyncParsableCommand {
     @OptionGroup var options: Options
     @OptionGroup var global: GlobalOptions
 
-    func run() async throws {
-        try await Session.run(global) { session in
-            try await session.change(
-                name,
-                read: { try await Options.find(name, session.client) },
-                edit: options.apply,
-                put: { try await Options.put($0, if: $1, session) }
-            )
-        }
+    func run(_ session: Session) async throws {
+        try await session.change(
+            name,
+            read: { try await Options.find(name, session.client) },
+            edit: options.apply,
+            put: { try await Options.put($0, if: $1, session) }
+        )
     }
 }
 

@@ -40,7 +40,7 @@ struct ReplyCommand: AsyncParsableCommand {
         }
     }
 
-    struct List: AsyncParsableCommand {
+    struct List: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
             abstract: "List replies."
@@ -48,10 +48,8 @@ struct ReplyCommand: AsyncParsableCommand {
 
         @OptionGroup var global: GlobalOptions
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                try session.show(try await session.client.replies(), columns: "name", "text")
-            }
+        func run(_ session: Session) async throws {
+            try session.show(try await session.client.replies(), columns: "name", "text")
         }
     }
 

@@ -88,7 +88,7 @@ struct TokenCommand: AsyncParsableCommand {
         }
     }
 
-    struct List: AsyncParsableCommand {
+    struct List: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
             abstract: "List tokens, without their secrets."
@@ -96,18 +96,16 @@ struct TokenCommand: AsyncParsableCommand {
 
         @OptionGroup var global: GlobalOptions
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                try session.show(
-                    try await session.client.tokens(),
-                    columns: "id",
-                    "principal",
-                    "kind",
-                    "created_at",
-                    "expires_at",
-                    "revoked"
-                )
-            }
+        func run(_ session: Session) async throws {
+            try session.show(
+                try await session.client.tokens(),
+                columns: "id",
+                "principal",
+                "kind",
+                "created_at",
+                "expires_at",
+                "revoked"
+            )
         }
     }
 

@@ -26,7 +26,7 @@ struct IntakeCommand: AsyncParsableCommand {
         subcommands: [Mail.self, Chat.self, Call.self, Refused.self]
     )
 
-    struct Refused: AsyncParsableCommand {
+    struct Refused: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "refused",
             abstract: "List mails that did not become a case, latest first, with the reason.",
@@ -42,11 +42,9 @@ struct IntakeCommand: AsyncParsableCommand {
 
         @OptionGroup var global: GlobalOptions
 
-        func run() async throws {
-            try await Session.run(global) { session in
-                let mails = try await session.client.refusedMails(limit: limit)
-                try session.show(mails, columns: "at", "from", "reason")
-            }
+        func run(_ session: Session) async throws {
+            let mails = try await session.client.refusedMails(limit: limit)
+            try session.show(mails, columns: "at", "from", "reason")
         }
     }
 

@@ -85,3 +85,14 @@ struct Session: Sendable {
         }
     }
 }
+
+/// A command that does all its work in one session with the default settings.
+protocol SessionCommand: AsyncParsableCommand {
+    var global: GlobalOptions { get }
+
+    func run(_ session: Session) async throws
+}
+
+extension SessionCommand {
+    func run() async throws { try await Session.run(global) { try await run($0) } }
+}
