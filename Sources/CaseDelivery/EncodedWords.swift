@@ -1,3 +1,5 @@
+import ClusterPrimitives
+
 /// Decodes header text: RFC 2047 encoded words, and the raw 8-bit bytes that mail programs send
 /// despite the standard.
 ///
@@ -132,7 +134,7 @@ enum EncodedWords {
         while index < text.endIndex {
             let byte = text[index]
             if byte == UInt8(ascii: "="), index + 2 < text.endIndex,
-                let high = nibble(text[index + 1]), let low = nibble(text[index + 2])
+                let high = Hex.nibble(text[index + 1]), let low = Hex.nibble(text[index + 2])
             {
                 output.append(high << 4 | low)
                 index += 3
@@ -142,14 +144,5 @@ enum EncodedWords {
             }
         }
         return output
-    }
-
-    private static func nibble(_ byte: UInt8) -> UInt8? {
-        switch byte {
-        case UInt8(ascii: "0")...UInt8(ascii: "9"): byte - 48
-        case UInt8(ascii: "A")...UInt8(ascii: "F"): byte - 55
-        case UInt8(ascii: "a")...UInt8(ascii: "f"): byte - 87
-        default: nil
-        }
     }
 }

@@ -1,3 +1,5 @@
+import ClusterPrimitives
+
 /// Builds canonical ASCII URIs for mail addresses, phone numbers, chat widgets and visitors.
 ///
 /// Only ASCII letters are lowercased; non-ASCII bytes are percent-encoded (RFC 6068). Unicode
@@ -113,7 +115,7 @@ package enum ContactURI {
         var index = 0
         while index < bytes.count {
             if bytes[index] == UInt8(ascii: "%"), index + 2 < bytes.count,
-                let high = nibble(bytes[index + 1]), let low = nibble(bytes[index + 2])
+                let high = Hex.nibble(bytes[index + 1]), let low = Hex.nibble(bytes[index + 2])
             {
                 result.append(high << 4 | low)
                 index += 3
@@ -123,14 +125,5 @@ package enum ContactURI {
             }
         }
         return String(validating: result, as: UTF8.self)
-    }
-
-    private static func nibble(_ byte: UInt8) -> UInt8? {
-        switch byte {
-        case UInt8(ascii: "0")...UInt8(ascii: "9"): byte - UInt8(ascii: "0")
-        case UInt8(ascii: "a")...UInt8(ascii: "f"): byte - UInt8(ascii: "a") + 10
-        case UInt8(ascii: "A")...UInt8(ascii: "F"): byte - UInt8(ascii: "A") + 10
-        default: nil
-        }
     }
 }

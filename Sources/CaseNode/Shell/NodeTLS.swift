@@ -80,8 +80,8 @@ enum NodeTLS {
         let issued = try authority.issue(
             CertificateRequest(
                 commonName: "casenode",
-                dnsNames: names.filter { !isAddress($0) },
-                addresses: names.filter(isAddress),
+                dnsNames: names.filter { !IPAddress.isValid($0) },
+                addresses: names.filter(IPAddress.isValid),
                 usage: .both,
                 days: certificateDays
             )
@@ -105,11 +105,5 @@ enum NodeTLS {
             keyPEM: Array(try Data(contentsOf: URL(filePath: path + "/ca.key")))
         )
         try issue(authority, path, hosts + names)
-    }
-
-    private static func isAddress(_ host: String) -> Bool {
-        var four = in_addr()
-        var six = in6_addr()
-        return inet_pton(AF_INET, host, &four) == 1 || inet_pton(AF_INET6, host, &six) == 1
     }
 }

@@ -1,11 +1,5 @@
 import COpenSSL
 
-#if canImport(Glibc)
-import Glibc
-#else
-import Darwin
-#endif
-
 /// A certificate's validity period and source, so that an operator can renew it in time.
 package struct CertificateValidity: Hashable, Sendable {
     /// The path of the certificate's file, or "memory" if it was not loaded from a file.
@@ -45,14 +39,7 @@ extension CertificateValidity {
     fileprivate init(_ certificate: OpaquePointer, from source: PEMSource) {
         file = source.name
         subject = PeerIdentity(certificate: certificate).commonName ?? ""
-        notBefore = Self.seconds(X509_get0_notBefore(certificate))
-        notAfter = Self.seconds(X509_get0_notAfter(certificate))
-    }
-
-    /// Converts `time` to seconds since 1970. Returns 0 if it is invalid.
-    private static func seconds(_ time: UnsafePointer<ASN1_TIME>?) -> Int64 {
-        var broken = tm()
-        guard ASN1_TIME_to_tm(time, &broken) == 1 else { return 0 }
-        return Int64(timegm(&broken))
+        notBefore = X509Fields.seconds(X509_get0_notBefore(certificate))
+        notAfter = X509Fields.seconds(X509_get0_notAfter(certificate))
     }
 }

@@ -16,47 +16,58 @@ package struct PeerIdentity: Sendable, Hashable {
     package let uris: [String]
     /// The subject alternative names that are IP addresses, as text.
     package let addresses: [String]
+}
 
-    /// Creates an identity from explicit names, for example to test authorization.
-    package init(commonName: String?, dnsNames: [String], uris: [String], addresses: [String]) {
-        self.commonName = commonName
-        self.dnsNames = dnsNames
-        self.uris = uris
-        self.addresses = addresses
-    }
-
+extension PeerIdentity {
     /// Reads the names from a certificate. The caller keeps ownership of the certificate.
     init(certificate: OpaquePointer) {
         var dnsNames: [String] = []
         var uris: [String] = []
         var addresses: [String] = []
-        if let names = shim_X509_alternative_names(certificate) {
-            defer { shim_names_free(names) }
-            for index in 0..<max(0, shim_names_count(names)) {
-                var bytes: UnsafePointer<UInt8>?
-                var count: Int32 = 0
-                let kind = shim_names_get(names, index, &bytes, &count)
-                let raw = [UInt8](UnsafeBufferPointer(start: bytes, count: Int(max(0, count))))
-                // Ignore names that contain a NUL byte, which is a known attack on name comparison.
-                if kind == GEN_IPADD {
-                    if let text = IPAddress.text(raw) { addresses.append(text) }
-                } else if !raw.contains(0) {
-                    let text = String(decoding: raw, as: UTF8.self)
-                    if kind == GEN_DNS { dnsNames.append(text) }
-                    if kind == GEN_URI { uris.append(text) }
-                }
+        for (kind, raw) in X509Fields.alternativeNames(of: certificate) {
+            // Ignore names that contain a NUL byte, which is a known attack on name comparison.
+            if kind == GEN_IPADD {
+                if let text = IPAddress.text(raw) { addresses.append(text) }
+            } else if !raw.contains(0) {
+                let text = String(decoding: raw, as: UTF8.self)
+                if kind == GEN_DNS { dnsNames.append(text) }
+                if kind == GEN_URI { uris.append(text) }
             }
         }
+        let name = X509Fields.commonName(X509_get_subject_name(certificate))
         self.init(
-            commonName: Self.commonName(of: certificate),
+            commonName: name?.utf8.contains(0) == true ? nil : name,
             dnsNames: dnsNames,
             uris: uris,
             addresses: addresses
         )
     }
+}
 
-    private static func commonName(of certificate: OpaquePointer) -> String? {
-        guard let subject = X509_get_subject_name(certificate) else { return nil }
+/// Reads the fields of an OpenSSL certificate as they are, without judging them.
+package enum X509Fields {
+    package static func alternativeNames(
+        of certificate: OpaquePointer
+    ) -> [(kind: Int32, raw: [UInt8])] {
+        guard let names = shim_X509_alternative_names(certificate) else { return [] }
+        defer { shim_names_free(names) }
+        return (0..<max(0, shim_names_count(names))).map { index in
+            var bytes: UnsafePointer<UInt8>?
+            var count: Int32 = 0
+            let kind = shim_names_get(names, index, &bytes, &count)
+            return (kind, [UInt8](UnsafeBufferPointer(start: bytes, count: Int(max(0, count)))))
+        }
+    }
+
+    /// Converts `time` to seconds since 1970. Returns 0 if it is invalid.
+    package static func seconds(_ time: UnsafePointer<ASN1_TIME>?) -> Int64 {
+        var broken = tm()
+        guard ASN1_TIME_to_tm(time, &broken) == 1 else { return 0 }
+        return Int64(timegm(&broken))
+    }
+
+    package static func commonName(_ subject: OpaquePointer?) -> String? {
+        guard let subject else { return nil }
         let index = X509_NAME_get_index_by_NID(subject, NID_commonName, -1)
         guard index >= 0, let entry = X509_NAME_get_entry(subject, index),
             let value = X509_NAME_ENTRY_get_data(entry)
@@ -66,12 +77,14 @@ package struct PeerIdentity: Sendable, Hashable {
         guard count >= 0, let text else { return nil }
         defer { CRYPTO_free(text, nil, 0) }
         let raw = UnsafeBufferPointer(start: text, count: Int(count))
-        return raw.contains(0) ? nil : String(decoding: raw, as: UTF8.self)
+        return String(decoding: raw, as: UTF8.self)
     }
 }
 
 /// Converts IP addresses to and from their form in certificates: 4 or 16 bytes.
-enum IPAddress {
+package enum IPAddress {
+    package static func isValid(_ text: String) -> Bool { bytes(text) != nil }
+
     /// Parses an IP address into bytes. Returns nil if the text is not an IP address.
     static func bytes(_ text: String) -> [UInt8]? {
         var four = in_addr()
@@ -83,7 +96,7 @@ enum IPAddress {
         return nil
     }
 
-    static func text(_ bytes: [UInt8]) -> String? {
+    package static func text(_ bytes: [UInt8]) -> String? {
         let family: Int32
         switch bytes.count {
         case 4: family = AF_INET

@@ -1,4 +1,5 @@
 import CaseClient
+import ClusterPrimitives
 
 // Output formats for history entries.
 
@@ -85,14 +86,7 @@ extension CaseAttachment {
             .init("file_name", .string(fileName)),
             .init("media_type", .string(mediaType)),
             .init("bytes", .unsigned(byteCount)),
-            .init("sha256", .string(Hexadecimal.text(sha256))),
+            .init("sha256", .string(Hex.encode(sha256))),
         ])
-    }
-}
-
-/// Formats bytes as hexadecimal digits.
-enum Hexadecimal {
-    static func text(_ bytes: some Sequence<UInt8>) -> String {
-        bytes.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
     }
 }

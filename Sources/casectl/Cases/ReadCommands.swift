@@ -1,5 +1,6 @@
 import ArgumentParser
 import CaseClient
+import ClusterPrimitives
 import Foundation
 
 struct ShowCommand: SessionCommand {
@@ -329,7 +330,7 @@ struct VerifyCommand: SessionCommand {
 
     func run(_ session: Session) async throws {
         let found = try await session.client.verify(caseID)
-        let head = Hexadecimal.text(found.head)
+        let head = Hex.encode(found.head)
         let json = JSONValue.object([
             .init("valid", .bool(found.valid)),
             .init("links", .unsigned(found.links)),

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CaseClient
+import ClusterPrimitives
 
 /// Commands for the audit log, which records each change to the directory or the settings and its
 /// author.
@@ -66,7 +67,7 @@ struct AuditCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             let found = try await session.client.verifyChanges()
-            let head = Hexadecimal.text(found.head)
+            let head = Hex.encode(found.head)
             let isValid = found.broken == 0
             let verdict = isValid ? "holds" : "is BROKEN at change \(found.broken)"
             try session.show(

@@ -94,15 +94,9 @@ struct CertificateKit {
 
     private static func nodeRequest(_ hosts: [String], _ days: Int) -> CertificateRequest {
         var request = CertificateRequest(commonName: "casecluster-node", usage: .both, days: days)
-        request.addresses = hosts.filter(isAddress)
-        request.dnsNames = hosts.filter { !isAddress($0) }
+        request.addresses = hosts.filter(IPAddress.isValid)
+        request.dnsNames = hosts.filter { !IPAddress.isValid($0) }
         return request
-    }
-
-    static func isAddress(_ host: String) -> Bool {
-        var four = in_addr()
-        var six = in6_addr()
-        return inet_pton(AF_INET, host, &four) == 1 || inet_pton(AF_INET6, host, &six) == 1
     }
 
     static func explain(_ error: TransportError) -> String {
