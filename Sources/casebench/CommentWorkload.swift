@@ -10,24 +10,15 @@ struct CommentWorkload: Workload {
     let payloadBytes: Int
     let seed: UInt64
 
-    /// The number of cases created concurrently.
-    private static let creationsInFlight = 64
-
     init(stage: Stage, caseCount: Int, payloadBytes: Int, seed: UInt64) async throws {
         self.stage = stage
         self.payloadBytes = payloadBytes
         self.seed = seed
-        cases = try await OwnedCase.make(caseCount, on: stage, inFlight: Self.creationsInFlight)
+        cases = try await OwnedCase.make(caseCount, on: stage)
     }
 
     func worker(_ index: Int) -> Worker {
-        Worker(
-            stage: stage,
-            cases: cases,
-            payloadBytes: payloadBytes,
-            index: index,
-            random: SeededGenerator(seed: seed &+ UInt64(index))
-        )
+        Worker(load: self, index: index, random: SeededGenerator(seed: seed &+ UInt64(index)))
     }
 
     func audit(_ workers: [Worker]) async throws -> Audit {
@@ -41,20 +32,18 @@ struct CommentWorkload: Workload {
 
     /// A worker that picks a random case and adds a comment as the case's owner.
     struct Worker: LoadWorker {
-        let stage: Stage
-        let cases: [OwnedCase]
-        let payloadBytes: Int
+        let load: CommentWorkload
         let index: Int
         var random: SeededGenerator
         var sequence = 0
         var journal = Journal()
 
         mutating func step(_ meter: inout Meter) async {
-            let target = cases[Int.random(in: cases.indices, using: &random)]
+            let target = load.cases[Int.random(in: load.cases.indices, using: &random)]
             sequence += 1
-            let marker = Marker(run: stage.run, worker: index, sequence: sequence)
-            let text = marker.text(bytes: payloadBytes)
-            let client = stage.client(index)
+            let marker = Marker(run: load.stage.run, worker: index, sequence: sequence)
+            let text = marker.text(bytes: load.payloadBytes)
+            let client = load.stage.client(index)
             do throws(CaseClientError) {
                 let receipt = try await meter.time { () async throws(CaseClientError) in
                     try await client.execute(
@@ -78,8 +67,11 @@ struct OwnedCase: Sendable {
     let title: String
     let owner: Stage.Actor
 
+    /// The number of cases created or checked concurrently.
+    static let inFlight = 64
+
     /// Creates cases that are open and owned from the start, as an agent does during a phone call.
-    static func make(_ count: Int, on stage: Stage, inFlight: Int) async throws -> [OwnedCase] {
+    static func make(_ count: Int, on stage: Stage) async throws -> [OwnedCase] {
         try await inParallel(count, inFlight: inFlight) { index in
             let owner = stage.agents[index % stage.agents.count]
             let title = "bench \(stage.run) case \(index)"

@@ -9,22 +9,14 @@ struct ReadWorkload: Workload {
     let cases: [OwnedCase]
     let seed: UInt64
 
-    /// The number of cases created concurrently.
-    private static let creationsInFlight = 64
-
     init(stage: Stage, caseCount: Int, seed: UInt64) async throws {
         self.stage = stage
         self.seed = seed
-        cases = try await OwnedCase.make(caseCount, on: stage, inFlight: Self.creationsInFlight)
+        cases = try await OwnedCase.make(caseCount, on: stage)
     }
 
     func worker(_ index: Int) -> Worker {
-        Worker(
-            stage: stage,
-            cases: cases,
-            index: index,
-            random: SeededGenerator(seed: seed &+ UInt64(index))
-        )
+        Worker(load: self, index: index, random: SeededGenerator(seed: seed &+ UInt64(index)))
     }
 
     /// Collects the workers' findings and checks every case once more. The workers have already
@@ -34,7 +26,7 @@ struct ReadWorkload: Workload {
         for worker in workers {
             for finding in worker.wrong { audit.fail(finding) }
         }
-        let audits = try await inParallel(cases.count, inFlight: Self.creationsInFlight) { index in
+        let audits = try await inParallel(cases.count, inFlight: OwnedCase.inFlight) { index in
             let known = cases[index]
             let record = try await stage.client(index).get(known.id, options: known.owner.call)
             var audit = Audit()
@@ -50,15 +42,14 @@ struct ReadWorkload: Workload {
 
     /// Reads random cases.
     struct Worker: LoadWorker {
-        let stage: Stage
-        let cases: [OwnedCase]
+        let load: ReadWorkload
         let index: Int
         var random: SeededGenerator
         var wrong: [String] = []
 
         mutating func step(_ meter: inout Meter) async {
-            let known = cases[Int.random(in: cases.indices, using: &random)]
-            let client = stage.client(index)
+            let known = load.cases[Int.random(in: load.cases.indices, using: &random)]
+            let client = load.stage.client(index)
             do throws(CaseClientError) {
                 let record = try await meter.time { () async throws(CaseClientError) in
                     try await client.get(known.id, options: known.owner.call)
