@@ -25,30 +25,38 @@ import Testing
             closedAsOf = asOf
             return .swept(count: 1, more: false, nextDueAt: nil)
         }
+
+        /// Runs a coordinator until the case is closed, and returns the time then. The skew ends at
+        /// `agrees`.
+        mutating func run(agreeingAt agrees: Timestamp? = nil) -> Timestamp {
+            let cluster = TestCluster.founded(shards: 1)
+            let epoch = Epoch(incarnation: 1, term: Term(1))
+            var coordinator = Coordinator(epoch: epoch, shardCount: 1)
+            var now = TestCluster.start
+            while closedAsOf == nil, now < TestCluster.start + .seconds(200) {
+                now = now + TimeSpan(milliseconds: 100)
+                if now == agrees { skew = .seconds(0) }
+                var effects = coordinator.step(.tick(now: now, state: cluster.state, zone: .utc))
+                while let effect = effects.popLast() {
+                    guard case .tell(_, .sweep(_, let asOf, _), let attemptID) = effect else {
+                        continue
+                    }
+                    let answer = ShardAnswer(sweep(asOf: asOf, now: now))
+                    effects += coordinator.step(.shardAnswered(attemptID, answer))
+                }
+            }
+            return now
+        }
     }
 
     /// Goal: clock skew never blocks a sweep forever.
     @Test(arguments: [Int64(0), 5, 150, 3_000, 45_000])
     func aShardWhoseClockLiesBehindIsSwept(skewMilliseconds: Int64) throws {
-        let cluster = TestCluster.founded(shards: 1)
-        let epoch = Epoch(incarnation: 1, term: Term(1))
-        var coordinator = Coordinator(epoch: epoch, shardCount: 1)
-        var now = TestCluster.start
         var shard = SlowShard(
             skew: TimeSpan(milliseconds: skewMilliseconds),
-            due: now + .seconds(2)
+            due: TestCluster.start + .seconds(2)
         )
-        while shard.closedAsOf == nil, now < TestCluster.start + .seconds(200) {
-            now = now + TimeSpan(milliseconds: 100)
-            var effects = coordinator.step(.tick(now: now, state: cluster.state, zone: .utc))
-            while let effect = effects.popLast() {
-                guard case .tell(_, .sweep(_, let asOf, _), let attemptID) = effect else {
-                    continue
-                }
-                let answer = ShardAnswer(shard.sweep(asOf: asOf, now: now))
-                effects += coordinator.step(.shardAnswered(attemptID, answer))
-            }
-        }
+        let now = shard.run()
         let closedAsOf = try #require(shard.closedAsOf, "it was never closed")
         #expect(closedAsOf >= shard.due)
         let late = now - shard.due
@@ -59,27 +67,11 @@ import Testing
     /// afterwards.
     @Test(arguments: [Int64(3), 4, 6, 10, 60])
     func aSkewThatIsOverMakesNothingLate(dueSeconds: Int64) throws {
-        let cluster = TestCluster.founded(shards: 1)
-        let epoch = Epoch(incarnation: 1, term: Term(1))
-        var coordinator = Coordinator(epoch: epoch, shardCount: 1)
-        var now = TestCluster.start
-        let agrees = now + .seconds(2)
         var shard = SlowShard(
             skew: TimeSpan(milliseconds: 4 * 3_600_000),
-            due: now + .seconds(dueSeconds)
+            due: TestCluster.start + .seconds(dueSeconds)
         )
-        while shard.closedAsOf == nil, now < TestCluster.start + .seconds(200) {
-            now = now + TimeSpan(milliseconds: 100)
-            if now == agrees { shard.skew = .seconds(0) }
-            var effects = coordinator.step(.tick(now: now, state: cluster.state, zone: .utc))
-            while let effect = effects.popLast() {
-                guard case .tell(_, .sweep(_, let asOf, _), let attemptID) = effect else {
-                    continue
-                }
-                let answer = ShardAnswer(shard.sweep(asOf: asOf, now: now))
-                effects += coordinator.step(.shardAnswered(attemptID, answer))
-            }
-        }
+        let now = shard.run(agreeingAt: TestCluster.start + .seconds(2))
         #expect(shard.refusals > 2)
         let late = now - shard.due
         #expect(shard.closedAsOf != nil && late.milliseconds <= 500, "late by \(late)")

@@ -1,12 +1,14 @@
 /// Helpers for tests that inspect a disk or corrupt its stored data.
 extension SimulatedDisk {
     /// Returns a copy of the disk that contains only the synced data.
-    package func durableCopy() -> SimulatedDisk {
+    package func durableCopy() -> SimulatedDisk { Self.holding(durableNames.mapValues(\.durable)) }
+
+    private static func holding(_ files: [String: [UInt8]]) -> SimulatedDisk {
         let disk = SimulatedDisk()
-        for (path, inode) in durableNames {
+        for (path, bytes) in files {
             let twin = Inode()
-            twin.durable = inode.durable
-            twin.current = inode.durable
+            twin.durable = bytes
+            twin.current = bytes
             disk.names[path] = twin
         }
         disk.durableNames = disk.names
@@ -24,17 +26,7 @@ extension SimulatedDisk {
     }
 
     /// Returns a copy of the disk in which all current data is durable.
-    package func copy() -> SimulatedDisk {
-        let disk = SimulatedDisk()
-        for (path, inode) in names {
-            let twin = Inode()
-            twin.durable = inode.current
-            twin.current = inode.current
-            disk.names[path] = twin
-        }
-        disk.durableNames = disk.names
-        return disk
-    }
+    package func copy() -> SimulatedDisk { Self.holding(names.mapValues(\.current)) }
 
     /// Durably replaces a file's contents.
     package func replace(_ path: String, with bytes: [UInt8]) {

@@ -12,16 +12,8 @@ import Testing
 struct ConfigurationChangeScriptTests {
     @Test(arguments: OracleScripts.names("confchange"))
     func script(name: String) throws {
-        let steps = try OracleScripts.steps("confchange", name)
-        #expect(!steps.isEmpty, "\(name) has no steps")
         var state = State()
-        for step in steps {
-            let printed = state.run(step)
-            #expect(
-                Script.comparable(printed) == Script.comparable(step.expected),
-                "\(name):\(step.line)"
-            )
-        }
+        try OracleScripts.play("confchange", name) { state.run($0) }
     }
 
     private struct State {

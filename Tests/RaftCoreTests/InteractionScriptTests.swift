@@ -8,15 +8,7 @@ import Testing
 struct InteractionScriptTests {
     @Test(arguments: OracleScripts.names("interaction"))
     func script(name: String) throws {
-        let steps = try OracleScripts.steps("interaction", name)
-        #expect(!steps.isEmpty, "\(name) has no steps")
         var cluster = InteractionCluster()
-        for step in steps {
-            let printed = Script.comparable(cluster.run(step))
-            let expected = Script.comparable(step.expected)
-            #expect(printed == expected, "\(name):\(step.line)")
-            // Stop at the first mismatch, because later ones would follow from it.
-            guard printed == expected else { return }
-        }
+        try OracleScripts.play("interaction", name) { cluster.run($0) }
     }
 }

@@ -8,15 +8,7 @@ import Testing
 struct QuorumScriptTests {
     @Test(arguments: OracleScripts.names("quorum"))
     func script(name: String) throws {
-        let steps = try OracleScripts.steps("quorum", name)
-        #expect(!steps.isEmpty, "\(name) has no steps")
-        for step in steps {
-            let printed = Self.run(step)
-            #expect(
-                Script.comparable(printed) == Script.comparable(step.expected),
-                "\(name):\(step.line)"
-            )
-        }
+        try OracleScripts.play("quorum", name, Self.run)
     }
 
     private static func ids(_ step: ScriptStep, _ key: String) -> [NodeID]? {

@@ -1,4 +1,5 @@
 import Foundation
+import Testing
 
 /// One step of a data-driven script: a directive with its arguments, input lines, and what it must
 /// print.
@@ -137,6 +138,17 @@ enum OracleScripts {
     }()
 
     static var areThere: Bool { folder != nil }
+
+    /// Runs a script's steps and compares their output. Stops at the first mismatch, because later
+    /// ones may follow from it.
+    static func play(_ kind: String, _ name: String, _ run: (ScriptStep) -> String) throws {
+        let steps = try steps(kind, name)
+        #expect(!steps.isEmpty, "\(name) has no steps")
+        for step in steps {
+            let printed = Script.comparable(run(step))
+            try #require(printed == Script.comparable(step.expected), "\(name):\(step.line)")
+        }
+    }
 
     /// The names of the scripts of one kind, in order.
     static func names(_ kind: String) -> [String] {
