@@ -1,9 +1,7 @@
-import CaseProtocol
 import ClusterPrimitives
 import HTTP2Transport
 import NIOCore
 import RPC
-import SwiftProtobuf
 import Synchronization
 
 /// A thin client for a case cluster, with typed calls, safe retries and a feed that reconnects

@@ -1,5 +1,4 @@
 import CCurl
-import ClusterPrimitives
 import Glibc
 
 /// The SMTP relay for all outgoing mail, accessed through libcurl.

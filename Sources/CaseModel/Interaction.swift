@@ -1,5 +1,3 @@
-import ClusterPrimitives
-
 extension Interaction {
     /// The `info` key for a Cc recipient. It appears once for each recipient other than the
     /// customer and the help desk.

@@ -4,7 +4,6 @@ import ClusterPrimitives
 import CoordinatorCore
 import Foundation
 import Glibc
-import ReplicaDriver
 import ShardRuntime
 
 /// Issues a new admin token when the last one is lost. Access to a node's disk counts as proof of

@@ -4,8 +4,6 @@ import ClusterPrimitives
 import CoordinatorCore
 import Foundation
 import Glibc
-import RaftCore
-import ReplicaDriver
 import ShardRuntime
 
 /// Bootstraps the cluster at first start. Creates the first admin and writes their token to the

@@ -1,8 +1,6 @@
 import CaseBackup
-import CaseModel
 import ClusterPrimitives
 import CoordinatorCore
-import RPC
 import RaftCore
 import ShardRuntime
 

@@ -12,11 +12,9 @@ import NIOCore
 import NIOPosix
 import RPC
 import RaftCore
-import ReplicaDriver
 import ReplicationLog
 import ServiceLifecycle
 import ShardRuntime
-import Synchronization
 
 /// A cluster node, with its data directory, log, replicas, services and coordinator.
 ///

@@ -1,4 +1,3 @@
-import CaseModel
 import CaseStore
 import ClusterPrimitives
 import CoordinatorCore
@@ -8,11 +7,8 @@ import Logging
 import NIOCore
 import NIOPosix
 import RPC
-import RaftCore
-import ReplicaDriver
 import ReplicationLog
 import ShardRuntime
-import Synchronization
 
 /// The opened and recovered components that a node's replicas and services share.
 final class NodeAssembly: Sendable {

@@ -5,7 +5,6 @@ import Hummingbird
 import HummingbirdCore
 import Logging
 import NIOCore
-import NIOPosix
 
 /// Serves pages and probes over HTTP/1.1, using Hummingbird's router with this project's listener
 /// and TLS.

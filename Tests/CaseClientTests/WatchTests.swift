@@ -1,5 +1,4 @@
 import CaseProtocol
-import ClusterPrimitives
 import RPC
 import Testing
 

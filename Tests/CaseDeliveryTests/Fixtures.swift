@@ -1,5 +1,4 @@
 import CaseDelivery
-import ClusterPrimitives
 import Foundation
 import Testing
 

@@ -1,5 +1,4 @@
 import CaseModel
-import ClusterPrimitives
 import Testing
 
 /// Tests stored events: separating raw messages, extracting search words, and redaction.

@@ -5,7 +5,6 @@ import TestSupport
 import Testing
 
 @testable import CaseNode
-@testable import ShardRuntime
 
 /// A running node reloads renewed certificates and warns before a certificate expires.
 @Suite struct CertificateWatchTests {

@@ -8,7 +8,6 @@ import ReplicationLog
 import Testing
 
 @testable import CaseNode
-@testable import ShardRuntime
 
 /// An in-process cluster of several nodes that authenticate each other with certificates.
 struct ClusterRig: Sendable {

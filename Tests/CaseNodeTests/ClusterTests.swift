@@ -6,7 +6,6 @@ import RPC
 import Testing
 
 @testable import CaseNode
-@testable import ShardRuntime
 
 @Suite(.serialized, .timeLimit(.minutes(2))) struct ClusterTests {
     private func get(_ id: String) -> PBGetRequest { PBGetRequest.with { $0.caseID = id } }

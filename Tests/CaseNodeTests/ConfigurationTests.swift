@@ -1,7 +1,6 @@
 import Testing
 
 @testable import CaseNode
-@testable import ShardRuntime
 
 @Suite struct ConfigurationTests {
     private func load(

@@ -4,7 +4,6 @@ import TestSupport
 import Testing
 
 @testable import CaseNode
-@testable import ShardRuntime
 
 @Suite struct DataDirectoryTests {
     private let temporary: TemporaryDirectory

@@ -1,13 +1,10 @@
 import CaseModel
 import CaseProtocol
-import ClusterPrimitives
 import RPC
-import TestSupport
 import Testing
 
 @testable import CaseFeatures
 @testable import CaseNode
-@testable import ShardRuntime
 
 /// Tests the per-caller limits on open watches.
 struct WatchPlacesTests {

@@ -3,7 +3,6 @@ import CaseStore
 import Testing
 
 @testable import CaseFeatures
-@testable import ShardRuntime
 
 /// Tests how a replica's feed page is turned into events or an error for a watcher.
 struct FeedPageTests {

@@ -5,7 +5,6 @@ import Testing
 @testable import CaseModel
 @testable import CaseNode
 @testable import CaseStore
-@testable import ShardRuntime
 
 /// A fake change feed for one shard, which counts how often it is read.
 private final class Feed {

@@ -4,7 +4,6 @@ import TestSupport
 import Testing
 
 @testable import CaseNode
-@testable import ShardRuntime
 
 @Suite(.timeLimit(.minutes(2))) struct IntakeTests {
     private let temporary: TemporaryDirectory

@@ -1,4 +1,3 @@
-import ClusterPrimitives
 import TestSupport
 import Testing
 

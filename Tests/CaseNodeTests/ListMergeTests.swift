@@ -5,7 +5,6 @@ import Testing
 
 @testable import CaseFeatures
 @testable import CaseNode
-@testable import ShardRuntime
 
 @Suite struct ListMergeTests {
     private func record(_ tick: UInt64, _ shard: UInt16, titleBytes: Int = 0) -> CaseRecord {

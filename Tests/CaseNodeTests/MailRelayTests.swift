@@ -6,7 +6,6 @@ import TestSupport
 import Testing
 
 @testable import CaseNode
-@testable import ShardRuntime
 
 /// Goal: sending adapts to each relay's requirements, and distinguishes permanent refusals from
 /// temporary failures.

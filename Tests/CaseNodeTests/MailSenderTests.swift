@@ -1,11 +1,9 @@
 import CaseDelivery
 import CaseProtocol
 import Foundation
-import HTTP2Transport
 import Testing
 
 @testable import CaseNode
-@testable import ShardRuntime
 
 /// Goal: a third party can change a case's status by mail only if they received one of the case's
 /// outgoing mails. Also, mail loops between autoresponders come to an end.

@@ -6,7 +6,6 @@ import TestSupport
 import Testing
 
 @testable import CaseNode
-@testable import ShardRuntime
 
 /// Goal: a reply reaches its customer. Otherwise the case shows the reason and returns to its
 /// owner.

@@ -1,5 +1,4 @@
 import CaseProtocol
-import ClusterPrimitives
 import DiskSimulator
 import Foundation
 import RPC

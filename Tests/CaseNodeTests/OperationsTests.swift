@@ -1,5 +1,4 @@
 import CaseProtocol
-import ClusterPrimitives
 import DiskSimulator
 import Foundation
 import Logging
@@ -7,11 +6,9 @@ import NIOCore
 import NIOPosix
 import RPC
 import Synchronization
-import TestSupport
 import Testing
 
 @testable import CaseNode
-@testable import ShardRuntime
 
 /// Tests the operations endpoints, which need no token.
 @Suite(.serialized, .timeLimit(.minutes(2))) struct OperationsTests {

@@ -6,7 +6,6 @@ import TestSupport
 import Testing
 
 @testable import CaseNode
-@testable import ShardRuntime
 
 /// Tests what each role may read and do, on a real node.
 @Suite(.timeLimit(.minutes(2))) struct RightsTests {

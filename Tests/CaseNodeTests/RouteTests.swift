@@ -2,7 +2,6 @@ import CaseModel
 import CaseProtocol
 import ClusterPrimitives
 import NIOCore
-import ReplicaDriver
 import TestSupport
 import Testing
 

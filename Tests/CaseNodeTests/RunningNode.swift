@@ -11,7 +11,6 @@ import TestSupport
 import Testing
 
 @testable import CaseNode
-@testable import ShardRuntime
 
 /// A complete in-process node, with a client that uses only the wire protocol.
 final class RunningNode: Sendable {

@@ -1,6 +1,5 @@
 import CaseProtocol
 import RPC
-import TestSupport
 import Testing
 
 @testable import CaseNode

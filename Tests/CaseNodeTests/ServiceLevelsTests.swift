@@ -5,7 +5,6 @@ import Testing
 
 @testable import CaseFeatures
 @testable import CaseNode
-@testable import ShardRuntime
 
 /// Tests service levels end to end, from the queue's settings to a late case.
 @Suite(.timeLimit(.minutes(2))) struct ServiceLevelsTests {

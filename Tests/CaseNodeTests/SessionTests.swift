@@ -5,7 +5,6 @@ import TestSupport
 import Testing
 
 @testable import CaseNode
-@testable import ShardRuntime
 
 /// Tests signing in, signing out and admin token recovery on a real node.
 @Suite(.timeLimit(.minutes(2))) struct SessionTests {

@@ -2,7 +2,6 @@ import ClusterPrimitives
 import Testing
 
 @testable import CaseNode
-@testable import ShardRuntime
 
 @Suite struct TimeKeeperTests {
     private static let start = Timestamp(rawValue: 1_900_000_000_000)

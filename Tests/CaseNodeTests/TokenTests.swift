@@ -5,7 +5,6 @@ import Testing
 
 @testable import CaseFeatures
 @testable import CaseNode
-@testable import ShardRuntime
 
 @Suite struct TokenTests {
     private static let seal = TokenSeal { Array(repeating: 7, count: SealedBytes.keyBytes) }

@@ -1,7 +1,6 @@
 import CaseProtocol
 import ClusterPrimitives
 import RPC
-import TestSupport
 import Testing
 
 @testable import CaseFeatures

@@ -1,7 +1,6 @@
 import CaseModel
 import ClusterPrimitives
 import RaftCore
-import TestSupport
 import Testing
 
 @testable import CaseStore

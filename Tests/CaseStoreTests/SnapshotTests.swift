@@ -1,6 +1,4 @@
-import CaseModel
 import ClusterPrimitives
-import CoordinatorCore
 import Foundation
 import TestSupport
 import Testing

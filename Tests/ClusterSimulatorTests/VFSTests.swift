@@ -1,4 +1,3 @@
-import CaseModel
 import CaseStore
 import ClusterPrimitives
 import ClusterSimulator

@@ -1,5 +1,4 @@
 import CaseModel
-import ClusterPrimitives
 
 @testable import CoordinatorCore
 

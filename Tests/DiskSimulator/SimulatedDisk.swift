@@ -1,5 +1,3 @@
-import ClusterPrimitives
-
 /// An error of a simulated disk. Each file system adapter translates it to its own error type.
 package enum DiskFault: Error, Equatable, Sendable {
     /// The power is off, or the handle was opened before the last crash.

@@ -1,5 +1,4 @@
 import CaseClient
-import ClusterPrimitives
 import Foundation
 import Testing
 

@@ -1,6 +1,4 @@
 import CaseClient
-import ClusterPrimitives
-import ShardRuntime
 import Testing
 
 /// Goal: all nodes lead the same number of shards, also after a node was down.

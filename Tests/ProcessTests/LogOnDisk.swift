@@ -1,4 +1,3 @@
-import ClusterPrimitives
 import Foundation
 
 /// An independent parser for the replication log's files, based on `Protocol/log.md`.

@@ -1,6 +1,5 @@
 import CaseClient
 import CaseProtocol
-import ClusterPrimitives
 import Foundation
 import Glibc
 import RPC

@@ -1,7 +1,6 @@
 import CaseClient
 import CaseProtocol
 import Foundation
-import SwiftProtobuf
 import Testing
 
 /// Sends each command twice with the same idempotency key, and records it for later replay.

@@ -1,4 +1,3 @@
-import CaseClient
 import ClusterPrimitives
 import Foundation
 import ProcessSupport

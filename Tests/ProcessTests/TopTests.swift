@@ -1,7 +1,5 @@
-import CaseClient
 import Foundation
 import ProcessSupport
-import ShardRuntime
 import Testing
 
 /// Goal: `casectl cluster top` shows the state of three real nodes, as a live view in a terminal

@@ -1,6 +1,5 @@
 import CaseProtocol
 import NIOCore
-import NIOPosix
 import RPC
 import SwiftProtobuf
 import Testing

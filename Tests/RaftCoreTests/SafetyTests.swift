@@ -1,4 +1,3 @@
-import ClusterPrimitives
 import Testing
 
 @testable import RaftCore

@@ -1,5 +1,3 @@
-import ClusterPrimitives
-import RaftCore
 import ReplicaDriver
 import Testing
 

@@ -1,4 +1,3 @@
-import ClusterPrimitives
 import Glibc
 import RaftCore
 import ReplicationLog

@@ -1,4 +1,3 @@
-import ClusterPrimitives
 import DiskSimulator
 import RaftCore
 import ReplicationLog

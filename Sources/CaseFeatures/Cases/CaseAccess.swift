@@ -1,6 +1,5 @@
 import CaseModel
 import ClusterPrimitives
-import CoordinatorCore
 
 /// The access granted by the link in a mail: the holder can open one case as its customer until the
 /// link expires.

@@ -3,7 +3,6 @@ import CaseModel
 import CaseProtocol
 import CaseStore
 import ClusterPrimitives
-import RPC
 import ShardRuntime
 
 /// `casecluster.v1.Cases/Upload`: stores a file in the shard of the command that will attach it.

@@ -1,7 +1,6 @@
 import CaseDelivery
 import CaseModel
 import CaseProtocol
-import CaseStore
 import ClusterPrimitives
 import CoordinatorCore
 import ShardRuntime

@@ -1,5 +1,4 @@
 import CaseStore
-import ClusterPrimitives
 
 extension ReadFeed: ShardQuery {
     func read(_ shard: ShardReader) throws -> FeedPage {

@@ -1,5 +1,4 @@
 import CaseStore
-import ClusterPrimitives
 import Synchronization
 
 /// Caches the newest items of each shard's feed, so that all watchers share one read.

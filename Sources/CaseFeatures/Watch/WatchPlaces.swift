@@ -1,5 +1,4 @@
 import CaseModel
-import ClusterPrimitives
 
 /// Counts a node's watches per caller, and decides which watch to evict at a limit.
 ///

@@ -1,6 +1,5 @@
 import ClusterPrimitives
 import ServiceLifecycle
-import Synchronization
 
 /// The cluster has removed this node.
 package struct NodeRemoved: Error, Equatable, Sendable, CustomStringConvertible {

@@ -1,4 +1,3 @@
-import ClusterPrimitives
 import NIOCore
 import ShardRuntime
 import Synchronization

@@ -1,6 +1,5 @@
 import Glibc
 import ReplicationLog
-import Synchronization
 
 /// Counts how often each log phase began and ended, in a memory-mapped file that survives `kill
 /// -9`. A crash test reads the file to learn in which phase the process died.

@@ -1,6 +1,3 @@
-import CaseModel
-import ClusterPrimitives
-
 extension ClusterFounding {
     /// The size of a cluster id in bytes.
     package static let idBytes = 16

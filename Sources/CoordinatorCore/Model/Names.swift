@@ -1,5 +1,3 @@
-import CaseModel
-
 /// Validates the ids of directory entries. Display names belong in an entry's title, not in its id.
 ///
 /// An id may contain printable ASCII except space, and letters of some scripts, but no combining

@@ -1,5 +1,4 @@
 import CaseModel
-import ClusterPrimitives
 
 extension DispatchCase {
     /// True if the case counts toward its owner's case limit.

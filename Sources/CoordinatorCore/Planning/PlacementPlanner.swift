@@ -1,5 +1,4 @@
 import CaseModel
-import ClusterPrimitives
 
 /// Chooses the nodes for each shard's replicas when members join or leave. The shard leaders
 /// perform the moves.

@@ -1,4 +1,3 @@
-import CaseModel
 import ClusterPrimitives
 
 /// The timeouts that determine presence. Simulations cover less than a day and use their own

@@ -1,5 +1,4 @@
 import CaseModel
-import ClusterPrimitives
 
 // Chooses the sender of outgoing mail.
 extension SystemState {

@@ -1,4 +1,3 @@
-import CaseModel
 import ClusterPrimitives
 
 // The shard map: where replicas should be, and where they are.

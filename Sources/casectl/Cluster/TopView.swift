@@ -1,4 +1,3 @@
-import CaseClient
 import Foundation
 
 /// The text and JSON output of `cluster top`.

@@ -1,6 +1,5 @@
 import ArgumentParser
 import Foundation
-import HTTP2Transport
 
 /// Commands that manage the certificates of a cluster with its own CA.
 struct TLSCommand: AsyncParsableCommand {

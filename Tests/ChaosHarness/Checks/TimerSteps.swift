@@ -1,6 +1,4 @@
-import CaseClient
 import CaseModel
-import ClusterPrimitives
 import HistoryChecker
 
 /// Converts the coordinator's actions on a case into operations for the linearizability check. The

@@ -2,7 +2,6 @@ import CaseModel
 import CaseStore
 import ClusterPrimitives
 import HistoryChecker
-import RaftCore
 import ShardRuntime
 
 /// Compares the final contents of the stores with the results that the clients observed.

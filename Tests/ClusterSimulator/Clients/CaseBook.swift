@@ -1,5 +1,4 @@
 import CaseModel
-import CaseStore
 import ClusterPrimitives
 import HistoryChecker
 

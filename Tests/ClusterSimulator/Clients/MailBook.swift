@@ -1,7 +1,6 @@
 import CaseModel
 import CaseStore
 import ClusterPrimitives
-import RaftCore
 import ShardRuntime
 
 /// Records incoming mails and their cases. Each mail must map to one case, however often it is

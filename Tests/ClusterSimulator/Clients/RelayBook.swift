@@ -1,7 +1,6 @@
 import CaseModel
 import CaseStore
 import ClusterPrimitives
-import RaftCore
 import ShardRuntime
 
 /// Records the mails that the relay accepted and compares them with the cases at the end. Every

@@ -4,7 +4,6 @@ import ClusterPrimitives
 import CoordinatorCore
 import HistoryChecker
 import NIOCore
-import ReplicaDriver
 import ShardRuntime
 
 /// Sends client requests to nodes and retries until a node responds.

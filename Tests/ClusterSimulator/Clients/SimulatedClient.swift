@@ -1,5 +1,4 @@
 import CaseModel
-import CaseStore
 import ClusterPrimitives
 
 /// A client that runs one operation at a time. It retries with the same idempotency key until it

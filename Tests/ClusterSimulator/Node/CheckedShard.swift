@@ -1,7 +1,6 @@
 import CaseModel
 import CaseStore
 import ClusterPrimitives
-import CoordinatorCore
 import RaftCore
 import ShardRuntime
 

@@ -2,7 +2,6 @@ import ClusterPrimitives
 import CoordinatorCore
 import NIOCore
 import RaftCore
-import ReplicaDriver
 import ShardRuntime
 
 /// Connects a simulated process to other nodes over the simulated network.

@@ -1,7 +1,6 @@
 import ClusterPrimitives
 import DiskSimulator
 import RaftCore
-import ReplicationLog
 import ShardRuntime
 
 /// Simulates snapshot transfers. Each sends a message and a file over a separate connection that
