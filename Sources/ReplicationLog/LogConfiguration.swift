@@ -52,13 +52,13 @@ package struct LogConfiguration: Hashable, Sendable {
     /// The number of segments, including the open one, at which a busy log starts copying live
     /// records to free its oldest segment. The default is 3, because compaction usually frees
     /// recent segments without any copying.
-    package var moveSegmentsMin: Int
+    package var moveSegmentsMin = 3
     /// If the log has more segments than this, including the open one, `compactionWanted` lists the
     /// groups that still have entries in the oldest segments. The default is 15, or nearly 1 GiB.
-    package var segmentsMax: Int
+    package var segmentsMax = 15
     /// The segment limit that applies instead of `segmentsMax` while the log is idle. It can be
     /// lower, because checkpointing an idle node delays no writes. The default is 4.
-    package var segmentsIdleMax: Int
+    package var segmentsIdleMax = 4
 
     /// Creates a configuration. The defaults suit a server.
     package init(
@@ -67,10 +67,7 @@ package struct LogConfiguration: Hashable, Sendable {
         recordBytesMax: Int = 2 << 20,
         reserveSegments: Int = 1,
         moveGroupBytesMax: Int = 1 << 20,
-        moveBytesMax: Int = 16 << 20,
-        moveSegmentsMin: Int = 3,
-        segmentsMax: Int = 15,
-        segmentsIdleMax: Int = 4
+        moveBytesMax: Int = 16 << 20
     ) {
         self.segmentBytes = segmentBytes
         self.batchBytesMax = batchBytesMax
@@ -78,9 +75,6 @@ package struct LogConfiguration: Hashable, Sendable {
         self.reserveSegments = reserveSegments
         self.moveGroupBytesMax = moveGroupBytesMax
         self.moveBytesMax = moveBytesMax
-        self.moveSegmentsMin = moveSegmentsMin
-        self.segmentsMax = segmentsMax
-        self.segmentsIdleMax = segmentsIdleMax
     }
 
     /// Returns limits scaled to a small segment, for tests and demos. A batch is an eighth of a

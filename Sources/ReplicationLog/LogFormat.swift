@@ -128,7 +128,9 @@ struct SegmentHeader: Equatable {
         let seed = LogFormat.seed(generation: generation, offset: 0)
         buffer.put(CRC32C.checksum(buffer.slice(16, end - 16), seed: seed), at: end)
     }
+}
 
+extension SegmentHeader {
     /// Parses a segment header. `generation` is the expected generation, taken from the file name.
     init(
         _ bytes: UnsafeRawBufferPointer,
@@ -154,22 +156,6 @@ struct SegmentHeader: Equatable {
         batchBytesMax = bytes.word64(at: 40)
         isReused = bytes.word32(at: 48) & 1 == 1
         identity = LogIdentity(bytes.part(56, LogIdentity.encodedBytes))
-    }
-
-    init(
-        generation: UInt64,
-        segmentBytes: UInt64,
-        previousEnd: UInt64,
-        batchBytesMax: UInt64,
-        isReused: Bool,
-        identity: LogIdentity
-    ) {
-        self.generation = generation
-        self.segmentBytes = segmentBytes
-        self.previousEnd = previousEnd
-        self.batchBytesMax = batchBytesMax
-        self.isReused = isReused
-        self.identity = identity
     }
 }
 

@@ -72,11 +72,7 @@ final class CertificateWatch: Sendable {
     }
 
     func stop() {
-        let task = state.withLock { state in
-            defer { state.task = nil }
-            return state.task
-        }
-        task?.cancel()
+        state.withLock { $0.task.take() }?.cancel()
     }
 
     /// Checks the certificates once. Blocks on file I/O.

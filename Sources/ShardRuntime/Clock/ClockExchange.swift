@@ -89,11 +89,7 @@ package final class ClockExchange: Sendable {
     }
 
     package func stop() {
-        let task = state.withLock { state in
-            defer { state.task = nil }
-            return state.task
-        }
-        task?.cancel()
+        state.withLock { $0.task.take() }?.cancel()
     }
 
     /// How far the members' median time was ahead of the local clock at the last poll.
