@@ -49,7 +49,7 @@ package struct Restorer: Sendable {
         let head = try repository.head(of: manifest)
         guard let time = time ?? head.restorable?.upperBound else {
             throw BackupError(
-                "\(repository.location) is not complete: the first copies were not finished"
+                "\(repository.location) names no latest time: its first copies are unfinished, or its folder heads is lost. Try --at"
             )
         }
         self.time = time
@@ -74,11 +74,14 @@ package struct Restorer: Sendable {
             let (group, plan) = zip(groups, plans).min(by: { $0.1.reached.time < $1.1.reached.time }
             ), plan.reached.time < time
         else { return }
+        if let end = head.restorable?.upperBound, time > end, plan.reached.time >= end {
+            throw BackupError("the backup ends before \(time)\(extent)")
+        }
         let resumption = plans.filter { $0.reached.time < time }.compactMap(\.nextCopyAt).max()
         throw Damage(
             "the backup lacks the entries of \(group) up to \(time)"
                 + (damage.map { " (\($0))" } ?? "")
-                + ": restore --at \(plan.reached.time)"
+                + ": a restore can use --at \(plan.reached.time)"
                 + (resumption.map { " or --at \($0)" } ?? "")
         )
     }

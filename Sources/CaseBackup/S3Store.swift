@@ -117,7 +117,7 @@ final class S3Store: ObjectStore {
         let reason: String
         switch Self.elements("Code", String(decoding: response, as: UTF8.self)).first {
         case "NoSuchKey" where method != "PUT": return nil
-        case "NoSuchBucket": reason = "there is no such bucket: create it first"
+        case "NoSuchBucket": reason = "there is no such bucket"
         case "InvalidAccessKeyId", "SignatureDoesNotMatch":
             reason = "the server refused the access key or its secret"
         case "AccessDenied":

@@ -13,7 +13,8 @@ struct RestoreCommand: AsyncParsableCommand {
         commandName: "restore",
         abstract: "Makes this node a member of a new cluster, with the data of a backup.",
         discussion: """
-            Give it the options, environment or --config with which the node will run. With \
+            Give it --data-directory and the other options, environment or --config with which the \
+            node will run. With \
             --initial-members, run it on each member with the same --at. Otherwise the node is \
             alone, and others can join later. The new cluster reads no mailbox, fires no timer and \
             sends no mail until "casectl cluster open". The backup is only read.
@@ -156,17 +157,20 @@ struct RestoreCommand: AsyncParsableCommand {
                 reason: "all members need the same time: write \(stamp(.now) - age)"
             )
         }
-        do {
-            return stamp(
-                try Date.ISO8601FormatStyle(includingFractionalSeconds: at.contains(".")).parse(at)
-            )
-        } catch {
+        // The parser would turn February 30 into March 2, so check the day on its own.
+        let day = Date.ISO8601FormatStyle().year().month().day()
+        guard
+            let date = try? Date.ISO8601FormatStyle(includingFractionalSeconds: at.contains("."))
+                .parse(at),
+            let named = try? day.parse(String(at.prefix(10))), at.hasPrefix(day.format(named))
+        else {
             throw ConfigurationError(
                 option: "at",
                 reason:
                     "'\(at)' is not a time: write 2026-03-01T09:30:00Z, with the zone, or an age such as 2h"
             )
         }
+        return stamp(date)
     }
 }
 
@@ -177,7 +181,7 @@ struct RecoverCommand: AsyncParsableCommand {
             "Makes a new cluster of this stopped node alone, if the other nodes are lost for good.",
         discussion: """
             Reads the node's options, environment and configuration file to find its data \
-            directory. Run it on one node only: the former members can never rejoin with their \
+            directory (--data-directory). Run it on one node only: the former members can never rejoin with their \
             data. It needs as much free space as the data takes, and keeps the old data in the \
             folder replaced-N. The new cluster reads no mailbox, fires no timer and sends no mail \
             until "casectl cluster open".
@@ -229,7 +233,7 @@ extension RestoreReport {
             : "This node is the whole new cluster. Don't repeat the command on other nodes: join them later, with empty data directories."
         let steps = [
             others,
-            "Start the node. It writes a new admin token to \(adminToken).",
+            "Start the node\(versionRaised ? " with this program: the data's cluster version was raised" : ""). It writes a new admin token to \(adminToken).",
             tokensEnded ? "Give staff and programs new tokens: their old ones have ended." : nil,
             mailboxesToSignIn.isEmpty
                 ? nil
@@ -237,7 +241,7 @@ extension RestoreReport {
             "Make sure that the former cluster is stopped, then run: casectl cluster open",
             "Start a backup in a new folder: casectl backup create TARGET",
             replacedData
-                ? "Delete the former data when you no longer need it: replaced-N in the data directory."
+                ? "Delete the former data when you no longer need it: it is in the data directory's newest folder replaced-*."
                 : nil,
         ].compactMap { $0 }
         return [

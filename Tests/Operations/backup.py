@@ -55,7 +55,8 @@ with Cluster() as cluster:
     assert sum(path.stat().st_size for path in objects() - first) < 50_000, "the file was copied again"
     assert not any(b"secret lamp" in path.read_bytes() for path in objects())
     assert "is encrypted" in restored() and "no copy" in restored(*KEY, "--at", too_early)
-    assert "lacks the entries" in restored(*KEY, "--at", "2100-01-01T00:00:00Z")
+    assert "ends before" in restored(*KEY, "--at", "2100-01-01T00:00:00+01:00")
+    assert "is not a time" in restored(*KEY, "--at", "2100-02-30T00:00:00Z")
 
     # The target is away, and the node crashes meanwhile. Every moment stays within reach.
     place.rename(cluster.work / "away")
@@ -83,7 +84,7 @@ with Cluster() as cluster:
     backup("create", "backup", *KEY)
     assert (now := backup("status"))["gap_from"] < in_gap < now["gap_until"]
     error = restored(*KEY, "--at", in_gap)
-    assert [restored(*KEY, "--at", word) for word in error.split(": restore")[1].split() if word.endswith("Z")] == [4, 5], error
+    assert [restored(*KEY, "--at", word) for word in error.split("can use")[1].split() if word.endswith("Z")] == [4, 5], error
     assert backup("verify")["drill_cases"] == 5
 
     segment = max(objects("entries/*/*"), key=lambda path: path.stat().st_size)

@@ -127,6 +127,7 @@ extension Restore {
             mailboxesToSignIn: system.state.mailboxes.filter { keys.open($0.secret) == nil }.map(
                 \.address
             ),
+            versionRaised: former.version < SystemState.restoreVersion,
             tokensEnded: !outcome.keepsTokens,
             replacedData: hadData,
             adminToken: directory.adminTokenPath

@@ -54,7 +54,7 @@ package struct Restore: Sendable {
             throw ConfigurationError(
                 option: "join",
                 reason:
-                    "restore only on the cluster's first node, and then join the others to it again"
+                    "a restored node joins no cluster: leave out join and cluster-id, restore on one node only, and join the others to it"
             )
         }
         guard replaces || !directory.hasData else {
@@ -111,6 +111,13 @@ package struct Restore: Sendable {
             scratch: scratch,
             progress: progress
         )
+        let shards = Int(restorer.manifest.shardCount)
+        guard [shards, NodeConfiguration().shardCount].contains(configuration.shardCount) else {
+            throw ConfigurationError(
+                option: "shards",
+                reason: "the backup has \(shards), which is fixed"
+            )
+        }
         _ = try restorer.groups.map(threads: BackupLimits.fetchesMax) { group in
             try restorer.rebuild(group, at: directory.location(of: group, in: storePath))
             progress("\(group) is restored")
@@ -223,6 +230,8 @@ package struct RestoreReport: Encodable {
     package let erasedAgain: Int
     /// The mailboxes whose secret this node can't decrypt.
     package let mailboxesToSignIn: [String]
+    /// True if the data had an older cluster version, which the former program needs.
+    package let versionRaised: Bool
     package let tokensEnded: Bool
     package let replacedData: Bool
     package let adminToken: String
