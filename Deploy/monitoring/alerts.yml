@@ -20,7 +20,7 @@ groups:
         annotations:
           summary: "{{ $value }} groups have no leader, so their cases can be neither read nor changed."
           description: Bring back a majority of the nodes, or the network between them. Delete no data directory.
-          runbook: Deploy/runbooks/lost-node.md
+          runbook: Deploy/runbooks/lost-quorum.md
 
       - alert: CaseClusterNodeDown
         expr: |
@@ -237,3 +237,42 @@ groups:
           summary: "Cases closed more than {{ $value }} years ago will be erased for good within about a week."
           description: If that is intended, silence this alert. If not, correct the setting erase-after now. casectl audit list says who changed it.
           runbook: Deploy/running.md#erasing-old-cases
+
+  - name: casecluster-backup
+    interval: 10s
+    rules:
+      - alert: CaseClusterNoBackup
+        expr: max by (job) (casecluster_backup_age_seconds) < 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "The cluster has no backup."
+          description: Run casectl backup create. A restored cluster needs a new one.
+          runbook: Deploy/backup.md#starting-it
+
+      - alert: CaseClusterBackupFailing
+        expr: min by (job) (casecluster_backup_age_seconds) > 45 or max by (job) (casecluster_backup_failing) == 1
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: "The backup is behind, or a node can't write to it."
+          description: casectl backup status names the node and the reason.
+          runbook: Deploy/backup.md#checking-it
+
+      - alert: CaseClusterBackupDrillFailed
+        expr: max by (job) (casecluster_backup_drill_failed) == 1
+        for: 10s
+        labels: {severity: warning}
+        annotations:
+          summary: "The backup could not be restored in its last drill."
+          description: Read the reason in casectl backup status, and repeat casectl backup verify once it is mended.
+          runbook: Deploy/backup.md#checking-it
+
+      - alert: CaseClusterNotOpened
+        expr: min by (job) (casecluster_restored_not_open) == 1
+        for: 30m
+        labels: {severity: critical}
+        annotations:
+          summary: "The restored cluster sends no mail and fires no timer."
+          description: Run casectl cluster open.
+          runbook: Deploy/backup.md#restoring
