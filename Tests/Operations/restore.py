@@ -156,8 +156,8 @@ with MailSystem() as post, Cluster() as cluster, target() as place, concurrent.f
         parked, solved = create(), create()
         cluster.ctl("admin", "settings", "set", "reopen-window", "10s")
         case("propose-solution", solved, "--note", "fuse", "--message", "Change the fuse.")
-        second = math.ceil(time.time()) + 3
-        case("park", parked, "--reason", "part", "--until", stamp(second + 2))
+        case("park", parked, "--reason", "part", "--until", "10s")
+        second = math.ceil(time.time()) + 1
         until("the named second has passed", lambda: written[-1][1] > second + 1)
         post.send(letter("Re: Private", "And this.", "ben", answers=private))
         until("the reply has left the inbox", lambda: len(post.files("help", "Cases")) == 3)
@@ -187,7 +187,7 @@ with MailSystem() as post, Cluster() as cluster, target() as place, concurrent.f
     until("a new admin token", lambda: list(cluster.work.glob("data-*/admin.token")))
     cluster.refuses("known and not expired", "sara", "case", "list")
     (cluster.work / "sara.token").unlink()
-    cluster.ctl("admin", "token", "issue", "sara", "--to", "sara.token")
+    cluster.issue("sara")
     found = {found["id"] for found in cluster.ctl("sara", "case", "list", "--all")}
     print(f"{len(found)} cases are back on three nodes after {time.time() - began:.0f} s, as at {stamp(second)}", flush=True)
     before = {id for id, _, acknowledged in written if acknowledged < second - CLOCK_SECONDS}

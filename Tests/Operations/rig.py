@@ -55,9 +55,7 @@ class Rig(Cluster):
             self.run(f"{BIN}/casectl", "tls", "node", "--directory", "tls", "--id", node, "--hosts", hosts)
         self.restart(*NODES)
         self.await_ready()
-        self.ctl("admin", "agent", "add", "sara", "--role", "supervisor")
-        # Ask one node only: with three on a busy machine the call was repeated, and a repeated call shows no secret.
-        self.ctl("admin", "token", "issue", "sara", "--to", "sara.token", nodes=[1])
+        self.add("sara", "--role", "supervisor")
 
     def restart(self, *nodes, under=()):
         for node in self.processes.keys() & nodes:
