@@ -57,9 +57,11 @@ struct LifecycleWorkload: Workload {
                     $0.title = "bench \(stage.run) life \(index)/\(sequence)"
                     $0.message = opening.text(bytes: payloadBytes)
                     $0.queue = stage.queue
+                    $0.requester.principal = requester.name
                 }
                 let created = try await meter.time { () async throws(CaseClientError) in
-                    try await client.create(new, options: requester.call)
+                    // Only staff may choose a queue, so the agent creates the case for the customer.
+                    try await client.create(new, options: agent.call)
                 }
                 let id = created.caseID
                 journal.add(id, opening, .acknowledged(version: created.version))
