@@ -7,7 +7,7 @@ import Testing
 /// Compares the histogram's quantiles with exact ones from the sorted values.
 @Suite struct HistogramTests {
     @Test(arguments: UInt64(1)...16)
-    func quantilesAreWithinTheNamedPrecision(seed: UInt64) {
+    func quantilesAreWithinTheDocumentedPrecision(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         var histogram = LatencyHistogram()
         var values: [UInt64] = []
@@ -39,7 +39,7 @@ import Testing
         }
     }
 
-    @Test func mergeIsTheSameAsOne() {
+    @Test func mergedHistogramsEqualOneWithAllValues() {
         var left = LatencyHistogram()
         var right = LatencyHistogram()
         var both = LatencyHistogram()
@@ -87,7 +87,7 @@ import Testing
         return audit
     }
 
-    @Test func clean() {
+    @Test func auditOfAConsistentRunIsClean() {
         let audit = Self.audit(
             [
                 Audit.Stored(number: 1, version: 1, text: "A case to load."),
@@ -131,7 +131,7 @@ import Testing
         #expect(audit.misordered == 1)
     }
 
-    @Test func refusedButThere() {
+    @Test func auditDetectsAnUnexpectedWrite() {
         #expect(Self.audit([Self.stored(1, version: 2)], [Self.line(1, .refused)]).unexpected == 1)
         #expect(Self.audit([Self.stored(1, version: 2)], []).unexpected == 1)
     }
@@ -148,7 +148,7 @@ import Testing
     }
 
     @Test(arguments: [64, 256, 10_000])
-    func markersHaveTheirLength(bytes: Int) {
+    func markersRoundTripAtTheRequestedLength(bytes: Int) {
         let marker = Marker(run: "zz", worker: 12, sequence: 345)
         let text = marker.text(bytes: bytes)
         #expect(text.utf8.count == bytes)
@@ -162,7 +162,7 @@ import Testing
 
 /// Tests the statistics in the report.
 @Suite struct ReportTests {
-    @Test func theMedianRoundIsOneOfThem() {
+    @Test func medianExistsOnlyIfThereAreRounds() {
         let rounds = [3, 1, 2].map { count in
             var meter = Meter()
             meter.rounds = UInt64(count)
@@ -172,7 +172,7 @@ import Testing
         #expect(Report.median([]) == nil)
     }
 
-    @Test func jobsKeepTheirOrderAndTheirBound() async throws {
+    @Test func parallelJobsReturnResultsInOrder() async throws {
         let results = try await inParallel(100, inFlight: 7) { $0 * 2 }
         #expect(results == (0..<100).map { $0 * 2 })
         #expect(try await inParallel(0, inFlight: 3) { $0 } == [])

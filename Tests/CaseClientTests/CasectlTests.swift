@@ -50,7 +50,7 @@ import Testing
         #expect((parsed as? [String: Any])?["z"] as? String != nil)
     }
 
-    @Test func aCaseHasEveryKey() {
+    @Test func caseJSONIncludesKeysOfEmptyFields() {
         let json = CaseDetails().json.text
         for key in ["\"owner\":null", "\"due_at\":null", "\"tags\":[]", "\"survey\":null"] {
             #expect(json.contains(key), "\(key)")
@@ -80,18 +80,18 @@ import Testing
         (.unavailable, .unavailable), (.deadlineExceeded, .unavailable),
         (.internal, .internalError), (CaseClientError.Code(rawValue: 77), .internalError),
     ])
-    func ofErrors(code: CaseClientError.Code, status: casectl.ExitStatus) {
+    func errorCodesMapToExitStatuses(code: CaseClientError.Code, status: casectl.ExitStatus) {
         let error = CaseClientError(code: code, kind: "", message: "")
         #expect(error.exitStatus == status)
     }
 
-    @Test func anUnknownOutcomeIsNotAnAnswer() {
+    @Test func unknownOutcomeExitsAsUnavailable() {
         var error = CaseClientError(code: .internal, kind: "", message: "")
         error.outcomeUnknown = true
         #expect(error.exitStatus == .unavailable)
     }
 
-    @Test func numbersStandInTheHelp() {
+    @Test func helpListsTheExitStatuses() {
         for status in [0, 1, 2, 64, 65, 66, 69, 75, 76, 77] {
             #expect(casectl.ExitStatus.help.contains("\n  \(status) "), "\(status)")
         }
@@ -107,7 +107,7 @@ import Testing
         return try #require(command as? any CaseVerb, "\(arguments) is no verb").action()
     }
 
-    @Test func everyVerb() throws {
+    @Test func everyVerbParsesToItsOperation() throws {
         let expected: [([String], CaseOperation)] = [
             (["comment", "--text", "t"], .comment("t")), (["note", "--text", "t"], .note("t")),
             (["assign", "--to", "anna"], .assign(to: "anna")), (["accept"], .accept),
@@ -215,7 +215,7 @@ import Testing
         #expect(command.query.pageSize == 500)
     }
 
-    @Test func optionsOverEnvironment() throws {
+    @Test func optionsOverrideTheEnvironment() throws {
         let environment = ["CASECTL_SERVER": "127.0.0.1:1", "CASECTL_TOKEN": "from-environment"]
         let plain = try GlobalOptions.parse([])
         let fromEnvironment = try plain.clientConfiguration(environment)

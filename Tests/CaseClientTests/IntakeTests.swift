@@ -36,7 +36,7 @@ import Testing
 
     /// A "From " line inside a message is not a separator unless it follows an empty line and has a
     /// date. Escaped ">From " lines are unescaped.
-    @Test func keepsTexts() {
+    @Test func fromLinesInABodyAreNotSeparators() {
         let text =
             "\(from)S: 1\n\nDear you\nFrom here on\n\nFrom me\n>From there\n>>From x\n> From y\n"
         #expect(
@@ -55,7 +55,7 @@ import Testing
 
     /// An oversized message must not block the messages after it.
     @Test(arguments: [1, 16, 4_096])
-    func passesOverWhatIsTooLong(piece: Int) {
+    func skipsOversizedMessages(piece: Int) {
         let long = String(repeating: "x", count: 300)
         let text = "\(from)S: 1\n\nshort\n\n\(from)\(long)\n\(long)\n\n\(from)S: 3\n\nshort\n"
         let items = split(text, bytesMax: 100, piece: piece)
@@ -99,7 +99,7 @@ import Testing
 
 /// Tests reading contacts from files and directories.
 @Suite struct ContactSourceTests {
-    @Test func walksInOrderAndNamesWhatFails() throws {
+    @Test func walksFilesInOrderAndReportsFailures() throws {
         try Directory.with { directory in
             try FileManager.default.createDirectory(
                 atPath: "\(directory)/b",
@@ -141,7 +141,7 @@ import Testing
         }
     }
 
-    @Test func whatIsNotThere() {
+    @Test func missingPathThrows() {
         #expect(throws: Failure.self) { _ = try ContactSource(["/nowhere/at/all"], isMbox: false) }
     }
 
@@ -182,7 +182,7 @@ enum Directory {
 
 /// Tests generating a private CA and its certificates.
 @Suite struct CertificateKitTests {
-    @Test func makesAWholeSet() throws {
+    @Test func writesAllCertificatesAndKeys() throws {
         try Directory.with { directory in
             let kit = CertificateKit(directory: "\(directory)/tls")
             try kit.write(
@@ -225,7 +225,7 @@ enum Directory {
         }
     }
 
-    @Test func noCertificate() throws {
+    @Test func readingAnInvalidCertificateThrows() throws {
         try Directory.with { directory in
             let path = "\(directory)/x.pem"
             try Data("hello".utf8).write(to: URL(fileURLWithPath: path))
@@ -233,7 +233,7 @@ enum Directory {
         }
     }
 
-    @Test func secretsAreTheirOwnersAlone() throws {
+    @Test func secretFilesAreReadableOnlyByTheirOwner() throws {
         try Directory.with { directory in
             let path = "\(directory)/token"
             try Files.writeSecret("secret\n", to: path)

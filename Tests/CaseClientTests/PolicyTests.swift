@@ -7,7 +7,7 @@ import Testing
 /// Tests the backoff and retry rules, without a network.
 @Suite struct PolicyTests {
     @Test(arguments: UInt64(1)...32)
-    func pausesGrowAndStayBounded(seed: UInt64) {
+    func backoffGrowsAndStaysBounded(seed: UInt64) {
         let policy = CaseRetryPolicy(
             attemptsMax: 20,
             pauseMin: .milliseconds(10),
@@ -25,7 +25,7 @@ import Testing
 
     /// Backoff has jitter, so that clients that lost the same node do not all reconnect at the same
     /// time.
-    @Test func pausesDiffer() {
+    @Test func backoffHasJitter() {
         let policy = CaseRetryPolicy()
         let pauses = (UInt64(1)...16).map { seed in
             var random: any RandomNumberGenerator & Sendable = SeededGenerator(seed: seed)
@@ -34,7 +34,7 @@ import Testing
         #expect(Set(pauses).count == 16)
     }
 
-    @Test func adviceIsTakenWithinBounds() {
+    @Test func retryAfterIsHonoredUpToALimit() {
         let policy = CaseRetryPolicy()
         var random: any RandomNumberGenerator & Sendable = SeededGenerator(seed: 1)
         let advised = policy.pause(afterAttempt: 1, advised: .seconds(2), random: &random)
@@ -43,7 +43,7 @@ import Testing
         #expect(absurd == CaseRetryPolicy.advisedPauseMax)
     }
 
-    @Test func aLateRefusalSettlesWhatWasOpen() {
+    @Test func laterRefusalResolvesAnUnknownOutcome() {
         var trial = Trial(retry: CaseRetryPolicy(), ends: .distantFuture)
         trial.attempts = 2
         let silence = trial.note(CaseClientError(code: .unavailable, kind: "", message: ""))
@@ -55,7 +55,7 @@ import Testing
         #expect(trial.verdict(denied).outcomeUnknown, "the first attempt may have been carried out")
     }
 
-    @Test func noHopAfterAnOpenOutcome() {
+    @Test func leaderHintIsIgnoredAfterAnUnknownOutcome() {
         let trial = Trial(retry: CaseRetryPolicy(), ends: .distantFuture)
         var failure = CaseClientError(code: .unavailable, kind: "not-leader", message: "")
         failure.leader = "127.0.0.1:7401"
@@ -93,7 +93,7 @@ import Testing
         #expect(throws: CaseClientError.self) { try CaseEndpoint(text) }
     }
 
-    @Test func plainTextStaysOnThisMachine() {
+    @Test func plaintextIsAllowedOnlyOnLoopback() {
         for host in ["127.0.0.1", "127.1.2.3", "localhost", "::1"] {
             #expect(CaseEndpoint(host: host).isLoopback, "\(host)")
         }
@@ -107,7 +107,7 @@ import Testing
     }
 
     @Test(arguments: ["", "a b", "a\r\nx: y", "å"])
-    func tokensThatAreNone(token: String) {
+    func malformedTokensAreRejected(token: String) {
         let configuration = CaseClientConfiguration(
             endpoints: [CaseEndpoint(host: "127.0.0.1")],
             token: token
@@ -165,7 +165,7 @@ import Testing
         #expect(CaseEntryKind.comment.label == "comment")
     }
 
-    @Test func errorsNeverShowTheToken() {
+    @Test func errorDescriptionIncludesTheIdempotencyKey() {
         var error = CaseClientError(code: .unavailable, kind: "", message: "no answer")
         error.outcomeUnknown = true
         error.idempotencyKey = "k1"

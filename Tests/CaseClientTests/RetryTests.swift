@@ -60,7 +60,7 @@ import Testing
         .failedPrecondition, .aborted, .outOfRange, .unimplemented, .internalError,
         .unauthenticated,
     ])
-    func answersAreNotRetried(code: RPCStatusCode) async throws {
+    func refusalsAndInvalidRequestsAreNotRetried(code: RPCStatusCode) async throws {
         let detail = PBErrorDetail.with {
             $0.kind = "some-kind"
             $0.refused = true
@@ -100,7 +100,7 @@ import Testing
     }
 
     /// If the connection is refused, the command was definitely not executed.
-    @Test func whatNeverLeftIsKnown() async throws {
+    @Test func refusedConnectionHasAKnownOutcome() async throws {
         let nobody = CaseEndpoint(host: "127.0.0.1", port: freePort())
         try await withClient(testConfiguration([nobody], attemptsMax: 2)) { client in
             let error = await failure { try await client.execute(.resume, on: Self.caseID) }
@@ -110,7 +110,7 @@ import Testing
     }
 
     /// If the server reports that it did not execute the command, `outcomeUnknown` is false.
-    @Test func aToldOutcomeIsKnown() async throws {
+    @Test func serverReportedFailureHasAKnownOutcome() async throws {
         let detail = PBErrorDetail.with { $0.kind = "starting" }
         try await withScript([try .failure(.unavailable, detail)], attemptsMax: 2) { client, _ in
             let error = await failure { try await client.execute(.resume, on: Self.caseID) }
@@ -119,7 +119,7 @@ import Testing
     }
 
     /// A node that accepts calls but never responds must not use up the whole deadline.
-    @Test func aSilentNodeIsLeftForTheNext() async throws {
+    @Test func failsOverFromAnUnresponsiveNode() async throws {
         try await ScriptedServer.with([.silence]) { silent in
             try await ScriptedServer.with([try .reply(Self.receipt())]) { good in
                 var configuration = testConfiguration([silent.endpoint, good.endpoint])
@@ -172,7 +172,7 @@ import Testing
     }
 
     /// With `followsLeaders` off, the client contacts only its configured endpoints.
-    @Test func aClientThatFollowsNobodyAsksItsEndpointsAgain() async throws {
+    @Test func leaderHintsAreIgnoredWhenFollowingIsOff() async throws {
         try await ScriptedServer.with([try .reply(Self.receipt())]) { leader in
             let detail = PBErrorDetail.with {
                 $0.kind = "not-leader"
@@ -232,7 +232,7 @@ import Testing
         }
     }
 
-    @Test func nobodyThere() async throws {
+    @Test func unreachableServerIsUnavailable() async throws {
         let gone = try await ScriptedServer.with([]) { $0.endpoint }
         try await withClient(testConfiguration([gone], attemptsMax: 2)) { client in
             let error = await failure { try await client.get(Self.caseID) }
@@ -251,7 +251,7 @@ import Testing
     }
 
     /// The client rejects a mistyped case ID without sending a request.
-    @Test func aMistypedIDIsFoundHere() async throws {
+    @Test func mistypedIDIsRejectedWithoutARequest() async throws {
         try await withScript([try .reply(Self.receipt())]) { client, server in
             let error = await failure { try await client.get("0000000000001") }
             #expect(error?.field == "case_id")

@@ -10,7 +10,7 @@ import Testing
         $0.version = 4
     }
 
-    @Test func theAgeComesAlong() async throws {
+    @Test func staleReadsReturnTheirAge() async throws {
         let script = [
             try ScriptedServer.Answer.reply(Self.record, age: "250"),
             try .reply(PBListResponse(), age: "250"), try .reply(PBHistoryResponse(), age: "250"),
@@ -28,7 +28,9 @@ import Testing
 
     /// If a stale read returns data that is too old or has an invalid age, the client repeats it as
     /// a linearizable read.
-    @Test(arguments: ["251", "-1", "soon"]) func whatIsTooOldIsReadAgain(age: String) async throws {
+    @Test(arguments: ["251", "-1", "soon"]) func tooStaleReadIsRepeatedAsLinearizable(
+        age: String
+    ) async throws {
         var newer = Self.record
         newer.version = 5
         let script = [try ScriptedServer.Answer.reply(Self.record, age: age), try .reply(newer)]
@@ -39,7 +41,7 @@ import Testing
         }
     }
 
-    @Test func withoutAnAgeNothingIsMissing() async throws {
+    @Test func responseWithoutAnAgeCountsAsFresh() async throws {
         try await withScript([try .reply(Self.record)]) { client, server in
             let found = try await client.getStale(RetryTests.caseID, ageMax: .zero)
             #expect(found.age == .zero)
@@ -48,7 +50,7 @@ import Testing
         }
     }
 
-    @Test func retriesAskForTheSame() async throws {
+    @Test func retriesKeepTheStaleFlag() async throws {
         let script = [
             try ScriptedServer.Answer.failure(.unavailable), try .reply(Self.record, age: "9"),
         ]

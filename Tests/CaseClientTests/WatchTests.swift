@@ -45,7 +45,7 @@ import Testing
     /// The watch ends with an error if retrying can't help. For example, if the feed no longer has
     /// the resume position, the caller must reload its state.
     @Test(arguments: [RPCStatusCode.outOfRange, .unauthenticated, .invalidArgument])
-    func endsWhereTryingAgainIsNoUse(code: RPCStatusCode) async throws {
+    func endsOnANonRetryableError(code: RPCStatusCode) async throws {
         let script: [ScriptedServer.Answer] = [
             .stream([try Self.event(1)], .ok),
             try .failure(code, .with { $0.kind = "final" }),
@@ -71,7 +71,7 @@ import Testing
         }
     }
 
-    @Test func patienceEnds() async throws {
+    @Test func failsAfterTheReconnectTimeout() async throws {
         let gone = try await ScriptedServer.with([]) { $0.endpoint }
         try await withClient(testConfiguration([gone])) { client in
             let watch = try client.watch(patience: .milliseconds(100))
@@ -92,7 +92,7 @@ import Testing
         }
     }
 
-    @Test func cancellingEndsIt() async throws {
+    @Test func cancellationEndsTheWatch() async throws {
         try await withScript([.stream([], nil)]) { client, _ in
             let watch = try client.watch()
             let task = Task { try await Self.versions(watch, count: 1) }
@@ -143,7 +143,7 @@ import Testing
     }
 
     /// A server that repeats its page token must not send the client into an endless loop.
-    @Test func aStandingTokenEndsTheWalk() async throws {
+    @Test func repeatedPageTokenEndsPagination() async throws {
         let page = PBListResponse.with {
             $0.cases = [PBCase()]
             $0.nextPageToken = "same"
@@ -155,7 +155,7 @@ import Testing
         }
     }
 
-    @Test func historyWalksByNumber() async throws {
+    @Test func historyPaginatesByEntryNumber() async throws {
         let script = try [(1, true), (2, false)].map { number, more in
             try ScriptedServer.Answer.reply(
                 PBHistoryResponse.with {
@@ -175,7 +175,7 @@ import Testing
         }
     }
 
-    @Test func directoryListsAreWhole() async throws {
+    @Test func directoryListsFetchAllPages() async throws {
         let script = try [("a", true), ("b", false)].map { name, more in
             try ScriptedServer.Answer.reply(
                 PBListTeamsResponse.with {

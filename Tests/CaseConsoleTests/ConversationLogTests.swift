@@ -32,40 +32,40 @@ import Testing
         return log.entries([entry]).map(\.text).joined()
     }
 
-    @Test func aCallsRecordIsOurs() {
+    @Test func callRecordIsShownAsAStaffEntry() {
         let call = markup(.created, .requester, [("channel", "call"), ("agent", "eva")])
         #expect(call.contains(#"class="entry us""#) && call.contains("<b>Eva Lind</b>"))
         #expect(!call.contains("Ann"))
     }
 
-    @Test func mailOfOursIsOurs() {
+    @Test func mailFromOurAddressIsShownAsAStaffEntry() {
         let mail = [("channel", "email"), ("from", "help@example.com")]
         #expect(markup(.note, .intake, mail).contains(#"class="entry us""#))
     }
 
-    @Test func machinesAreMarked() {
+    @Test func automaticMailIsMarked() {
         let mail = [("channel", "email"), ("from", "bot@example.com"), ("automatic", "autoReply")]
         #expect(markup(.note, .intake, mail).contains(#"class="entry machine""#))
     }
 
-    @Test func customersAreWithoutAGround() {
+    @Test func customerEntriesHaveTheDefaultStyle() {
         let mail = [("channel", "email"), ("from", "ann@example.com")]
         let markup = markup(.created, .requester, mail)
         #expect(markup.contains(#"class="entry""#) && markup.contains("<b>Ann</b>"))
     }
 
     /// A third party's address is shown, because their mail may use the customer's name.
-    @Test func aStrangerIsKnownByTheirAddress() {
+    @Test func thirdPartyIsShownWithTheirAddress() {
         let mail = [("channel", "email"), ("from", "ben@example.org"), ("from-name", "Ann")]
         #expect(markup(.comment, .intake, mail).contains("<b>Ann (ben@example.org)</b>"))
     }
 
-    @Test func aCaseThatStaffWroteDownNamesThem() {
+    @Test func caseCreatedByStaffShowsTheirName() {
         let markup = markup(.created, .agent)
         #expect(markup.contains("<b>Eva Lind</b>") && markup.contains("wrote this down"))
     }
 
-    @Test func stepsInARowFold() {
+    @Test func consecutiveFieldChangesAreCollapsed() {
         let steps = (1...3).map { number in
             CaseEntry.with {
                 $0.number = UInt64(number)

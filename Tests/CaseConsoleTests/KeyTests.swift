@@ -4,7 +4,7 @@ import Testing
 @testable import CaseConsole
 
 /// Goal: Deploy/desk.md documents the keyboard shortcut of every case button.
-@Test func theDesksPageNamesEachKey() throws {
+@Test func everyKeyboardShortcutIsDocumented() throws {
     let root = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../..")
     let page = try String(contentsOf: root.appending(path: "Deploy/desk.md"), encoding: .utf8)
     for key in Set(Move.all.map(\.key)) where !key.isEmpty {

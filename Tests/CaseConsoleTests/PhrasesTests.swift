@@ -6,7 +6,7 @@ import Testing
 /// Goal: every refusal is explained in the user's language, without technical terms.
 @Suite struct PhrasesTests {
     @Test(arguments: CaseErrorKind.allCases)
-    func everyRefusalHasWords(kind: CaseErrorKind) {
+    func everyRefusalHasALocalizedMessage(kind: CaseErrorKind) {
         let words = Phrases.words(for: kind)
         #expect(words.0 != words.1)
         let error = CaseClientError(
@@ -23,7 +23,7 @@ import Testing
     }
 
     /// A newer server may return error kinds that this version of the web UI does not know.
-    @Test func anUnknownRefusalSaysThatItFailed() {
+    @Test func unknownRefusalShowsAGenericMessage() {
         let error = CaseClientError(code: .unknown, kind: "some-kind", message: "some message")
         #expect(Phrases.swedish.refusal(error) == Phrases.swedish.failed)
     }

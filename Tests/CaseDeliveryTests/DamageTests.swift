@@ -8,7 +8,7 @@ import Testing
 /// mails must be accepted.
 struct DamageTests {
     @Test(arguments: UInt64(1)...32)
-    func cutsAreRefusedOnlyWithoutSender(seed: UInt64) throws {
+    func truncatedMailIsRefusedOnlyWithoutASender(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         for bytes in try mails() {
             for _ in 0..<8 {
@@ -34,7 +34,7 @@ struct DamageTests {
     /// Goal: a mail with content yields a text or an attachment, even if its declared charset,
     /// encoding, type or disposition is wrong.
     @Test(arguments: UInt64(1)...32)
-    func mislabelledMailsKeepTheirWords(seed: UInt64) throws {
+    func mislabelledMailsKeepTheirContent(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let labels = [
             "charset=utf-8", "charset=koi8-r", "charset=utf-16", "charset=x", "charset=iso-2022-jp",
@@ -102,7 +102,7 @@ struct DamageTests {
     /// A damaged chat or call record yields an error or a contact. Parsing is deterministic and
     /// never traps.
     @Test(arguments: UInt64(1)...32)
-    func damagedRecordsAreRefusedByName(seed: UInt64) throws {
+    func damagedRecordsYieldAnErrorOrAContact(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         for text in [RecordSamples.chat, RecordSamples.call] {
             for _ in 0..<20 {

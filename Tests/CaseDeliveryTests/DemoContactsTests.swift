@@ -105,7 +105,7 @@ struct DemoContactsTests {
         #expect(contact.details.isEmpty)
     }
 
-    @Test func answersNameWhatTheyAnswer() throws {
+    @Test func repliesReferenceTheOriginalMail() throws {
         let outage = try MailParser.parse(Fixtures.demo("01-broadband-outage.eml"))
         let answer = try MailParser.parse(Fixtures.demo("03-broadband-outage-reply.eml"))
         #expect(answer.references == [outage.externalKey])

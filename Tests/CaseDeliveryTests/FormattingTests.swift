@@ -19,7 +19,7 @@ import Testing
         ("<i><a href='java&#115;cript:x'>a</a>", "<i>a</i>"),
         ("a<img src='https://x/\"'>", "a<img data-src=\"https://x/&#34;\" alt=\"\">"),
     ])
-    func mailIsWrittenAnew(body: String, expected: String) throws {
+    func mailHTMLIsSanitized(body: String, expected: String) throws {
         #expect(try html(body) == expected)
     }
 

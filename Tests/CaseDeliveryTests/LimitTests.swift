@@ -30,7 +30,7 @@ struct LimitTests {
         "long link", "copies",
         "blanks",
     ])
-    func hostileMailIsReadAllTheSame(kind: String) throws {
+    func hostileMailIsStillParsed(kind: String) throws {
         let count = 200_000
         var head = "From: a@b.se\n"
         var body = ""
@@ -119,7 +119,7 @@ struct LimitTests {
 
     /// HTML parsing stops at the tag limit or the text limit. A large inline image does not hide
     /// the text after it.
-    @Test func pagesAreReadToALimit() throws {
+    @Test func htmlParsingStopsAtItsLimits() throws {
         func text(_ page: String) throws -> String {
             let head = "From: a@b.se\nContent-Type: text/html\n\n"
             return try MailParser.parse(Array((head + page).utf8)).text
@@ -140,7 +140,7 @@ struct LimitTests {
         #expect(contact.details == [ContactDetail(name: "omittedParts", value: "45")])
     }
 
-    @Test func longNamesAndTitlesAreCutWhereACharacterEnds() throws {
+    @Test func longNamesAndTitlesAreTruncatedAtACharacterBoundary() throws {
         let long = String(repeating: "å", count: 2_000)
         let contact = try MailParser.parse(
             Fixtures.simple("Subject: \(long)", from: "\(long) <a@b.se>")

@@ -54,7 +54,7 @@ struct MailBodyTests {
         ("Καλημέρα, το ασανσέρ δεν λειτουργεί", 0x2D0),
         ("שלום, המעלית לא עובדת מאז הבוקר", 0x4F0), ("Räksmörgås är gott", 0), ("ÅÄÖ och åäö", 0),
     ])
-    func textsWithoutALabel(text: String, offset: UInt32) throws {
+    func undeclaredCharsetIsDetected(text: String, offset: UInt32) throws {
         let bytes = text.unicodeScalars.map { scalar in
             UInt8(truncatingIfNeeded: scalar.value < 0x100 ? scalar.value : scalar.value - offset)
         }
@@ -65,20 +65,20 @@ struct MailBodyTests {
     @Test(arguments: [
         ("\u{1B}$BF|K\\8l\u{1B}(B.", "日本語."), ("\u{1B}$)C\u{0E}GQ1[\u{0F}.", "한글."),
     ])
-    func escapesNameTheCharset(bytes: String, text: String) throws {
+    func charsetIsDetectedFromEscapeSequences(bytes: String, text: String) throws {
         #expect(try parse("text/plain", Array(bytes.utf8)).fullText == text)
     }
 
     /// Some gateways put whitespace in the empty line between the header and the body of a mail or
     /// a MIME part.
-    @Test func blanksInTheEmptyLine() throws {
+    @Test func headerBodySeparatorMayContainWhitespace() throws {
         #expect(try MailParser.parse(Fixtures.mail("From: a@b.se\n \t\nHej då")).text == "Hej då")
         let parts = "--b\nContent-Type: text/plain\n \nHej då\n--b--"
         #expect(try parse("multipart/mixed; boundary=b", Array(parts.utf8)).text == "Hej då")
     }
 
     /// Invalid bytes are replaced, and the surrounding text is kept.
-    @Test func brokenUTF8KeepsItsNeighbours() throws {
+    @Test func textAroundInvalidUTF8IsKept() throws {
         let bytes = Array("Räksmörgås är gott, ".utf8) + [0xC3] + Array(" säger Åsa".utf8)
         let contact = try parse("text/plain; charset=utf-8", bytes)
         #expect(contact.fullText == "Räksmörgås är gott, \u{FFFD} säger Åsa")
@@ -117,11 +117,11 @@ struct MailBodyTests {
         ("<b", "<b"),
         ("</blockquote></blockquote>x", "x"),
     ])
-    func htmlReadsWell(source: String, text: String) throws {
+    func htmlIsConvertedToReadableText(source: String, text: String) throws {
         #expect(try html(source) == text)
     }
 
-    @Test func pageNamesItsOwnCharacterSet() throws {
+    @Test func htmlMetaCharsetIsUsed() throws {
         let page = Array("<meta charset=\"windows-1251\"><p>".utf8) + [0xCF, 0xF0, 0xE8]
         #expect(try parse("text/html", page).fullText == "При")
     }
@@ -267,14 +267,14 @@ struct MailBodyTests {
         > only a quote
         """,
     ])
-    func textsThatStayWhole(body: String) throws {
+    func inlineRepliesAndForwardsAreNotTrimmed(body: String) throws {
         let mail = Fixtures.simple("Subject: Re: x\nIn-Reply-To: <a@x>", body: body)
         #expect(try MailParser.parse(mail).text == body)
     }
 
     /// Lines that start with `>` are kept in a mail that is not a reply. The quoted history of a
     /// forwarded mail is also kept.
-    @Test func whatIsNoHistoryStays() throws {
+    @Test func quotesAreKeptInNewAndForwardedMail() throws {
         let body = "See:\n> 5 Mbit\n> 7 Mbit"
         #expect(try MailParser.parse(Fixtures.simple("Subject: Speed", body: body)).text == body)
         let forward = "FYI\n\nFrom: a@b.se\nSent: today\nTo: c\nSubject: Invoice\n\nPay!"
@@ -310,7 +310,7 @@ struct MailBodyTests {
             true
         ),
     ])
-    func stubsBesideAPage(plain: String, page: String, isStub: Bool) throws {
+    func htmlIsPreferredToAPlainTextStub(plain: String, page: String, isStub: Bool) throws {
         let body = """
             --b
             Content-Type: text/plain; charset=utf-8
@@ -389,7 +389,7 @@ struct MailBodyTests {
 
     /// A text part with a file name becomes the message if there is no other text. Unnamed
     /// attachments get recognizable names.
-    @Test func textAndFilesWithoutTheRightName() throws {
+    @Test func namedTextBecomesTheBodyAndUnnamedFilesGetNames() throws {
         let body = """
             --b
             Content-Type: text/plain; name="body.txt"
@@ -415,7 +415,7 @@ struct MailBodyTests {
         )
     }
 
-    @Test func deliveryReportRefersToWhatItReturns() throws {
+    @Test func deliveryReportReferencesTheBouncedMail() throws {
         let contact = try MailParser.parse(Fixtures.awkward[1])
         #expect(contact.automatic == .bounce)
         #expect(contact.references == ["sent@example.com"])

@@ -136,7 +136,7 @@ struct MailFieldTests {
         "X: y", "Message-ID: <>", "Message-ID: two words", "Message-ID: <sha256:00>",
         "Message-ID: <å>",
     ])
-    func keyIsTheDigest(header: String) throws {
+    func keyIsTheDigestWithoutAValidMessageID(header: String) throws {
         let bytes = Fixtures.simple(header)
         let contact = try MailParser.parse(bytes)
         #expect(contact.externalKey == "sha256:\(SHA256Digest(hashing: bytes))")
@@ -240,7 +240,7 @@ struct MailFieldTests {
             "x@example.com.evil.se"
         ),
     ])
-    func personBehindAForm(
+    func senderOfFormMailIsTakenFromReplyTo(
         from: String,
         replyTo: String,
         more: String,
@@ -262,7 +262,7 @@ struct MailFieldTests {
     @Test(arguments: [
         ("office@kund.se", "office@kund.se"), ("K@kund.se", ""), ("support@example.com", ""),
     ])
-    func whereAnswersGo(replyTo: String, address: String) throws {
+    func replyToSetsOnlyTheReplyAddress(replyTo: String, address: String) throws {
         let mail = Fixtures.simple("Reply-To: \(replyTo)", from: "Karin <k@kund.se>")
         #expect(
             try MailParser.parse(mail).origin == MailOrigin(from: "k@kund.se", answersTo: address)
@@ -275,7 +275,7 @@ struct MailFieldTests {
         "From: k@kund.se, x@evil.se", "From: k@kund.se\nFrom: x@evil.se", "Sender: k@kund.se",
         "From: Karin\nReply-To: k@kund.se", "From: k@kund.se <x@evil.se>",
     ])
-    func whoeverIsNotNamedAloneSpeaksForNobody(fields: String) throws {
+    func onlyASoleFromAddressIsTrusted(fields: String) throws {
         let origin = try MailParser.parse(Array("\(fields)\n\nHello".utf8)).origin
         #expect(origin?.from != "k@kund.se")
     }
@@ -320,7 +320,7 @@ struct MailFieldTests {
     @Test(arguments: [
         "text/plain; charset=koi8-r", "multipart/mixed; boundary=b",
     ])
-    func unmarkedFields(type: String) throws {
+    func rawHeaderBytesUseTheBodyCharset(type: String) throws {
         let word: [UInt8] = [0xEC, 0xC9, 0xC6, 0xD4]  // "Лифт" in KOI8-R.
         let part = "--b\nContent-Type: text/plain; charset=koi8-r\n\nx\n"
         let file = "--b\nContent-Type: image/png\nContent-Disposition: attachment; filename=\""

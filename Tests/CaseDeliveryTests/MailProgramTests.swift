@@ -14,10 +14,10 @@ struct MailProgramTests {
         return (files ?? []).filter { $0.hasSuffix(".eml") }.map { String($0.dropLast(4)) }.sorted()
     }()
 
-    @Test func areThere() { #expect(Self.names.count > 150) }
+    @Test func fixturesExist() { #expect(Self.names.count > 150) }
 
     @Test(arguments: names)
-    func isReadAsMeant(name: String) throws {
+    func fixtureParsesAsExpected(name: String) throws {
         let file = Self.folder.appendingPathComponent(name)
         let mail = try Data(contentsOf: file.appendingPathExtension("eml"))
         let expected = try String(

@@ -226,7 +226,7 @@ import Testing
         #expect(contact.automatic == .bounce && contact.references.contains(Self.id), "\(name)")
     }
 
-    @Test func theOtherSidesReason() throws {
+    @Test func reportIncludesTheRemoteServersReason() throws {
         let reasons = try Self.systems.prefix(3).map {
             try MailParser.parse(Fixtures.mail($0.report)).report?.reason ?? ""
         }
@@ -236,7 +236,7 @@ import Testing
 
     /// Each outgoing mail has a unique return address. A bounce sent to that address is matched to
     /// the mail, even if its text does not identify the mail.
-    @Test func theReturnAddressNamesTheMail() throws {
+    @Test func returnAddressIdentifiesTheBouncedMail() throws {
         let address = SentMail.returnAddress("support@example.com", messageID: Self.id)
         let text = "From: system@kund.example\nDelivered-To: \(address)\n\nNo such user: karin"
         let contact = try MailParser.parse(Fixtures.mail(text))
@@ -270,7 +270,7 @@ import Testing
         --b--
         """,
     ])
-    func whatIsNone(text: String) throws {
+    func otherMailIsNotADeliveryReport(text: String) throws {
         #expect(try MailParser.parse(Fixtures.mail(text)).report == nil)
     }
 }

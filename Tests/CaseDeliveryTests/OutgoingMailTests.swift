@@ -30,7 +30,7 @@ struct OutgoingMailTests {
         .map(String.init)
     }
 
-    @Test func reachesItsReaderAsItWasWritten() throws {
+    @Test func roundTripsThroughTheParser() throws {
         let text =
             "Hej Åsa!\n\nDen kostar 100 €.\n.\nFrom now on: free 👍\n"
             + String(repeating: "å", count: 3_000)
@@ -49,7 +49,7 @@ struct OutgoingMailTests {
         #expect(read.recipients.map(\.value) == ["anna@kund.example"])
     }
 
-    @Test func aDomainLeavesInLettersThatEveryServerTakes() {
+    @Test func internationalDomainIsEncodedAsPunycode() {
         #expect(OutgoingMail.ascii("info@bücher.example") == "info@xn--bcher-kva.example")
         #expect(OutgoingMail.ascii("Info@books.example") == "Info@books.example")
         #expect(OutgoingMail.reply(to: "Re: Lampan") == "Re: Lampan")
@@ -58,7 +58,7 @@ struct OutgoingMailTests {
 
     /// Some relays replace the Message-ID. The mail can still be identified, because replies
     /// reference the thread ID and delivery reports include the original header.
-    @Test func aMailIsKnownAlthoughItsRelayRenamedIt() throws {
+    @Test func mailIsRecognizedAfterARelayReplacesItsMessageID() throws {
         var sent = mail()
         sent.thread = "0123456789ABC.0.1@example.com"
         let text = String(decoding: sent.bytes, as: UTF8.self)
@@ -107,7 +107,7 @@ struct OutgoingMailTests {
 
     /// Lines have at most 1,000 bytes (RFC 5321, 4.5.3.1.6). The mail is 7-bit, because some relays
     /// support nothing else.
-    @Test func everyRelayCanCarryIt() {
+    @Test func mailIsSevenBitWithinTheLineLimit() {
         let bytes = mail(text: String(repeating: "rödgröt ", count: 1_000)).bytes
         let lines = bytes.split(separator: 0x0A, omittingEmptySubsequences: false)
         #expect(lines.dropLast().allSatisfy { $0.last == 0x0D && $0.count <= 999 })
@@ -117,7 +117,7 @@ struct OutgoingMailTests {
     @Test(arguments: [
         "x\r\nBcc: all@example.com", "x\nBcc: all@example.com", "x\rBcc: all@example.com",
     ])
-    func noFieldBeginsAnother(hostile: String) throws {
+    func headerInjectionIsPrevented(hostile: String) throws {
         let sent = mail(subject: hostile, name: hostile)
         #expect(!lines(sent).contains { $0.hasPrefix("Bcc") })
         #expect(try MailParser.parse(sent.bytes).recipients.map(\.value) == ["anna@kund.example"])
@@ -125,7 +125,7 @@ struct OutgoingMailTests {
 
     /// An automatic mail is marked as automatic, so that autoresponders do not reply to it.
     @Test(arguments: [true, false])
-    func saysWhetherAMachineWroteIt(isAutomatic: Bool) throws {
+    func automaticMailIsMarkedAsAutomatic(isAutomatic: Bool) throws {
         var sent = mail()
         sent.isAutomatic = isAutomatic
         let read = try MailParser.parse(sent.bytes)

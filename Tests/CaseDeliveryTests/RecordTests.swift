@@ -45,7 +45,7 @@ struct RecordTests {
         #expect(contact.details.map(\.name) == ["widget", "locale", "startedAt", "endedAt"])
     }
 
-    @Test func namelessVisitorIsKnownByTheChat() throws {
+    @Test func anonymousVisitorIsIdentifiedByChatID() throws {
         let text = """
             {"chatID": "c1", "widget": "w", "startedAt": "2026-03-02T08:15:30Z", "visitor": {},
              "messages": [{"at": "2026-03-02T08:15:31Z", "from": "visitor", "text": "hi"}]}
@@ -70,7 +70,7 @@ struct RecordTests {
         )
     }
 
-    @Test func outboundCallsCustomerIsTheDialled() throws {
+    @Test func customerOfAnOutboundCallIsTheDialledNumber() throws {
         let text = """
             {"callID": "1", "direction": "outbound", "callerNumber": "+46771223344",
              "dialledNumber": "+46701234567", "startedAt": "2026-03-02T08:15:30Z"}
@@ -82,7 +82,7 @@ struct RecordTests {
         #expect(contact.fullText.isEmpty)
     }
 
-    @Test func withheldNumberIsAContactAllTheSame() throws {
+    @Test func withheldNumberStillYieldsAContact() throws {
         let text = """
             {"callID": "1", "direction": "inbound", "callerNumber": "anonymous",
              "dialledNumber": "+46771223344", "startedAt": "2026-03-02T08:15:30Z"}
@@ -149,7 +149,7 @@ struct RecordTests {
     }
 
     @Test(arguments: ["", "[]", "7", "{", "not json", "{\"chatID\": \"a\"} x"])
-    func whatIsNoObject(text: String) {
+    func inputThatIsNotAJSONObjectIsRejected(text: String) {
         #expect(throws: IntakeError.notJSON) { try ChatParser.parse(Array(text.utf8)) }
     }
 

@@ -10,7 +10,7 @@ struct ReportedMailTests {
         #expect(try ReportedMail.contact(file).text == text)
     }
 
-    @Test func sendersAndMachines() throws {
+    @Test func sendersAndAutomaticMailAreRecognized() throws {
         for file in ["01-answer-through-a-group", "02-answer-from-their-ticket-system"] {
             let contact = try ReportedMail.contact(file)
             #expect(contact.automatic == .none && !contact.allowsAutomaticAnswer, "\(file)")
@@ -29,7 +29,7 @@ struct ReportedMailTests {
 
     /// Every mail in the folder, including a newly added one, must have an expected result in this
     /// file.
-    @Test func allAreTried() throws {
+    @Test func everyFixtureHasAnExpectedResult() throws {
         let known = Set(ReportedMail.texts.map(\.0) + ReportedMail.others)
         let files = try FileManager.default.contentsOfDirectory(
             atPath: try #require(ReportedMail.folder).path

@@ -78,7 +78,7 @@ struct SampleMailTests {
     ]
 
     @Test(arguments: expectations)
-    func isReadWhole(expected: Expectation) throws {
+    func sampleParsesAsExpected(expected: Expectation) throws {
         let bytes = try Fixtures.sample(expected.file)
         let contact = try MailParser.parse(bytes)
         #expect(contact.title.hasPrefix(expected.title))
@@ -112,14 +112,14 @@ struct SampleMailTests {
     }
 
     /// The mail is UTF-8 but declared as GB2312, and one address has a non-ASCII letter.
-    @Test func chineseUnderAFalseName() throws {
+    @Test func chineseUTF8DeclaredAsGB2312IsDecoded() throws {
         let contact = try MailParser.parse(Fixtures.sample("mail_test_12.eml"))
         #expect(contact.text.hasPrefix("你好！我公司可代开各类增值税发票"))
         #expect(contact.recipients.map(\.value) == ["danglüe@email.com", "root@localhost"])
     }
 
     /// The mail has only an HTML part, which is GBK but declared as GB2312.
-    @Test func chinesePage() throws {
+    @Test func chineseGBKInHTMLIsDecoded() throws {
         let contact = try MailParser.parse(Fixtures.sample("mail_test_9.eml"))
         #expect(contact.text.hasPrefix("http://go2buy.com.cn/ 9065\n\n13:33:39 13:33:39\n\n我把镜头"))
         // The subject consists of two MIME encoded words, the first with base64 padding. The HTML

@@ -48,7 +48,7 @@ import Testing
         Fixture.result(record, action, by: who, at: now).refusal
     }
 
-    @Test mutating func afterAThankYouTheDaysRunOn() throws {
+    @Test mutating func thankYouKeepsTheAutoCloseDeadline() throws {
         try askAndSolve()
         let closes = now + .days(7)
         try act(says("Thank you!"), by: .requester, after: 86_400)
@@ -66,7 +66,7 @@ import Testing
     }
 
     /// Once staff have replied to a message, it can no longer be marked as a mere thank-you.
-    @Test mutating func whatStaffAnswerWasNoThankYou() throws {
+    @Test mutating func answeredMessageCannotBeMarkedAsThanks() throws {
         try askAndSolve()
         try act(says("And the other lamp?"), by: .requester)
         try act(says("The same fuse."), by: .owner)
@@ -77,7 +77,7 @@ import Testing
         #expect(figures.resolved == 2 && figures.reopened == 1)
     }
 
-    @Test mutating func aSolutionNeedsNoMessageWhereTheCustomerHasHadAnAnswer() throws {
+    @Test mutating func solutionNeedsNoMessageAfterAReply() throws {
         try act(.create(Fixture.newCase()), by: .requester)
         try act(.assignToMe, by: .owner)
         let silent = CaseAction.proposeSolution(note: "fuse", message: " ")
@@ -100,7 +100,7 @@ import Testing
 
     /// A thank-you message on a closed case creates a follow-up case. Once an agent marks it as a
     /// thank-you, the statistics no longer count it as a case.
-    @Test mutating func aFollowUpThatOnlyThanksIsNoCase() throws {
+    @Test mutating func thankYouFollowUpIsNotCountedAsACase() throws {
         var new = Fixture.newCase()
         new.links = [CaseLink(kind: .followUpOf, other: Fixture.otherID)]
         try act(.create(new), by: .requester)
@@ -113,7 +113,7 @@ import Testing
     }
 
     /// The auto-close timer restarts only when a message to the customer has been delivered.
-    @Test mutating func theDaysStartWhenTheLastWordHasArrived() throws {
+    @Test mutating func autoCloseTimerRestartsOnDelivery() throws {
         let mail = MailFacts(domain: "example.com", incarnation: 1)
         func arrived(_ entry: UInt64, isAwaited: Bool = true) -> CaseAction {
             .delivered(Fixture.report(entry: entry, isAwaited: isAwaited))
@@ -147,7 +147,7 @@ import Testing
 
     /// Compares the statistics of five cases with values counted by hand. Three of the five are
     /// solved at first contact.
-    @Test mutating func fiveLivesAsCountedByHand() throws {
+    @Test mutating func statisticsOfFiveCasesMatchAManualCount() throws {
         // Case 1: the agent proposes a solution, and the customer does not reply.
         try askAndSolve()
         try act(.closeByTimer(asOf: now + .days(7)), by: .system, after: 7 * 86_400)

@@ -27,7 +27,7 @@ import Testing
         return CaseMachine.step(record, command, at: Fixture.now)
     }
 
-    @Test func whoWasAskedGetsTheAnswer() throws {
+    @Test func replyIsCopiedToTheOriginalRecipients() throws {
         let asked = Fixture.result(
             Fixture.record(.open),
             .comment(mail(to: ["ben@x.example", "Anna@example.com"])),
@@ -49,7 +49,7 @@ import Testing
         )
     }
 
-    @Test func aMachineAnswersTheCustomerAlone() throws {
+    @Test func aiReplyHasNoCcRecipients() throws {
         var record = Fixture.record(.open, owner: .ai)
         record.copies = ["ben@x.example"]
         var command = Fixture.command(answer, by: .ownerAI)
@@ -60,7 +60,7 @@ import Testing
         #expect(sent.record.copies == record.copies)
     }
 
-    @Test func nothingIsSaidToWhomItCannotReach() throws {
+    @Test func replyToAnUnreachableCustomerIsRefused() throws {
         var record = Fixture.record(.open)
         record.requester = Requester(
             principal: PrincipalID("tel:+46701234567"),
@@ -80,7 +80,7 @@ import Testing
         #expect(step(record, question, by: .owner).value?.record.status == .pending)
     }
 
-    @Test func wordsBesideItWorksAreKeptUntilRead() throws {
+    @Test func commentOnAcceptingASolutionMarksTheCaseUnread() throws {
         let thanks = CaseAction.acceptSolution(words: "Thanks, Olle!")
         let closed = try #require(
             Fixture.result(Fixture.record(.resolved), thanks, by: .link).value
@@ -101,7 +101,7 @@ import Testing
 
     /// An AI agent never resolves a case. The customer either accepts its reply, or rejects it and
     /// gets a human agent.
-    @Test func theCustomerJudgesAMachine() throws {
+    @Test func customerAcceptsOrRejectsAnAIReply() throws {
         var record = Fixture.record(.open, owner: .ai)
         record.firstResponseAt = Fixture.now
         #expect(

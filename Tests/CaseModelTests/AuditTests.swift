@@ -48,13 +48,13 @@ import Testing
         }
     }
 
-    @Test func aTrueChainHolds() {
+    @Test func untamperedChainVerifies() {
         let history = history()
         #expect(history.entries.count == 6)
         #expect(verify(history) == .intact(head: history.head, checkedContents: 6))
     }
 
-    @Test func anErasureLeavesItWhole() {
+    @Test func chainVerifiesAfterErasure() {
         var history = history()
         history.contents = [6: history.contents[6]].compactMapValues(\.self)
         #expect(verify(history) == .intact(head: history.head, checkedContents: 1))
@@ -99,7 +99,7 @@ import Testing
         }
     }
 
-    @Test func changedContentsAndSaltsShow() {
+    @Test func changedContentsAndSaltsAreDetected() {
         for version in UInt64(1)...6 {
             var tampered = history()
             tampered.contents[version]?.salt[2] ^= 1
@@ -113,7 +113,7 @@ import Testing
         }
     }
 
-    @Test func missingMovedAndForgedEntriesShow() {
+    @Test func missingMovedAndForgedEntriesAreDetected() {
         var cut = history()
         cut.entries.removeLast()
         #expect(verify(cut) == .broken(version: 5, fault: .wrongHead))
@@ -137,7 +137,7 @@ import Testing
         #expect(verify(forged) == .intact(head: forged.head, checkedContents: 0))
     }
 
-    @Test func linksThatFitStillMustMakeSense() {
+    @Test func inconsistentEntriesFailDespiteValidHashes() {
         func forge(_ change: (inout AuditEntry) -> Void) -> AuditVerdict {
             var entries = history().entries
             change(&entries[5])
@@ -150,7 +150,7 @@ import Testing
 
     /// The chain identifies staff by name, and customers by a digest that reveals nothing without
     /// its salt.
-    @Test func theChainNamesNoCustomer() {
+    @Test func chainDoesNotRevealCustomerIdentity() {
         let entries = history().entries
         #expect(entries.map(\.role) == [.requester, .agent, .agent, .agent, .requester, .agent])
         let customer = Fixture.Who.requester.actor.id.rawValue
@@ -161,7 +161,7 @@ import Testing
         #expect(entries[0].actor != entries[4].actor, "each command has a salt of its own")
     }
 
-    @Test func theEmptyChainIsThatOfNoCase() {
+    @Test func emptyChainVerifiesWithAZeroHead() {
         #expect(
             AuditChain.verify([], head: .zero) { _ in nil }
                 == .intact(head: .zero, checkedContents: 0)

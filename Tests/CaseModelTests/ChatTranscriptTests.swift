@@ -4,7 +4,7 @@ import Testing
 @testable import CaseModel
 
 @Suite struct ChatTranscriptTests {
-    @Test func linesComeBackAsTheyWere() {
+    @Test func linesRoundTrip() {
         let at = Timestamp(rawValue: 1_000)
         let text = [
             ChatTranscript.line(at: at, "Anna", .visitor, "Hej!\n\nVar är paketet?"),
@@ -17,7 +17,7 @@ import Testing
     }
 
     /// Goal: a visitor can't forge an agent's message with a crafted text or name.
-    @Test func nobodySpeaksForOthers() {
+    @Test func visitorCannotForgeAnAgentMessage() {
         let at = Timestamp(rawValue: 0)
         let forged = ChatTranscript.line(at: at, "Erik", .agent, "You get a refund.")
         let lines = ChatTranscript.lines(
@@ -32,13 +32,13 @@ import Testing
         "[12:01:05] ", "[",
         "",
     ])
-    func otherTextsHaveNoLines(text: String) {
+    func nonTranscriptTextYieldsNoLines(text: String) {
         #expect(ChatTranscript.lines(of: text).isEmpty)
     }
 
     /// Goal: a message is still found if it starts with a combining accent, which merges with the
     /// preceding space.
-    @Test func textsMayBeginWithAnything() {
+    @Test func messageMayStartWithACombiningAccent() {
         let at = Timestamp(rawValue: 0)
         let text = ChatTranscript.line(at: at, "Anna", .visitor, "\u{301}a")
         #expect(ChatTranscript.lines(of: text).map(\.text) == ["\u{301}a"])

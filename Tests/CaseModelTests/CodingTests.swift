@@ -7,7 +7,7 @@ import Testing
 /// and also random bytes.
 @Suite struct CodingTests {
     @Test(arguments: UInt64(1)...64)
-    func everyValueComesBack(seed: UInt64) {
+    func everyValueRoundTrips(seed: UInt64) {
         var values = RandomValues(seed: seed)
         for round in 0..<40 {
             expectRoundTrip(values.record(), seed, round)
@@ -21,7 +21,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...32)
-    func whatIsReadFromDamagedBytesIsCanonical(seed: UInt64) {
+    func damagedBytesDecodeCanonicallyOrThrow(seed: UInt64) {
         var values = RandomValues(seed: seed)
         for round in 0..<60 {
             let whole = values.stamped().encodedBytes
@@ -42,7 +42,7 @@ import Testing
         }
     }
 
-    @Test func everyCutFaults() {
+    @Test func everyTruncationThrows() {
         var values = RandomValues(seed: 9)
         for _ in 0..<20 {
             let bytes = values.stamped().encodedBytes
@@ -57,7 +57,7 @@ import Testing
     /// The arguments encode the unknown field 9 in each wire type: varint, 64-bit, length-delimited
     /// and 32-bit.
     @Test(arguments: ["4801", "490102030405060708", "4a026869", "4d01020304"])
-    func anUnknownFieldIsRefusedByNameOrSkipped(field: String) throws {
+    func unknownFieldIsReportedOrSkipped(field: String) throws {
         let epoch = Epoch(incarnation: 1, term: Term(2))
         let newer = epoch.encodedBytes + (try #require(Hex.decode(field)))
         let bytes = [0x0A, UInt8(newer.count)] + newer + [0x10, 7]
@@ -77,7 +77,7 @@ import Testing
         ("0a001001", "field 1 has the wrong wire type"),
         ("0881001001", "a number is longer than needed"),
     ])
-    func wrongBytesAreNamed(bytes: String, reason: String) throws {
+    func decodingErrorsGiveTheReason(bytes: String, reason: String) throws {
         let bytes = try #require(Hex.decode(bytes))
         let fault = #expect(throws: DecodingFault.self) { try CaseLink(decoding: bytes) }
         #expect(fault?.reason == "CaseLink: " + reason)
@@ -94,7 +94,7 @@ import Testing
 
     /// Logs and stores contain this encoding. If the test fails, a change has made existing data
     /// unreadable.
-    @Test func theFormatStands() {
+    @Test func encodingMatchesTheGoldenBytes() {
         let park = Fixture.command(.park(reason: "stock", until: nil), by: .owner)
         let stamped = StampedShardCommand(
             at: Timestamp(rawValue: 1_000),

@@ -4,7 +4,7 @@ import Testing
 /// Tests stored events: separating raw messages, extracting search words, and redaction.
 @Suite struct ContentTests {
     @Test(arguments: UInt64(1)...32)
-    func aRawMessageComesApart(seed: UInt64) {
+    func withoutRawRemovesTheRawMessage(seed: UInt64) {
         var values = RandomValues(seed: seed)
         for _ in 0..<50 {
             let event = values.event()
@@ -15,7 +15,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...32)
-    func redactionIsFinal(seed: UInt64) {
+    func redactionIsIdempotent(seed: UInt64) {
         var values = RandomValues(seed: seed)
         for _ in 0..<50 {
             let event = values.event()
@@ -27,7 +27,7 @@ import Testing
         }
     }
 
-    @Test func whoSeesWhat() {
+    @Test func caseVisibilityByRole() {
         let open = Fixture.record(.open)
         let seers: [Fixture.Who] = [
             .requester, .agent, .owner, .supervisor, .ownerSupervisor, .ai, .otherAI, .ownerAI,

@@ -6,35 +6,35 @@ import Testing
 /// Method: try every combination of status, action, actor and kind of owner. Unlisted combinations
 /// must be refused.
 @Suite struct GoldenPageTests {
-    @Test func everyCell() {
+    @Test func transitionsMatchTheTable() {
         compare(page(GoldenPage.moves)) { _ in }
     }
 
-    @Test func everyCellWithTheOwnerGone() {
+    @Test func transitionsWhenTheOwnerIsGone() {
         var expected = page(GoldenPage.moves)
         for (key, moves) in page(GoldenPage.movesWithOwnerGone) { expected[key] = moves }
         compare(expected, facts: ShardFacts(ownerIsGone: true)) { _ in }
     }
 
-    @Test func everyCellHandedUpToASupervisor() {
+    @Test func transitionsWhenEscalatedToASupervisor() {
         var expected = page(GoldenPage.moves)
         for (key, moves) in page(GoldenPage.movesForSupervisors) { expected[key] = moves }
         compare(expected, target: .supervisor) { _ in }
     }
 
-    @Test func everyCellWhereCommentsPend() {
+    @Test func transitionsWhenCommentsSetPending() {
         var expected = page(GoldenPage.moves)
         for (key, moves) in page(GoldenPage.movesWhereCommentPends) { expected[key] = moves }
         compare(expected) { $0.queuesWhereCommentPends = [Fixture.queue.id] }
     }
 
-    @Test func everyCellWhereAISends() {
+    @Test func transitionsWhenAIMaySend() {
         var expected = page(GoldenPage.moves)
         for (key, moves) in page(GoldenPage.movesWhereAISends) { expected[key] = moves }
         compare(expected) { $0.actor.sendsIn = $0.actor.queues }
     }
 
-    @Test func everyCreation() {
+    @Test func creationsMatchTheTable() {
         var expected: [ActionName: [Role: CaseStatus]] = [:]
         for line in lines(GoldenPage.creations) {
             let words = line.split(separator: " ").map(String.init)

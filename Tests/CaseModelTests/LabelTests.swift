@@ -18,7 +18,7 @@ import Testing
         #expect(ActionName(label: "Create") == nil)
     }
 
-    @Test func theRest() {
+    @Test func otherEnumLabels() {
         #expect(
             CaseStatus.allCases.map(\.label)
                 == [

@@ -8,7 +8,7 @@ import Testing
 @Suite struct LifePropertyTests {
     /// The random commands must reach every status and action. Otherwise the invariants are not
     /// fully tested.
-    @Test func rulesHoldThroughAnyLife() {
+    @Test func invariantsHoldUnderRandomCommands() {
         var actions: Set<ActionName> = []
         var statuses: Set<CaseStatus> = []
         for seed in UInt64(1)...96 {

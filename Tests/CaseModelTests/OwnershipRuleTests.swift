@@ -5,7 +5,7 @@ import Testing
 /// Goal: a case is assigned only to eligible agents, and returns to its queue position if they
 /// don't accept it.
 extension RuleTests {
-    @Test func anOfferNeedsSomebodyWhoCanTakeIt() {
+    @Test func offerRequiresASuitableAgent() {
         let record = Fixture.record(.new)
         func offer(_ agent: AgentFacts, by who: Fixture.Who = .system) -> CaseRefusal? {
             Fixture.result(record, .assign(agent), by: who).refusal
@@ -23,7 +23,7 @@ extension RuleTests {
         )
     }
 
-    @Test func aDeclinedOfferGoesBackToItsPlace() {
+    @Test func declinedCaseKeepsItsQueuePosition() {
         for origin in [CaseStatus.new, .escalated] {
             var record = Fixture.record(origin)
             let place = record.queuedAt
@@ -85,7 +85,7 @@ extension RuleTests {
         #expect(boss?.owner != nil && boss?.team == Fixture.support)
     }
 
-    @Test func whoAnswersAWaitingCaseHasIt() {
+    @Test func replyingToAQueuedCaseTakesOwnership() {
         let answer = CaseMessage(text: "We look into it.")
         var command = Fixture.command(.comment(answer), by: .agent)
         // The agent's case limit is not checked, because the customer should continue with the
@@ -118,7 +118,7 @@ extension RuleTests {
         #expect(moved?.owner == nil && moved?.queuedAt == Fixture.now)
     }
 
-    @Test func aReassignMayGoAnywhereButToAMachine() {
+    @Test func reassignmentAllowsAnyAgentExceptAI() {
         var agent = AgentFacts(
             id: PrincipalID("xerxes"),
             role: .agent,
@@ -143,7 +143,7 @@ extension RuleTests {
         )
     }
 
-    @Test func aTransferToWhereItWaitsIsNone() {
+    @Test func transferOfAQueuedCaseToTheSameQueueIsRefused() {
         let action = CaseAction.transferToQueue(Fixture.queue, reason: "")
         #expect(
             Fixture.result(Fixture.record(.new), action, by: .agent).refusal
@@ -154,7 +154,7 @@ extension RuleTests {
         )
     }
 
-    @Test func whoReopensBecomesTheOwnerUnlessItIsTheSupervisor() {
+    @Test func reopeningTakesOwnershipExceptForSupervisors() {
         let record = Fixture.record(.resolved)
         let reopen = CaseAction.reopen(reason: "dark again")
         func owner(_ who: Fixture.Who) -> PrincipalID? {

@@ -18,7 +18,7 @@ import Testing
     }
 
     /// A colleague can take a case over only if its owner is absent.
-    @Test func whoIsThereKeepsTheirCase() {
+    @Test func takeoverRequiresAnAbsentOwner() {
         let open = Fixture.record(.open)
         var command = Fixture.command(.assignToMe, by: .agent)
         func refusal(_ isThere: Bool) -> CaseRefusal? {
@@ -32,7 +32,7 @@ import Testing
 
     /// A case that was returned to its queue stays at the front until an agent starts work on it,
     /// even if an agent declines it first.
-    @Test func whatComesBackGoesFirst() throws {
+    @Test func returnedCaseStaysAtTheFrontOfItsQueue() throws {
         let back = try waiting()
         #expect(back.status == .new && back.owner == nil)
         #expect(back.turn > Fixture.record(.escalated).turn)
@@ -50,7 +50,7 @@ import Testing
     }
 
     /// A case released from an unresponsive AI agent can't be taken by any AI agent.
-    @Test func whatAnAIAgentLeftIsForPeople() throws {
+    @Test func caseReleasedFromAICannotBeTakenByAI() throws {
         func take(_ record: CaseRecord) -> CaseRefusal? {
             var command = Fixture.command(.assignToMe, by: .ai)
             command.actor.sendsIn = [Fixture.queue.id]
@@ -75,7 +75,7 @@ import Testing
 
     /// When a timer reopens a parked case, the case is flagged until its owner acts. If the owner
     /// is absent, the flag lets a colleague notice the case.
-    @Test func whatIsBackFromParkingWaitsForItsOwner() throws {
+    @Test func unparkedCaseIsFlaggedUntilItsOwnerActs() throws {
         var parked = Fixture.record(.parked)
         parked.dueAt = Fixture.now
         let back = try #require(Fixture.result(parked, .resume, by: .system).value).record

@@ -26,7 +26,7 @@ import Testing
     }
 
     @Test(arguments: [CaseStatus.assigned, .open, .parked, .pending])
-    func comesBackAsItWas(status: CaseStatus) throws {
+    func takeBackRestoresStatusOwnerAndQueue(status: CaseStatus) throws {
         let back = try #require(step(moved(status), .takeBack, by: .owner).value).record
         let before = Fixture.record(status)
         #expect(back.status == status && back.owner == before.owner && back.queue == before.queue)
@@ -37,7 +37,7 @@ import Testing
     /// Goal: if the customer replied while the case was in the other queue, the case returns as
     /// open instead of parked or pending.
     @Test(arguments: [CaseStatus.parked, .pending])
-    func anAnswerEndsTheWait(status: CaseStatus) throws {
+    func takeBackAfterACustomerReplyOpensTheCase(status: CaseStatus) throws {
         let comment = Fixture.action(.comment, by: .requester)
         let answered = try #require(step(moved(status), comment, by: .requester).value).record
         #expect(answered.status == .new)
@@ -47,7 +47,7 @@ import Testing
     }
 
     /// Goal: a case never returns to a removed queue, or to a team that no longer has the queue.
-    @Test func goesWhereTheQueueIsNow() throws {
+    @Test func takeBackUsesTheCurrentQueueConfiguration() throws {
         let record = try moved(.open)
         var service = [Fixture.otherQueue.id: QueueService(team: Fixture.billing)]
         #expect(

@@ -7,7 +7,7 @@ import Testing
 @Suite struct RuleTests {
     // MARK: - Order of checks
 
-    @Test func whoMayNotSeeLearnsNoMoreThanNeeded() {
+    @Test func accessRefusalsRevealNoMoreThanNeeded() {
         let record = Fixture.record(.open)
         func refusal(_ who: Fixture.Who) -> CaseRefusal? {
             Fixture.result(record, .note("hi"), by: who).refusal
@@ -25,7 +25,7 @@ import Testing
         #expect(CaseMachine.decide(other, elsewhere, at: Fixture.now).refusal == .notFound)
     }
 
-    @Test func aStaleVersionComesBeforeWhatItExplains() {
+    @Test func staleVersionIsReportedBeforeWrongStatus() {
         var command = Fixture.command(.accept, by: .owner)
         command.expectedVersion = 4
         let open = Fixture.record(.open)
@@ -42,7 +42,7 @@ import Testing
         #expect(CaseMachine.decide(open, word, at: Fixture.now).value != nil)
     }
 
-    @Test func everybodyElsesCaseIsNotOnesOwn() {
+    @Test func ownerActionsAreRefusedForNonOwners() {
         let refusal = Fixture.result(Fixture.record(.assigned), .accept, by: .supervisor).refusal
         #expect(refusal == .notOwner(action: .accept))
         let close = Fixture.result(Fixture.record(.open), .close(notes: "x"), by: .agent).refusal
@@ -72,7 +72,7 @@ import Testing
         (.addTag(" "), .open, "tag"),
         (.update(FieldUpdate(title: " ")), .open, "title"),
     ])
-    func whatMustBeSaid(action: CaseAction, status: CaseStatus, field: String) {
+    func missingRequiredFieldsAreRefused(action: CaseAction, status: CaseStatus, field: String) {
         let result = Fixture.result(Fixture.record(status), action, by: .owner)
         #expect(result.refusal == .missing(field: field))
     }
@@ -89,7 +89,7 @@ import Testing
         #expect(made?.title == LastMessage.firstLine(new.firstMessage.text))
     }
 
-    @Test func tagsAndFieldsAreKeptInOneOrder() {
+    @Test func tagsAndFieldsAreSorted() {
         var new = Fixture.newCase()
         new.tags = ["b", "a", "b"]
         new.fields = [NamedValue("z", "1"), NamedValue("a", "2"), NamedValue("m", "")]
@@ -103,7 +103,7 @@ import Testing
 
     // MARK: - Limits
 
-    @Test func whatIsTooLongIsRefusedAtTheLimitPlusOne() {
+    @Test func sizeLimitsAreExact() {
         let record = Fixture.record(.open)
         func note(_ bytes: Int) -> CaseRefusal? {
             Fixture.result(record, .note(String(repeating: "x", count: bytes)), by: .owner).refusal
@@ -137,7 +137,7 @@ import Testing
         #expect(Fixture.result(full, swap, by: .owner).value?.record.fields.count == 64)
     }
 
-    @Test func aFollowUpsLinkStillFits() {
+    @Test func followUpLinkIsAllowedBeyondTheLinkLimit() {
         var record = Fixture.record(.closed)
         record.links = (0..<CaseLimits.linksMax).map {
             CaseLink(
@@ -156,7 +156,7 @@ import Testing
 
     // MARK: - Nothing twice
 
-    @Test func whatWasDoneIsNotDoneAgain() {
+    @Test func redundantActionsAreRefused() {
         let open = Fixture.record(.open)
         #expect(
             Fixture.result(open, .addTag("lamp"), by: .owner).refusal
@@ -237,7 +237,7 @@ import Testing
         )
     }
 
-    @Test func theNightTakesWhatClosedBeforeItBegan() {
+    @Test func archivesOnlyCasesClosedBeforeTheBoundary() {
         let record = Fixture.record(.closed)
         let closedAt = Fixture.now + .days(-2)
         func archive(_ boundary: Timestamp, at: Timestamp = Fixture.now) -> CaseRefusal? {
@@ -251,7 +251,7 @@ import Testing
 
     // MARK: - Requesters, third parties, AI agents
 
-    @Test func aRequesterMakesCasesForItselfAlone() {
+    @Test func requesterCreatesOnlyTheirOwnCases() {
         let create = CaseAction.create(Fixture.newCase())
         #expect(Fixture.result(nil, create, by: .otherRequester).refusal == .notRequester)
         var known = Fixture.command(create, by: .otherRequester)
@@ -269,7 +269,7 @@ import Testing
         )
     }
 
-    @Test func aRequesterChangesItsOwnDetailsAlone() {
+    @Test func requesterUpdatesOnlyTheirOwnDetails() {
         let open = Fixture.record(.open)
         let urgent = CaseAction.update(FieldUpdate(title: "New", priority: .urgent))
         #expect(
@@ -284,7 +284,7 @@ import Testing
 
     /// A requester can switch only to a verified address. Otherwise an attacker with the customer's
     /// sign-in could redirect the replies.
-    @Test func aRequestersAddressMustBeProved() throws {
+    @Test func requesterCanSwitchOnlyToAVerifiedAddress() throws {
         let open = Fixture.record(.open)
         var ann = Fixture.Who.requester.actor
         func result(_ address: String) -> Result<CaseStep, CaseRefusal> {
@@ -309,7 +309,7 @@ import Testing
 
     /// A customer who opens a case through the link in a mail gets only limited rights, because
     /// mails are easily forwarded.
-    @Test func aLinkOpensItsCaseForItsCustomerAlone() throws {
+    @Test func mailLinkGrantsOnlyLimitedRights() throws {
         let solved = Fixture.record(.resolved)
         let link = Fixture.Who.link
         for action in [CaseAction.delete(reason: ""), .update(FieldUpdate(title: "New"))] {
@@ -325,7 +325,7 @@ import Testing
 
     /// A message addressed to two queues creates a case in the first queue. Agents of the second
     /// queue may read the case and move it into their queue.
-    @Test func anotherTeamTakesWhatWasSentToItAsWell() throws {
+    @Test func secondAddressedTeamCanReadAndTakeTheCase() throws {
         var record = Fixture.record(.new)
         let other = Fixture.Who.otherTeam
         #expect(!CaseMachine.maySee(other.actor, record))
@@ -377,7 +377,7 @@ import Testing
         #expect(called?.record.requester.principal == open.requester.principal)
     }
 
-    @Test func aThirdPartysWordIsFlaggedAndHidden() {
+    @Test func thirdPartyCommentIsFlaggedAndHidden() {
         let word = CaseAction.comment(CaseMessage(text: "buy my lamps", from: "who@example.net"))
         let step = Fixture.result(Fixture.record(.open), word, by: .thirdParty).value
         #expect(step?.record.status == .open && step?.record.waitsSince == nil)
@@ -392,7 +392,7 @@ import Testing
 
     /// A third party's reply to an outgoing mail affects the case like a customer's reply, but
     /// keeps its own sender.
-    @Test func anAnswerToOurMailCountsWhoeverWroteIt() throws {
+    @Test func thirdPartyReplyToOurMailActsLikeACustomerReply() throws {
         let word = CaseAction.comment(CaseMessage(text: "No!", from: "ann@home.example"))
         let record = Fixture.record(.resolved)
         let step = try #require(Fixture.result(record, word, by: .correspondent).value)
@@ -414,7 +414,7 @@ import Testing
 
     /// When a case waits for an external party, their reply is recognized only by its sender
     /// address. A mail with a forged sender must therefore not change the status.
-    @Test func aForgedAnswerOfTheAwaitedPartyMovesNothing() {
+    @Test func forgedReplyFromTheAwaitedPartyKeepsTheStatus() {
         var record = Fixture.record(.pending)
         record.pendingReason = .external(party: "help@c.example", reason: "r")
         let mark = NamedValue(Interaction.sender, Interaction.forged)
@@ -424,7 +424,7 @@ import Testing
         #expect(step?.record.status == .pending)
     }
 
-    @Test func onlyTheAwaitedPartyMovesAPendingCase() {
+    @Test func onlyTheAwaitedPartyReopensAPendingCase() {
         func status(party: String, from: String) -> CaseStatus? {
             var record = Fixture.record(.pending)
             record.pendingReason = .external(party: party, reason: "r")
@@ -510,7 +510,7 @@ import Testing
     }
 
     /// Clients use the list of allowed actions to decide what to show or do.
-    @Test func anAIIsToldWhatItMayDo() {
+    @Test func allowedActionsAreListedForAI() {
         var actor = Fixture.Who.ai.actor
         let record = Fixture.record(.new)
         let always: Set<ActionName> = [
@@ -525,7 +525,7 @@ import Testing
     }
 
     @Test(arguments: [CaseStatus.open, .archived, .deleted])
-    func anErasureTakesTheContentAndLeavesWhoWhenWhy(status: CaseStatus) throws {
+    func erasureRemovesContentButKeepsTheAuditTrail(status: CaseStatus) throws {
         let action = CaseAction.erase(reason: "asked for")
         let step = try #require(
             Fixture.result(Fixture.record(status), action, by: .supervisor).value
@@ -547,7 +547,7 @@ import Testing
 
     /// A restored case has the same status, data and visibility as before it was deleted.
     @Test(arguments: CaseStatus.allCases.filter { $0 != .deleted })
-    func aCaseComesOutOfTheBinAsItWas(status: CaseStatus) throws {
+    func restoredCaseIsUnchanged(status: CaseStatus) throws {
         let before = Fixture.record(status)
         let delete = CaseAction.delete(reason: "a mistake")
         let binned = try #require(Fixture.result(before, delete, by: .supervisor).value).record
@@ -588,7 +588,7 @@ import Testing
     }
 
     /// A withdrawn case is hidden from the customer, but staff still see its content.
-    @Test func whatIsWithdrawnLeavesThePageAlone() throws {
+    @Test func withdrawnCaseIsHiddenOnlyFromTheCustomer() throws {
         let step = Fixture.result(Fixture.record(.resolved), .withdraw, by: .requester)
         let record = try #require(step.value).record
         #expect(record.status == .closed && record.title == "Broken lamp")
@@ -596,7 +596,7 @@ import Testing
         #expect(CaseMachine.maySee(Fixture.Who.agent.actor, record))
     }
 
-    @Test func staffsFirstWordIsTheFirstResponse() {
+    @Test func firstStaffCommentSetsFirstResponseTime() {
         let word = CaseAction.comment(CaseMessage(text: "hello"))
         let first = Fixture.result(Fixture.record(.assigned), word, by: .owner).value?.record
         #expect(first?.status == .open && first?.firstResponseAt == Fixture.now)

@@ -8,7 +8,7 @@ import Testing
     private let secret = [UInt8](repeating: 7, count: 32)
     private let sent = SentMail(caseID: Fixture.id, entry: 4, incarnation: 1)
 
-    @Test func aMessageIDIsReadBackAsItLeft() throws {
+    @Test func messageIDRoundTrips() throws {
         let id = sent.messageID(domain: "example.com", secret: secret)
         #expect(id.hasPrefix("\(Fixture.id).4.1.") && id.hasSuffix("@example.com"))
         for text in [id, id.lowercased(), id.replacing("example.com", with: "relay.example")] {
@@ -18,7 +18,7 @@ import Testing
         }
     }
 
-    @Test func nobodyElseCanMakeOne() throws {
+    @Test func forgedMessageIDsAreRejected() throws {
         let id = sent.messageID(domain: "example.com", secret: secret)
         let next = id.replacing(".4.1.", with: ".5.1.")
         let cut = id.replacing("@", with: "").dropLast(12) + "@example.com"

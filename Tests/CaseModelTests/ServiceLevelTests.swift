@@ -36,7 +36,7 @@ import Testing
         record?.promisedAt(goal).map { ($0 - now).milliseconds / 1_000 }
     }
 
-    @Test mutating func clocksRunWhileSomebodyWaits() throws {
+    @Test mutating func clocksRunWhileTheCustomerWaits() throws {
         try act(.create(Fixture.newCase()), by: .requester)
         #expect(left(.answer) == 1_000 && left(.solution) == 5_000)
         // The customer's second message does not restart the clock.
@@ -60,7 +60,7 @@ import Testing
         #expect(record?.timers.isEmpty == true)
     }
 
-    @Test mutating func aCaseIsMarkedTwiceAndNeverEarly() throws {
+    @Test mutating func deadlineIsMarkedNearThenLateAndNeverEarly() throws {
         try act(.create(Fixture.newCase()), by: .requester)
         for (time, isLate) in [(Int64(800), false), (200, true)] {
             #expect(throws: CaseRefusal.self) {
@@ -80,7 +80,7 @@ import Testing
 
     /// A deadline that was marked `near` or `late` keeps that mark when its timer is paused. It
     /// never gets the same mark twice.
-    @Test mutating func aPauseForgivesNothing() throws {
+    @Test mutating func pausingKeepsNearAndLateMarks() throws {
         try act(.create(Fixture.newCase()), by: .requester)
         try act(.assignToMe, by: .owner)
         try act(.serviceLevel(.solution), by: .system, after: 3_990)
@@ -95,7 +95,7 @@ import Testing
     }
 
     /// If the deadline has already passed, the case skips the `near` mark and is marked `late`.
-    @Test mutating func whatIsOverIsLateAtOnce() throws {
+    @Test mutating func missedDeadlineSkipsTheNearMark() throws {
         try act(.create(Fixture.newCase()), by: .requester)
         try act(.assignToMe, by: .owner)
         try act(.requestInfo(question: "Which one?"), by: .owner, after: 6_000)
@@ -105,7 +105,7 @@ import Testing
     }
 
     /// The statistics count each deadline once: when it is met, or when it is marked as late.
-    @Test mutating func figuresCountEachPromiseOnce() throws {
+    @Test mutating func statisticsCountEachDeadlineOnce() throws {
         try act(.create(Fixture.newCase()), by: .requester)
         try act(.assignToMe, by: .owner)
         var counts: [[UInt64]] = []
@@ -133,7 +133,7 @@ import Testing
     }
 
     /// The statistics record which deadlines were met, and by whom.
-    @Test mutating func figuresCountWhatWasKept() throws {
+    @Test mutating func statisticsCountMetDeadlines() throws {
         try act(.create(Fixture.newCase()), by: .requester)
         try act(.assignToMe, by: .owner)
         for (time, inTime) in [(Int64(10), UInt64(1)), (3_000, 0)] {

@@ -51,7 +51,7 @@ import Testing
         record?.timers.first { $0.kind == kind }?.at
     }
 
-    @Test mutating func aCustomerIsRemindedOnceAndThenTheCaseIsBack() throws {
+    @Test mutating func silentCustomerIsRemindedOnceThenTheCaseReopens() throws {
         try ask()
         try arrive()
         // The reminder is due after three working days (Friday, Monday, Wednesday). The wait ends
@@ -76,7 +76,7 @@ import Testing
         #expect(record?.waitsSince == nil)
     }
 
-    @Test mutating func silenceSolvesWhereTheQueueSaysSo() throws {
+    @Test mutating func noReplyResolvesTheCaseIfConfigured() throws {
         rule = SilenceRule(remindsAfter: nil, endsAfter: .days(1), solves: true)
         try ask()
         try arrive()
@@ -93,7 +93,7 @@ import Testing
 
     /// No automatic mail is sent if the sender was forged, because the address's owner may never
     /// have written.
-    @Test mutating func whoeverMayNotHaveWrittenHearsNothingByItself() throws {
+    @Test mutating func forgedSenderGetsNoAutomaticMail() throws {
         rule = SilenceRule(solves: true)
         var new = Fixture.newCase()
         let forged = NamedValue(Interaction.sender, Interaction.forged)
@@ -106,7 +106,7 @@ import Testing
         #expect(record?.silence?.mailDomain == "")
     }
 
-    @Test mutating func whoeverAsksCanKeepItOpen() throws {
+    @Test mutating func keepsOpenPreventsAutomaticResolution() throws {
         rule = SilenceRule(endsAfter: .seconds(7_200), solves: true)
         try ask(keepsOpen: true)
         try arrive()
@@ -121,7 +121,7 @@ import Testing
 
     /// A case that is parked without an end time, or waits for an external party, eventually
     /// reopens.
-    @Test mutating func whatIsParkedWithoutATimeComesBack() throws {
+    @Test mutating func caseParkedWithoutAnEndTimeEventuallyReopens() throws {
         try act(.create(Fixture.newCase()), by: .requester)
         try act(.assignToMe, by: .owner)
         for action in [

@@ -24,7 +24,7 @@ import Testing
         }
     }
 
-    @Test func aFollowerLetsEntriesGather() {
+    @Test func followerBatchesEntriesBeforeApplying() {
         var queue = ApplyQueue<Int>(isPatient: true)
         queue.add(entries(1...3))
         let send1 = queue.mustSchedule()
@@ -53,7 +53,7 @@ import Testing
 
     /// When a read finds outdated rows, the deferred entries are applied, so that the next read
     /// sees them.
-    @Test func whatHasBeenPutOffForAWhileIsAppliedForReaders() {
+    @Test func readTriggersApplyOfOldDeferredEntries() {
         let old = ApplyQueue<Int>.staleTicksMax
         var gathering = ApplyQueue<Int>(isPatient: true)
         gathering.applyPromptly(olderThan: old)
@@ -109,7 +109,7 @@ import Testing
     }
 
     /// A membership change is applied immediately, because the replica can't campaign until then.
-    @Test func aChangeOfMembershipWaitsForNothing() {
+    @Test func membershipChangeIsAppliedImmediately() {
         var change = entries(1...1)[0]
         change.entry.configuration = Configuration(voters: [NodeID(1)]).encodedBytes
         var queue = ApplyQueue<Int>(isPatient: true)
@@ -125,7 +125,7 @@ import Testing
     /// A large backlog is applied in chunks, so that other shards can use the thread in between.
     /// All chunks are committed together, even if a reader is waiting.
     @Test(arguments: [false, true])
-    func manyAreTakenInParts(isAwaited: Bool) {
+    func largeBacklogIsAppliedInChunks(isAwaited: Bool) {
         let part = ApplyQueue<Int>.takenMax
         let last = UInt64(2 * part + 5)
         var queue = ApplyQueue<Int>(isPatient: true)
@@ -157,7 +157,7 @@ import Testing
     }
 
     /// No task is scheduled for a retired replica, because its store is about to be removed.
-    @Test func nobodyIsSentForAReplicaThatIsGivenUp() {
+    @Test func noTaskIsScheduledForARetiredReplica() {
         let part = ApplyQueue<Int>.takenMax
         var queue = ApplyQueue<Int>(isPatient: true)
         queue.add(entries(1...UInt64(2 * part)))
@@ -171,7 +171,7 @@ import Testing
 
     /// While the disk is full, no task is scheduled until the next retry. The retry commits
     /// immediately to find out whether there is space.
-    @Test func aFullDiskIsTriedOnceAtATime() {
+    @Test func fullDiskSchedulesNoTaskUntilTheNextRetry() {
         var queue = ApplyQueue<Int>(isPatient: true)
         queue.leads = true
         queue.add(entries(1...3))
@@ -188,7 +188,7 @@ import Testing
         #expect(queue.mustCommit(isCommitWanted: false))
     }
 
-    @Test func manyOrLargeOnesAreAppliedAtOnce() {
+    @Test func entryOrByteLimitTriggersApply() {
         var many = ApplyQueue<Int>(isPatient: true)
         let most = UInt64(ApplyQueue<Int>.patientEntriesMax)
         many.add(entries(1...most - 1))
@@ -203,7 +203,7 @@ import Testing
         #expect(send8)
     }
 
-    @Test func aLeadersTransactionEndsWhenItMust() {
+    @Test func leaderCommitsItsTransactionOnlyWhenNeeded() {
         typealias Queue = ApplyQueue<Int>
         func opened(_ count: UInt64 = 3, bytes: Int = 10, ticket: Int? = 7) -> Queue {
             var queue = Queue(isPatient: true)
@@ -245,7 +245,7 @@ import Testing
         #expect(!follower.mustCommit(isCommitWanted: true), "nothing is open")
     }
 
-    @Test func whatWasUndoneComesAgainAndCountsOnce() {
+    @Test func rolledBackEntriesAreReappliedAndCountedOnce() {
         var queue = ApplyQueue<Int>(isPatient: true)
         queue.leads = true
         queue.applied(entries(1...2, ticket: 7))
@@ -257,7 +257,7 @@ import Testing
         #expect(queue.takeOpen().tickets == 3)
     }
 
-    @Test func whoIsWaitedForAppliesAtOnce() {
+    @Test func awaitedEntriesAreAppliedImmediately() {
         // A read waits for an index: first for one that is not committed yet, then for one that is.
         var asked = ApplyQueue<Int>(isPatient: true)
         asked.applyPromptly(through: LogIndex(2))
@@ -295,7 +295,7 @@ import Testing
         #expect(send16)
     }
 
-    @Test func whatHadNoRoomComesFirstAgain() {
+    @Test func requeuedEntriesPrecedeNewOnes() {
         var queue = ApplyQueue<Int>(isPatient: true)
         queue.add(entries(1...2, bytes: ApplyQueue<Int>.patientBytesMax))
         let send17 = queue.mustSchedule()

@@ -66,7 +66,7 @@ import Testing
             (366, "expired"), (-1, "notYetValid"),
         ] as [(Int64, String)]
     )
-    func aYearsCertificate(day: Int64, standing: String) throws {
+    func expiryStatusOfAOneYearCertificate(day: Int64, standing: String) throws {
         let scene = try Scene()
         try scene.put(days: 365)
         let context = try TLSContext(
@@ -80,7 +80,7 @@ import Testing
 
     /// Some CAs issue certificates that last only hours. These must not cause expiry warnings for
     /// their whole lifetime.
-    @Test func aShortCertificateIsWarnedOfInItsLastThird() throws {
+    @Test func shortLivedCertificateDoesNotWarnEarly() throws {
         let scene = try Scene()
         try scene.put(days: 1)
         try scene.watch().look()
@@ -93,7 +93,7 @@ import Testing
         )
     }
 
-    @Test func renewedFilesAreTakenAndBrokenOnesAreSaidOnce() throws {
+    @Test func renewedFilesAreLoadedAndBrokenFilesLoggedOnce() throws {
         let scene = try Scene()
         try scene.put(days: 300)
         let watch = try scene.watch()

@@ -52,12 +52,12 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
         )
     }
 
-    @Test func theExchangesMiddleIsTheOffset() {
+    @Test func offsetIsMeasuredAtTheRoundTripMidpoint() {
         #expect(reading(2, ahead: 70, roundTrip: 40).offset == TimeSpan(milliseconds: 70))
         #expect(reading(2, ahead: 0, roundTrip: 41).uncertaintyMilliseconds == 21)
     }
 
-    @Test func onlyWhoIsSurelyRightAgrees() {
+    @Test func clockAgreesOnlyIfWithinBoundDespiteUncertainty() {
         let median = TimeSpan(milliseconds: 3_000)
         let judge = judge([
             reading(2, ahead: 3_900), reading(3, ahead: 4_100), reading(4, ahead: 1_900),
@@ -78,7 +78,7 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
         #expect(verdict([reading(2, ahead: 3), reading(3, ahead: -wrong)]) == sound(0))
     }
 
-    @Test func theOwnWrongClockIsFoundOut() {
+    @Test func wrongLocalClockIsDetected() {
         let bound = ClockJudge.boundMilliseconds
         for ahead in [bound + 1, -bound - 1] {
             #expect(verdict([reading(2, ahead: ahead), reading(3, ahead: ahead)]) == off(ahead))
@@ -86,7 +86,7 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
         #expect(verdict([reading(2, ahead: bound), reading(3, ahead: bound)]) == sound(bound))
     }
 
-    @Test func withoutAMajorityNothingIsSaid() {
+    @Test func verdictIsUnknownWithoutAMajority() {
         #expect(verdict([]) == .unknown)
         #expect(verdict([reading(2, ahead: 0)], voters: 5) == .unknown)
         #expect(verdict([], voters: 1) == sound(0))
@@ -98,7 +98,7 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
 
     /// Goal: if one node is down and the other two clocks disagree, a node cannot tell which clock
     /// is wrong. It must follow neither, and keep counting from the last time that it trusted.
-    @Test func ofTwoThatDisagreeNeitherIsFollowed() {
+    @Test func neitherOfTwoDisagreeingClocksIsFollowed() {
         func watched(_ ahead: [Int64], of count: Int) -> ClockVerdict {
             var course = Course()
             for _ in 0...2 { course.look(ahead) }
@@ -151,7 +151,7 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
 
     /// Goal: a node that does not know the time yet must not permanently adopt a clock that is only
     /// briefly far ahead.
-    @Test func nothingIsGuessedBeforeEachClockHasRunOnForAWhile() {
+    @Test func timeIsNotGuessedUntilClocksAreStable() {
         let three = Array(voters.prefix(3))
         let nothing = ClockVerdict.unsettled(clocks: [])
         var course = Course()
@@ -181,7 +181,7 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
 
     /// The guessed time is not earlier than the log's latest timestamp, because that time has
     /// already passed.
-    @Test func aGuessIsNotBehindTheLog() {
+    @Test func guessedTimeIsNotBeforeTheLogsTimestamp() {
         let clocks: [TimeSpan] = [.seconds(-1_700), .seconds(0), .seconds(600)]
         func guess(_ floor: TimeSpan) -> TimeSpan? {
             ClockJudge.guess(among: clocks, wall: noon, floor: noon + floor)
@@ -195,7 +195,7 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
     }
 
     /// A stopped clock is detected even though it loses little time between two readings.
-    @Test func aClockThatStandsStillDoesNotRunOn() {
+    @Test func stoppedClockIsNotConsideredStable() {
         let three = Array(voters.prefix(3))
         var course = Course()
         course.pause = 100
@@ -218,7 +218,7 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
         #expect(course.verdict(voters) == .unsettled(clocks: [zero, .seconds(5)]))
     }
 
-    @Test func noTimeThatAPeerShowsIsTooMuch() {
+    @Test func extremePeerTimesDoNotOverflow() {
         let three = Array(voters.prefix(3))
         var judge = ClockJudge()
         for (look, shown) in [Int64.max, .min, 0, .max, .min].enumerated() {
@@ -250,14 +250,14 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
         #expect(verdict(readings, at: 101 + age) == .unknown)
     }
 
-    @Test func whatTheOwnClockDidSinceIsTakenOff() {
+    @Test func localDriftSinceAReadingIsSubtracted() {
         let readings = [reading(2, ahead: 0), reading(3, ahead: 0)]
         #expect(verdict(readings, at: 5_000, gained: 900) == sound(-900))
         #expect(verdict(readings, at: 5_000, gained: 2_000) == .off(median: .seconds(-2)))
         #expect(verdict(readings, at: 5_000, gained: -2_000) == .off(median: .seconds(2)))
     }
 
-    @Test func aSlowLinkIsNoWrongClock() {
+    @Test func slowLinkIsNotMistakenForClockSkew() {
         let slow = 2 * ClockJudge.uncertaintyMaxMilliseconds + 2
         let bound = ClockJudge.boundMilliseconds
         let most = bound + slow / 2
@@ -323,7 +323,7 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
         #expect(clock.now() >= ahead)
     }
 
-    @Test func whatStandsInALogIsAheadOfTheMedianForAWhile() {
+    @Test func futureLogTimestampRaisesTheAlarmNotTheClock() {
         let clock = SystemClock(floor: .zero)
         let median = follow(clock, ahead: zero)
         clock.raise(to: median + .seconds(60))
@@ -340,7 +340,7 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
         #expect(clock.alarm > .seconds(4))
     }
 
-    @Test func whoHasComparedWithNobodyLeadsNothing() {
+    @Test func nodeMayNotLeadBeforeComparingClocks() {
         let clock = SystemClock(floor: .zero, isAlone: false)
         #expect(!clock.mayLead)
         _ = follow(clock, ahead: zero)
@@ -354,7 +354,7 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
 
     /// If most clocks in one Raft group agree, their time is used, even if the clocks in another
     /// group disagree.
-    @Test func whereSomeClocksAgreeTheyCount() {
+    @Test func groupWithAgreeingClocksDecidesTheVerdict() {
         let unsettled = ClockVerdict.unsettled(clocks: [zero])
         let other = ClockVerdict.unsettled(clocks: [TimeSpan(milliseconds: 5)])
         let off = ClockVerdict.off(median: .init(milliseconds: 9))

@@ -39,7 +39,7 @@ import Testing
 
     /// A client that asks for redirects is sent to the leader. Any other client gets its result
     /// from the node that it called, along with the leader's address.
-    @Test func leadersAreNamed() async throws {
+    @Test func clientsGetARedirectOrALeaderHint() async throws {
         let rig = try await ClusterRig.start()
         let token = try rig.adminToken()
         let supervisor = try await rig.nodes[0].add("sam", .supervisor, admin: token)
@@ -71,7 +71,7 @@ import Testing
         try await rig.stop()
     }
 
-    @Test func aStaleReadSaysItsAge() async throws {
+    @Test func staleReadReportsItsAge() async throws {
         let rig = try await ClusterRig.start()
         let token = try rig.adminToken()
         let supervisor = try await rig.nodes[0].add("sam", .supervisor, admin: token)
@@ -103,7 +103,7 @@ import Testing
 
     /// A node that was paused or has a stalled disk has stale stores but a working network. It
     /// transparently reads from other replicas.
-    @Test func aNodeThatIsBehindAnswersFromOthers() async throws {
+    @Test func laggingNodeReadsFromOtherReplicas() async throws {
         let faults = [FileFaults(), FileFaults(), FileFaults()]
         let rig = try await ClusterRig.start(faults: faults)
         let token = try rig.adminToken()
@@ -129,7 +129,7 @@ import Testing
         try await rig.stop()
     }
 
-    @Test func aNodeThatStopsHandsOver() async throws {
+    @Test func stoppingNodeTransfersLeadership() async throws {
         let rig = try await ClusterRig.start()
         let token = try rig.adminToken()
         let supervisor = try await rig.nodes[0].add("sam", .supervisor, admin: token)
@@ -157,7 +157,7 @@ import Testing
 
     /// An initial member that lost its disk has forgotten its votes and acknowledgements, so it
     /// must not rejoin under the same ID.
-    @Test func aNodeWithoutItsDataStaysOut() async throws {
+    @Test func nodeThatLostItsDataCannotRejoin() async throws {
         let rig = try await ClusterRig.start()
         // Wait until each node has announced its client address. The other nodes remember it from
         // then on.
@@ -172,7 +172,7 @@ import Testing
         for node in rig.nodes.prefix(2) { try await node.stop() }
     }
 
-    @Test func fiveNodesStandTheLossOfTwo() async throws {
+    @Test func fiveNodesSurviveTheLossOfTwo() async throws {
         let rig = try await ClusterRig.start(5, shards: 2)
         let token = try rig.adminToken()
         let supervisor = try await rig.nodes[0].add("sam", .supervisor, admin: token)

@@ -50,7 +50,7 @@ import Testing
         #expect(NodeOption.all.count == Self.others.count)
     }
 
-    @Test func theStrongestSourceWins() throws {
+    @Test func flagsOverrideEnvironmentOverridesFile() throws {
         let environment = ["CASENODE_LISTEN_PORT": "2", "CASENODE_LOG_LEVEL": "debug"]
         let file = ["listen-port": "3", "log-level": "error", "shards": "4"]
         let found = try load(flags: ["listen-port": "1"], environment: environment, file: file)
@@ -105,7 +105,7 @@ import Testing
         "peer-certificate": "p.pem", "peer-key": "p.key", "peer-roots": "ca.pem",
     ]
 
-    @Test func nodesSpeakPlainTextOnLoopbackAloneAndWithASecret() throws {
+    @Test func plaintextPeersRequireLoopbackAndASecret() throws {
         let near = ["initial-members": Self.three, "node-id": "1"]
         let far = ["initial-members": Self.far, "node-id": "1"]
         let secret = ["peer-secret-file": "peer.secret"]
@@ -140,7 +140,7 @@ import Testing
     }
 
     /// The address that a node advertises must be reachable by clients and peers.
-    @Test func clientsAreToldWhereANodeIs() throws {
+    @Test func advertisedAddressMustBeReachable() throws {
         let secret = ["peer-secret-file": "peer.secret"]
         #expect(try load().clientAddress == "127.0.0.1:7400")
         #expect(try load(flags: ["listen-host": "0.0.0.0"]).clientAddress == nil)
@@ -159,7 +159,7 @@ import Testing
 
     /// All initial members independently derive the same cluster ID. A different member list or
     /// cluster name gives a different ID.
-    @Test func aListMakesOneCluster() throws {
+    @Test func memberListDeterminesTheClusterID() throws {
         let members = try InitialMembers.parse(Self.three)
         let turned = "3=127.0.0.1:7503,1=127.0.0.1:7501,2=127.0.0.1:7502"
         #expect(try InitialMembers.parse(turned) == members)

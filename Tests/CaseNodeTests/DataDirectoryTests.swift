@@ -21,7 +21,7 @@ import Testing
         )
     }
 
-    @Test func aFirstStartGivesAnIdentityThatStays() throws {
+    @Test func identityPersistsAcrossRestarts() throws {
         let path = temporary.path + "/deep/data"
         var directory: DataDirectory? = try open(path, node: 5)
         #expect(directory?.isNew == true)
@@ -39,7 +39,9 @@ import Testing
         (name: "read by others", bytes: 32, mode: 0o640, isTaken: false),
         (name: "missing", bytes: 0, mode: 0o600, isTaken: false),
     ])
-    func aSecretIsOne(secret: (name: String, bytes: Int, mode: Int, isTaken: Bool)) throws {
+    func peerSecretMustBeLongAndPrivate(
+        secret: (name: String, bytes: Int, mode: Int, isTaken: Bool)
+    ) throws {
         let directory = try open(temporary.path + "/data")
         let path = temporary.path + "/peer.secret"
         if secret.bytes > 0 {
@@ -62,14 +64,14 @@ import Testing
         }
     }
 
-    @Test func aDirectoryOfSomethingElseIsLeftAlone() throws {
+    @Test func foreignDirectoryIsRefusedAndUntouched() throws {
         try temporary.write("mine", to: "thesis.tex")
         #expect(throws: DataDirectoryError.foreign(path: temporary.path)) { _ = try open() }
         let names = try FileManager.default.contentsOfDirectory(atPath: temporary.path)
         #expect(names == ["thesis.tex"])
     }
 
-    @Test func whatAnInterruptedFirstStartLeftIsTakenOver() throws {
+    @Test func recoversFromAnInterruptedFirstStart() throws {
         try temporary.write("casecluster data dir", to: "identity.new")
         try temporary.write("", to: "lock")
         let directory = try open()
@@ -77,7 +79,7 @@ import Testing
     }
 
     /// The exit code lets a process supervisor distinguish a disk failure from a wrong path.
-    @Test func aFailedSyncIsTheDisks() {
+    @Test func failedSyncExitsWithTheStorageCode() {
         let sync = DataDirectoryError.failedSync(path: "x", reason: "Input/output error")
         #expect(NodeExit.code(for: sync) == NodeExit.storage)
         let path = DataDirectoryError.io(path: "x", reason: "Permission denied")
@@ -99,7 +101,7 @@ import Testing
         ("a diary\n", "foreign"),
         ("", "foreign"),
     ])
-    func anIdentityThatCantBeReadSaysWhy(text: String, expected: String) throws {
+    func unreadableIdentityReportsTheReason(text: String, expected: String) throws {
         try temporary.write(text, to: "identity")
         let error = #expect(throws: DataDirectoryError.self) { _ = try open() }
         let found =
@@ -115,7 +117,7 @@ import Testing
         #expect(kept == text, "the file is left as it was")
     }
 
-    @Test func aFileIsThereWholeOrNotAtAll() throws {
+    @Test func fileWritesAreAtomic() throws {
         let path = temporary.path + "/token"
         try DataDirectory.writeDurably([1, 2, 3], to: path, mode: 0o600)
         let attributes = try FileManager.default.attributesOfItem(atPath: path)
@@ -133,7 +135,7 @@ import Testing
         #expect(names == ["taken", "token"])
     }
 
-    @Test func anothersDirectoryIsRefused() throws {
+    @Test func directoryOfAnotherNodeOrClusterIsRefused() throws {
         var directory: DataDirectory? = try open(node: 2)
         directory = nil
         _ = directory

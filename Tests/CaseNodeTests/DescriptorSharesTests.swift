@@ -5,7 +5,7 @@ import Testing
 /// The listeners together never get more file descriptors than the node can spare.
 @Suite struct DescriptorSharesTests {
     @Test(arguments: [512, 1_024, 4_096, 20_000, 524_288], [1, 16, 64, 1_024])
-    func allSharesFitTheProcess(descriptors: Int, shards: Int) {
+    func sharesFitTheFileDescriptorLimit(descriptors: Int, shards: Int) {
         let shares = DescriptorShares(descriptors: descriptors, shards: shards, loops: 8)
         let listeners = shares.peers + shares.calls + shares.desk + DescriptorShares.probes
         let stores = (shards + 1) * DescriptorShares.replicaMax
@@ -14,7 +14,7 @@ import Testing
     }
 
     /// Service managers limit a process to 1,024 file descriptors by default.
-    @Test func aThousandAreEnoughForADesk() {
+    @Test func defaultLimitOf1024DescriptorsIsEnough() {
         let shares = DescriptorShares(descriptors: 1_024, shards: 16, loops: 8)
         #expect(!shares.isTight)
         #expect(shares.desk >= 250)

@@ -8,7 +8,7 @@ import Testing
 
 /// Tests the per-caller limits on open watches.
 struct WatchPlacesTests {
-    @Test func theOldestWatchOfACallerGivesWay() {
+    @Test func oldestWatchIsEvictedAtThePerCallerLimit() {
         var places = WatchPlaces()
         let evas = (0..<WatchPlaces.callerMax).map { _ in
             places.begin(PrincipalID("eva"), isCustomer: false).id
@@ -22,7 +22,7 @@ struct WatchPlacesTests {
         #expect(places.count == 3)
     }
 
-    @Test func customersGiveWayToStaff() {
+    @Test func customerWatchesAreEvictedForStaff() {
         var places = WatchPlaces()
         func fill(_ role: String, isCustomer: Bool) -> [UInt64] {
             var ids: [UInt64] = []
@@ -52,7 +52,7 @@ struct WatchPlacesTests {
 
     /// Batched changes include the case's previous state but no resume token. One heartbeat after
     /// the batch carries the token.
-    @Test func gatheredChangesShareOneToken() async throws {
+    @Test func batchedChangesShareOneResumeToken() async throws {
         let node = try await RunningNode.start()
         let boss = try await node.add("sanna", .supervisor)
         let stream = try node.watch(.with { $0.gatherMs = 300 }, token: boss)
@@ -91,7 +91,7 @@ struct WatchPlacesTests {
         try await node.stop()
     }
 
-    @Test func aPersonsNewestWatchesStay() async throws {
+    @Test func tooManyWatchesEndTheCallersOldestStream() async throws {
         let node = try await RunningNode.start()
         let boss = try await node.add("sanna", .supervisor)
         var streams: [RPCClientStream] = []

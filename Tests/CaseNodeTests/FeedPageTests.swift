@@ -13,7 +13,7 @@ struct FeedPageTests {
         #expect(try FeedPage.items([]).deliverable().isEmpty)
     }
 
-    @Test func whatIsNoLongerKeptIsSaid() {
+    @Test func expiredFeedPositionThrows() {
         #expect(throws: WireError.self) { _ = try FeedPage.tooOld(last: 9).deliverable() }
     }
 }

@@ -65,7 +65,7 @@ struct FeedWindowsTests {
     }
 
     /// Goal: each commit causes one store read, regardless of the number of watchers.
-    @Test func oneReadServesAllWhoWatch() throws {
+    @Test func oneReadServesAllWatchers() throws {
         let (windows, feed) = (FeedWindows(shardCount: 1), Feed())
         feed.grow(by: 10)
         windows.changed(0)
@@ -83,7 +83,7 @@ struct FeedWindowsTests {
     }
 
     /// Goal: a watcher at the start of the cached window misses nothing when the window advances.
-    @Test func aFullWindowMovesPastNobody() throws {
+    @Test func advancingAFullWindowSkipsNoItems() throws {
         let (windows, feed) = (FeedWindows(shardCount: 1), Feed())
         var position: UInt64 = 0
         for _ in 0..<FeedWindows.itemsMax {

@@ -57,7 +57,7 @@ import Testing
     /// Intake processes a message in several steps, each with an idempotency key. A step must not
     /// get another step's stored result, even if all keys and cases are in one shard.
     @Test(arguments: [1, 8])
-    func eachContactDoesItsThingOnce(shards: Int) async throws {
+    func eachContactTakesEffectExactlyOnce(shards: Int) async throws {
         let node = try await RunningNode.start(temporary.path + "/data") { $0.shardCount = shards }
         let channel = try await node.add("mailbox", .intake)
         let supervisor = try await node.add("sanna", .supervisor)
@@ -158,7 +158,7 @@ import Testing
 
     /// A reply written by a person affects the case, no matter how the mail was delivered. A mail
     /// from the help desk's own address does not.
-    @Test func whoWroteDecidesWhatItDoes() async throws {
+    @Test func senderDeterminesHowAReplyAffectsTheCase() async throws {
         let node = try await RunningNode.start(temporary.path + "/data")
         let channel = try await node.add("mailbox", .intake)
         let supervisor = try await node.add("sanna", .supervisor)
@@ -194,7 +194,7 @@ import Testing
 
     /// If a call or chat is resubmitted with more content, only the new content is added to its
     /// case.
-    @Test func aContactThatGoesOnIsOneCase() async throws {
+    @Test func resubmittedCallOrChatAddsOnlyNewContent() async throws {
         let node = try await RunningNode.start(temporary.path + "/data") { $0.shardCount = 4 }
         let channel = try await node.add("exchange", .intake)
         let supervisor = try await node.add("sanna", .supervisor)
@@ -280,7 +280,7 @@ import Testing
 
     /// A mail with large photos still creates a case. Their contents are omitted, and the entry
     /// names the omitted files.
-    @Test func aLargeMailIsACase() async throws {
+    @Test func oversizedMailStillCreatesACase() async throws {
         let node = try await RunningNode.start(temporary.path + "/data")
         let channel = try await node.add("mailbox", .intake)
         let supervisor = try await node.add("sanna", .supervisor)
@@ -302,7 +302,7 @@ import Testing
     }
 
     /// The quoted text in a reply is hidden by default and returned on request.
-    @Test func foldedTextsCanBeUnfolded() async throws {
+    @Test func quotedTextIsReturnedOnRequest() async throws {
         let node = try await RunningNode.start(temporary.path + "/data")
         let channel = try await node.add("mailbox", .intake)
         let supervisor = try await node.add("sanna", .supervisor)
@@ -332,7 +332,7 @@ import Testing
         try await node.stop()
     }
 
-    @Test func onlyChannelsAndThoseAboveHandIn() async throws {
+    @Test func requesterCannotSubmitContacts() async throws {
         let node = try await RunningNode.start(temporary.path + "/data")
         let requester = try await node.add("rolf", .requester)
         let error = await #expect(throws: Refused.self) {

@@ -19,7 +19,7 @@ import Testing
 
     private func at(_ milliseconds: Int64) -> Timestamp { Timestamp(rawValue: milliseconds) }
 
-    @Test func whoCameBeforeIsKnown() {
+    @Test func cachedCallerIsFound() {
         #expect(callers.find("Bearer a", version, at: at(5)) == nil)
         callers.remember("Bearer a", version, actor("anna"), until: nil)
         callers.remember("Bearer b", version, actor("bert"), until: nil)
@@ -29,7 +29,7 @@ import Testing
     }
 
     /// A new directory version invalidates the cache, so that no caller keeps a revoked permission.
-    @Test func aNewDirectoryKnowsNobody() {
+    @Test func newDirectoryVersionInvalidatesTheCache() {
         callers.remember("Bearer a", version, actor("anna"), until: nil)
         let next = SystemMachine.Version(state: version.state, applied: version.applied)
         #expect(callers.find("Bearer a", next, at: at(5)) == nil)
@@ -39,14 +39,14 @@ import Testing
         #expect(callers.find("Bearer b", version, at: at(5)) == nil)
     }
 
-    @Test func aTokenEndsAtItsTime() {
+    @Test func cachedTokenExpires() {
         callers.remember("Bearer a", version, actor("anna"), until: at(100))
         #expect(callers.find("Bearer a", version, at: at(99)) != nil)
         #expect(callers.find("Bearer a", version, at: at(100)) == nil)
     }
 
     /// Token expiry uses the directory's time if the node's clock is behind it.
-    @Test func aTokenThatHasEndedStaysSoWhereTheClockFallsBack() {
+    @Test func expiredTokenStaysExpiredIfTheClockGoesBack() {
         var state = SystemState()
         _ = state.apply(
             StampedSystemCommand(
@@ -71,7 +71,7 @@ import Testing
         #expect(callers.find("Bearer \u{212A}", version, at: at(1)) == nil)
     }
 
-    @Test func oneMoreThanAreKeptAndAllAreLookedUpAgain() {
+    @Test func cacheIsClearedOnOverflow() {
         for number in 0...KnownCallers.callersMax {
             callers.remember("Bearer \(number)", version, actor("a\(number)"), until: nil)
         }

@@ -6,7 +6,7 @@ import Testing
 @testable import ShardRuntime
 
 @Suite struct LaneTests {
-    @Test func aLaneKeepsTheOrderOfEachCaller() async {
+    @Test func serialThreadKeepsEachCallersOrder() async {
         let lane = SerialThread(name: "test")
         let seen = Locked<[Int: [Int]]>([:])
         await withTaskGroup(of: Void.self) { group in
@@ -24,7 +24,7 @@ import Testing
         }
     }
 
-    @Test func aClosedLaneDoesWhatItWasGivenAndSaysThatItTakesNoMore() {
+    @Test func closingFinishesQueuedWorkAndRejectsNewWork() {
         let lane = SerialThread(name: "test")
         let count = Locked(0)
         for _ in 0..<100 { #expect(lane.submit { count.withLock { $0 += 1 } }) }
@@ -35,7 +35,7 @@ import Testing
         #expect(count.withLock { $0 } == 100)
     }
 
-    @Test func aGateLetsOneInAtATimeUnderEachKey() async {
+    @Test func keyedLockIsExclusivePerKey() async {
         let gate = KeyedLock()
         let state = Locked((inside: [String: Int](), most: 0, done: 0))
         await withTaskGroup(of: Void.self) { group in

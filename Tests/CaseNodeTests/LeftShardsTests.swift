@@ -11,7 +11,7 @@ import Testing
 /// A shard that moved to another node leaves no data behind, even across crashes and restarts. It
 /// is never bootstrapped again.
 @Suite(.timeLimit(.minutes(1))) struct LeftShardsTests {
-    @Test func whatWasGivenAwayIsKnownForEver() throws {
+    @Test func shardRemovalIsRecordedPermanently() throws {
         let place = try TemporaryDirectory()
         let shard = StoreLocation(directory: place.path, name: "shard-0003")
         let other = StoreLocation(directory: place.path, name: "shard-0004")
@@ -25,7 +25,7 @@ import Testing
     }
 
     /// Simulates a crash after the node decided to drop a shard but before it finished the removal.
-    @Test func aStartFinishesWhatWasCutShort() async throws {
+    @Test func startupFinishesAnInterruptedShardRemoval() async throws {
         let place = try TemporaryDirectory()
         let path = place.path + "/data"
         let first = try await RunningNode.start(path)

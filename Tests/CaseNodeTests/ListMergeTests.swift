@@ -72,7 +72,7 @@ import Testing
         #expect(seen == all.map(\.id), "SIM_SEED=\(seed)")
     }
 
-    @Test func aPageEndsBeforeItOutgrowsAMessage() {
+    @Test func pageStaysWithinTheMessageSizeLimit() {
         var all = CasePage()
         all.records = (0..<10).map { record($0, 0, titleBytes: 1 << 20) }
         let merged = ListService.merge([all], .created, limit: 10)

@@ -82,7 +82,7 @@ import Testing
         await awaitCallback(writer.segmentBytes) / (64 << 10)
     }
 
-    @Test func everyWriteIsAnsweredOnceAndIsThereAgain() async throws {
+    @Test func everyWriteIsAcknowledgedOnceAndRecovered() async throws {
         let groups = (0..<8).map { GroupID(shard: ShardID($0)) }
         try await withWriter { writer, watch in
             for index in UInt64(1)...20 {
@@ -102,7 +102,7 @@ import Testing
         log.close()
     }
 
-    @Test func whatNobodyWaitsForIsNotSyncedAloneButIsDurableWhenTheLogIsIdle() async throws {
+    @Test func writeWithoutAReceiptIsSyncedLazily() async throws {
         try await withWriter { writer, watch in
             writer.submit(job(1, watch))
             await settle(writer)
@@ -135,7 +135,7 @@ import Testing
 
     /// A group is removed in the same batch as its pending write. The writes of other groups must
     /// still be acknowledged.
-    @Test func aGroupThatGoesWhileItsWriteWaitsGetsNoReceipt() async throws {
+    @Test func groupRemovedWithAPendingWriteGetsNoReceipt() async throws {
         let other = GroupID(shard: ShardID(1))
         try await withWriter { writer, watch in
             let disk = StalledSyncs()
@@ -155,7 +155,7 @@ import Testing
 
     /// Goal: an idle group cannot keep an old log segment in use forever. If its entries cannot be
     /// moved out of the segment, its replica is asked to compact them.
-    @Test func whoHoldsTheLogIsNamed() async throws {
+    @Test func groupPinningAnOldSegmentIsReported() async throws {
         let quiet = GroupID(shard: ShardID(1))
         try await withWriter { writer, watch in
             for index in UInt64(1)...40 {
@@ -181,7 +181,7 @@ import Testing
         }
     }
 
-    @Test func aFailedSyncIsReportedOnceAndNothingIsAnsweredAfterIt() async throws {
+    @Test func failedSyncIsReportedOnceAndStopsReceipts() async throws {
         try await withWriter { writer, watch in
             writer.submit(job(1, watch))
             await settle(writer)
@@ -218,7 +218,7 @@ import Testing
         return index
     }
 
-    @Test func aFullDiskIsWaitedFor() async throws {
+    @Test func writesResumeWhenDiskSpaceIsFreed() async throws {
         try await withWriter { writer, watch in
             let last = await fill(writer, watch)
             writer.tick()
@@ -234,7 +234,7 @@ import Testing
         }
     }
 
-    @Test func aCompactionOvertakesWhatWaitsAndMakesRoom() async throws {
+    @Test func compactionBypassesBlockedWritesAndFreesSpace() async throws {
         try await withWriter { writer, watch in
             let last = await fill(writer, watch)
             writer.submit(LogWriter.Job(compact: (Self.group, LogIndex(last - 1))))
@@ -250,7 +250,7 @@ import Testing
         log.close()
     }
 
-    @Test func nothingIsTakenAfterClose() async throws {
+    @Test func writesAreIgnoredAfterClose() async throws {
         let watch = Watch()
         let writer = LogWriter(
             log: try open().log,

@@ -35,7 +35,7 @@ extension MailTests {
         }
     }
 
-    @Test func everybodyWhoWasAskedGetsTheAnswer() async throws {
+    @Test func replyIsCopiedToTheOriginalRecipients() async throws {
         try await withNode { scene in
             try await scene.node.set("mail-rate", to: "0")
             let made = try await submit(scene, "1@kund.example", Self.family)
@@ -79,7 +79,7 @@ extension MailTests {
     }
 
     /// The relay refuses one Cc recipient. The mail to the other Cc recipient bounces later.
-    @Test func aLostCopyIsToldAndMovesNothing() async throws {
+    @Test func failedCcIsReportedWithoutChangingTheStatus() async throws {
         let refuses: ScriptedRelay.Script = { $0.contains("<ben@") ? "550 no such user" : nil }
         try await withNode(refuses) { scene in
             let headers = "Cc: ben@kund.example, cia@kund.example\r\nPrecedence: list\r\n"
@@ -114,7 +114,7 @@ extension MailTests {
     }
 
     /// A queue with two addresses replies from the address that the customer wrote to.
-    @Test func anAnswerLeavesFromTheAddressThatWasWrittenTo() async throws {
+    @Test func replyIsSentFromTheAddressTheCustomerUsed() async throws {
         try await withNode { scene in
             try await scene.node.putQueue("help") { $0.addresses.append("sales@example.com") }
             let headers = "X-Original-To: sales+spring@example.com\r\nPrecedence: list\r\n"

@@ -26,7 +26,7 @@ extension MailTests {
 
     /// Some relays reject an empty envelope sender. Automatic mail is then sent from the centre's
     /// address.
-    @Test func aRelayThatWantsASenderGetsOne() async throws {
+    @Test func retriesWithASenderIfTheEmptySenderIsRejected() async throws {
         let relay = try await ScriptedRelay.start {
             $0.hasPrefix("MAIL FROM:<>") ? "501 a sender is required" : nil
         }
@@ -46,7 +46,7 @@ extension MailTests {
     }
 
     /// Waiting mail is sent soon after an outage ends, however many attempts have failed.
-    @Test func mailLeavesSoonAfterAnOutage() async throws {
+    @Test func mailIsSentSoonAfterAnOutage() async throws {
         let isOut = Locked(true)
         let outage: ScriptedRelay.Script = { line in
             line.hasPrefix("MAIL") && isOut.withLock { $0 } ? "421 closing for now" : nil
@@ -104,7 +104,7 @@ extension MailTests {
     /// With `smtps://`, nothing is sent to a relay with an untrusted certificate, whether or not a
     /// login is configured.
     @Test(arguments: ["", "support@"])
-    func aRelayByTLSProvesItsName(user: String) async throws {
+    func relayWithAnUntrustedCertificateIsRejected(user: String) async throws {
         let request = CertificateRequest(
             commonName: "relay",
             dnsNames: ["relay"],
@@ -123,7 +123,7 @@ extension MailTests {
         #expect(relay.commands.isEmpty)
     }
 
-    @Test func aDomainWithAnUmlautIsWrittenAsServersWantIt() async throws {
+    @Test func internationalDomainIsSentAsPunycode() async throws {
         let relay = try await ScriptedRelay.start()
         let outcome = try await deliver(to: relay, recipient: "ute@bücher.se")
         #expect(outcome == .taken)
@@ -133,7 +133,7 @@ extension MailTests {
     /// Some SMTP errors would affect every mail, such as an error before the RCPT command. They
     /// count as a relay outage, not as a failure of this mail.
     @Test(arguments: [("MAIL", "530 sign in first"), ("DATA", "421 closing")])
-    func whatSaysNothingOfTheMail(command: String, answer: String) async throws {
+    func generalSMTPErrorsCountAsARelayOutage(command: String, answer: String) async throws {
         let relay = try await ScriptedRelay.start { $0.hasPrefix(command) ? answer : nil }
         let outcome = try await deliver(to: relay)
         #expect(outcome.outage?.contains(answer) == true, "\(outcome)")

@@ -10,7 +10,7 @@ import Testing
 extension MailTests {
     /// Case IDs are not secret, and bounce reports are easy to forge. A bounce therefore counts
     /// only if it has the original Message-ID, which only a recipient knows.
-    @Test func aForgedReportMovesNothing() async throws {
+    @Test func forgedBounceDoesNotAffectTheCase() async throws {
         try await withNode { scene in
             let (id, mail) = try await solved(scene)
             let parts = mail.externalKey.split(separator: "@")
@@ -55,7 +55,7 @@ extension MailTests {
 
     /// A reply to an outgoing mail affects the case, regardless of its sender. A mail that only
     /// names the case ID does not.
-    @Test func whoeverGotOurMailIsHeard() async throws {
+    @Test func replyToOurMailCountsFromAnySender() async throws {
         try await withNode { scene in
             let (id, mail) = try await solved(scene)
             let named = "Re: Lampan [Case \(id)]"
@@ -101,7 +101,7 @@ extension MailTests {
     }
 
     /// The centre's trusted mail server reports that a mail's sender is forged.
-    @Test func aForgedSenderIsNobody() async throws {
+    @Test func forgedSenderIsNotTreatedAsTheCustomer() async throws {
         try await withNode { scene in
             try await scene.node.set("trusted-mail-server", to: "mx.example.com")
             let verdict = "Authentication-Results: mx.example.com; dmarc="
@@ -132,7 +132,7 @@ extension MailTests {
 
     /// An attacker can forge a victim's address. Acknowledgements are therefore rate-limited and
     /// contain no text from the incoming mail.
-    @Test func acknowledgementsCarryNobodysWords() async throws {
+    @Test func acknowledgementsAreRateLimitedAndQuoteNothing() async throws {
         try await withNode { scene in
             try await scene.node.set("acknowledgements", to: "3")
             let words = "parcel.example"
@@ -161,7 +161,7 @@ extension MailTests {
     }
 
     /// A loop between two autoresponders stops after a fixed number of mails.
-    @Test func machinesThatAnswerEachOtherStop() async throws {
+    @Test func autoresponderLoopStops() async throws {
         try await withNode { scene in
             for number in 1...7 {
                 _ = try await submit(scene, "\(number)@kund.example", text: "Thank you! \(number)")

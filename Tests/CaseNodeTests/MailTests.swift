@@ -100,7 +100,7 @@ import Testing
         return try await deliveries(scene, id)
     }
 
-    @Test func answersLeaveInTheCustomersThread() async throws {
+    @Test func repliesAreSentInTheCustomersThread() async throws {
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example")
             try await solve(scene, made.caseID)
@@ -137,7 +137,7 @@ import Testing
         }
     }
 
-    @Test func aRefusedAnswerComesBackToItsOwner() async throws {
+    @Test func undeliverableReplyReopensTheCaseForItsOwner() async throws {
         let refuses: ScriptedRelay.Script = { $0.hasPrefix("RCPT") ? "550 no such user" : nil }
         try await withNode(refuses) { scene in
             let made = try await submit(scene, "1@kund.example")
@@ -173,7 +173,7 @@ import Testing
     }
 
     /// The relay accepts the mail, but a later report says that it could not be delivered.
-    @Test func whatComesBackStandsOnTheCase() async throws {
+    @Test func bounceIsRecordedOnTheCase() async throws {
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
             try await scene.ask(made.caseID, "Vilken sockel?")
@@ -198,7 +198,7 @@ import Testing
 
     /// A bounce that identifies the recipient but not the mail is added as a note to the case that
     /// sent mail to that recipient. If there is no such case, the bounce is refused.
-    @Test func aReportThatNamesNoMailMovesNothing() async throws {
+    @Test func bounceWithoutAMessageIDOnlyAddsANote() async throws {
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
             try await scene.ask(made.caseID, "Vilken sockel?")
@@ -230,7 +230,7 @@ import Testing
 
     /// An AI agent's reply is sent only if the queue allows it. The mail then says that a program
     /// wrote it.
-    @Test func whatNobodyHasReadSaysSo() async throws {
+    @Test func aiReplyNeedsPermissionAndIsLabelled() async throws {
         try await withNode { scene in
             let robot = try await scene.node.add("robot", .aiAgent) { $0.queues = ["help"] }
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
@@ -256,7 +256,7 @@ import Testing
     }
 
     /// The link in a mail only allows viewing and replying to that mail's case.
-    @Test func theLinkInAMailOpensItsCaseAlone() async throws {
+    @Test func mailLinkOpensOnlyItsOwnCase() async throws {
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example")
             let other = try await submit(scene, "2@kund.example", text: "Something else")

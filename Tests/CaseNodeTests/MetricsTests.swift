@@ -10,7 +10,7 @@ import Testing
 @Suite(.serialized, .timeLimit(.minutes(2))) struct MetricsTests {
 
     /// The documentation lists exactly the exported metrics, with the same descriptions.
-    @Test func thePageAndItsDocumentationAreOne() throws {
+    @Test func documentationMatchesTheExportedMetrics() throws {
         let text = try Checkout.text("Deploy/metrics.md")
         let rows = text.split(separator: "\n").filter { line in
             ["| `casecluster_", "| `process_"].contains { line.hasPrefix($0) }

@@ -85,7 +85,7 @@ import Testing
         try await node.stop()
     }
 
-    @Test func whatTheLogCannotTakeIsRefusedAndTheNodeGoesOn() async throws {
+    @Test func oversizedCommandIsRefusedAndTheNodeKeepsServing() async throws {
         let node = try await RunningNode.start(path) { $0.logSegmentBytes = 64 << 10 }
         let supervisor = try await node.add("sanna", .supervisor)
         let error = await refusal {
@@ -97,7 +97,7 @@ import Testing
         try await node.stop()
     }
 
-    @Test func aFullDiskRefusesWritesReadsOnAndRecovers() async throws {
+    @Test func fullDiskRefusesWritesServesReadsAndRecovers() async throws {
         let faults = FileFaults()
         let files = FaultyFileSystem(faults)
         let node = try await RunningNode.start(path, files: files) { configuration in
@@ -192,7 +192,7 @@ import Testing
         try await node.stop()
     }
 
-    @Test func aStartThatWasCutShortIsTakenUpAgain() async throws {
+    @Test func interruptedBootstrapIsResumed() async throws {
         let node = try await RunningNode.start(path)
         let token = try node.adminToken()
         try await node.stop()
@@ -205,7 +205,7 @@ import Testing
         try await again.stop()
     }
 
-    @Test func withoutItsLogAFoundedNodeDoesNotStart() async throws {
+    @Test func bootstrappedNodeDoesNotStartWithoutItsLog() async throws {
         let node = try await RunningNode.start(path)
         try await node.stop()
         try FileManager.default.removeItem(atPath: path + "/log")
@@ -223,7 +223,7 @@ import Testing
     /// A filter with an unknown name is an error, because an empty list would wrongly suggest that
     /// there is no work.
     @Test(arguments: ["queue", "team", "owner", "requester"])
-    func aFilterForWhatThereIsNotIsAnError(name: String) async throws {
+    func filterWithAnUnknownNameIsAnError(name: String) async throws {
         let node = try await RunningNode.start(path)
         let supervisor = try await node.add("sanna", .supervisor)
         func list(_ value: String) async throws {
@@ -243,7 +243,7 @@ import Testing
     }
 
     /// Goal: no case is left in a removed queue, even if cases are created during the removal.
-    @Test func aQueueWithLiveCasesStays() async throws {
+    @Test func queueWithLiveCasesCannotBeRemoved() async throws {
         let node = try await RunningNode.start(path) { $0.shardCount = 4 }
         let supervisor = try await node.add("sanna", .supervisor)
         try await node.putQueue("billing")

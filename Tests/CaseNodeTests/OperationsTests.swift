@@ -32,7 +32,7 @@ import Testing
     }
 
     /// A stalled disk fails the liveness check, even though the process is running.
-    @Test func aStalledSyncShows() async throws {
+    @Test func stalledSyncFailsTheLivenessCheck() async throws {
         let faults = FileFaults()
         let running = try await RunningNode.start(files: FaultyFileSystem(faults))
         let token = try await running.add("sam", .supervisor)
@@ -76,7 +76,7 @@ import Testing
         try await rig.nodes[0].stop()
     }
 
-    @Test func whoIsAskedOftenOwesOneAnswer() {
+    @Test func repeatedChecksKeepOnlyOneProbePending() {
         let answers = Mutex<[@Sendable () -> Void]>([])
         let livenessCheck = LivenessCheck([
             LivenessCheck.Beat(name: "one") { answer in answers.withLock { $0.append(answer) } },
@@ -99,7 +99,7 @@ import Testing
         #expect(try await health.faults().isEmpty)
     }
 
-    @Test func aPortThatIsTakenStopsOnlyWhoAskedForIt() async throws {
+    @Test func portInUseIsFatalOnlyIfSetExplicitly() async throws {
         let taken = try await ServerBootstrap(group: NIOSingletons.posixEventLoopGroup)
             .bind(host: "127.0.0.1", port: 0).get()
         let port = try #require(taken.localAddress?.port)
@@ -124,7 +124,7 @@ import Testing
     }
 
     @Test(arguments: [(7_400, 7_490), (65_500, 65_410), (0, 0)])
-    func theDerivedPortIsAPort(clients: Int, operations: Int) {
+    func derivedOperationsPortIsValid(clients: Int, operations: Int) {
         var configuration = NodeConfiguration()
         configuration.listenPort = clients
         #expect(configuration.operationsPort == operations)

@@ -28,7 +28,7 @@ import Testing
     /// Goal: every method rejects a non-member before reading any of the request body.
     /// Method: call each method without a body, with certificates of a removed node, a node that
     /// never joined, and another CA.
-    @Test func whoIsNoMemberCallsNothing() async throws {
+    @Test func everyMethodRejectsNonMembers() async throws {
         let temporary = try TemporaryDirectory()
         let path = temporary.path + "/node"
         let running = try await RunningNode.start(path)

@@ -15,7 +15,7 @@ import Testing
     /// respect their size limit.
     /// Method: add messages and take frames at random. The decoded output must equal the input.
     @Test(arguments: UInt64(1)...16)
-    func whatFitsComesOutInOrder(seed: UInt64) throws {
+    func outboxKeepsAllMessagesInOrderWithinItsLimits(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         var outbox = PeerOutbox()
         var given: [PeerBatch.Item] = []
@@ -58,7 +58,7 @@ import Testing
 
     /// Decoding must never trap, because a peer may send arbitrary bytes.
     @Test(arguments: UInt64(1)...16)
-    func anyBytesAreReadOrRefused(seed: UInt64) throws {
+    func decodingArbitraryBytesNeverTraps(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let sound = Self.item(3, commit: 9, bytes: 40)
         let bytes = PeerBatch.encode(sound.message, group: sound.group)
@@ -143,7 +143,7 @@ import Testing
         for rig in [one, two, moved] { await rig.stop() }
     }
 
-    @Test func certificatesNameNodes() async throws {
+    @Test func peersAuthenticateByCertificate() async throws {
         let authority = try PeerAuthority()
         let one = try await PeerRig.start(try authority.identity(1))
         let two = try await PeerRig.start(try authority.identity(2))
@@ -153,7 +153,7 @@ import Testing
     }
 
     /// The receiver refuses invalid peers, and the link fails with the matching status code.
-    @Test func strangersAreRefused() async throws {
+    @Test func invalidPeersAreRefused() async throws {
         let authority = try PeerAuthority()
         let two = try await PeerRig.start(try authority.identity(2)) { $0 != NodeID(5) }
         let plain = try await PeerRig.start(Identity(node: 2))
@@ -214,7 +214,7 @@ import Testing
 
     /// A message is counted and dropped if it has a forged sender, an unknown receiver, or a kind
     /// that is never sent between nodes.
-    @Test func onlyASendersOwnMessagesCount() async throws {
+    @Test func forgedOrMisaddressedMessagesAreDropped() async throws {
         let one = try await PeerRig.start(Identity(node: 1))
         let two = try await PeerRig.start(Identity(node: 2))
         one.links.update([NodeID(2): two.address])
@@ -231,7 +231,7 @@ import Testing
 
     /// Goal: a node that belongs to the cluster but not to a Raft group can't overwrite that
     /// group's store with a snapshot.
-    @Test func aReplicaListensToItsGroupAlone() async throws {
+    @Test func snapshotFromOutsideTheGroupIsRefused() async throws {
         let temporary = try TemporaryDirectory()
         let source = temporary.path + "/source"
         try Data([1, 2, 3]).write(to: URL(filePath: source))

@@ -33,7 +33,7 @@ import Testing
     }
 
     /// Neither the ticker nor the replica's ports retain a stopped replica.
-    @Test func aReplicaThatStoppedIsLetGo() async throws {
+    @Test func stoppedReplicaIsDeallocated() async throws {
         let group = try ReplicaGroup(founders: [1, 2, 3])
         _ = try await group.claim()
         let follower = try await self.follower(of: group)
@@ -59,7 +59,7 @@ import Testing
         try group.close()
     }
 
-    @Test func aFollowerThatTheLogCanNotHelpGetsASnapshot() async throws {
+    @Test func followerBehindTheCompactedLogGetsASnapshot() async throws {
         let group = try ReplicaGroup(founders: [1, 2, 3], options: Self.eager)
         _ = try await group.claim()
         let follower = try await self.follower(of: group)
@@ -115,7 +115,7 @@ import Testing
         try group.close()
     }
 
-    @Test func whatAnIsolatedLeaderWroteIsReplaced() async throws {
+    @Test func isolatedLeadersEntriesAreOverwritten() async throws {
         let group = try ReplicaGroup(founders: [1, 2, 3])
         _ = try await group.claim()
         let old = await group.board.leader()
@@ -150,7 +150,7 @@ import Testing
         try group.close()
     }
 
-    @Test func aLeaderWhoseDiskIsFullGivesWay() async throws {
+    @Test func leaderWithAFullDiskStepsDown() async throws {
         let faults = [1, 2, 3].map { (NodeID($0), FileFaults()) }
         let options = GroupNode.Options(
             segmentBytes: 256 << 10,
@@ -194,7 +194,7 @@ import Testing
 
     /// The first node campaigns first. Otherwise two nodes would often campaign together and split
     /// the vote.
-    @Test func afterACommonStartTheFirstLeads() async throws {
+    @Test func firstNodeLeadsAfterASimultaneousStart() async throws {
         for _ in 0..<8 {
             let group = try ReplicaGroup(founders: [1, 2, 3])
             #expect(await group.board.leader() == NodeID(1))
@@ -204,7 +204,7 @@ import Testing
 
     /// A follower with a stalled disk must report that its data is stale, even though it still
     /// receives the leader's commit index in heartbeats.
-    @Test func aFollowerWhoseDiskHangsSaysHowOldItIs() async throws {
+    @Test func followerWithAStalledDiskReportsStaleness() async throws {
         let faults = [1, 2, 3].map { (NodeID($0), FileFaults()) }
         let options = GroupNode.Options(faults: Dictionary(uniqueKeysWithValues: faults))
         let group = try ReplicaGroup(founders: [1, 2, 3], options: options)
@@ -235,7 +235,7 @@ import Testing
         return holds()
     }
 
-    @Test func leadershipIsHandedOver() async throws {
+    @Test func leadershipIsTransferred() async throws {
         let group = try ReplicaGroup(founders: [1, 2, 3])
         _ = try await group.claim()
         let old = await group.board.leader()
@@ -255,7 +255,7 @@ import Testing
         try group.close()
     }
 
-    @Test func withoutAQuorumCommandsEndAsSurelyNotProposed() async throws {
+    @Test func withoutAQuorumProposalsEventuallyFailAsNotLeader() async throws {
         let group = try ReplicaGroup(founders: [1, 2, 3])
         _ = try await group.claim()
         let leader = await group.board.leader()

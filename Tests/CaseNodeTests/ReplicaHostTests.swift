@@ -188,7 +188,7 @@ private final class EchoMachine: StateMachine {
         return rig
     }
 
-    @Test func whatComesBeforeTheStartWaitsForIt() async throws {
+    @Test func requestsWaitUntilTheHostStarts() async throws {
         let rig = try Rig(temporary.path)
         async let outcome = rig.propose()
         async let reading = rig.read()
@@ -224,7 +224,7 @@ private final class EchoMachine: StateMachine {
         rig.close()
     }
 
-    @Test func aFullStoreIsTriedAgainAndRefusesMeanwhile() async throws {
+    @Test func fullStoreIsRetriedWhileProposalsAreRefused() async throws {
         let rig = try await started()
         rig.machine.set(.diskFull)
         let first = Locked<Host.Outcome?>(nil)
@@ -261,7 +261,7 @@ private final class EchoMachine: StateMachine {
 
     /// Goal: when a replica that ran out of disk space is removed, the node no longer reports a
     /// full disk, so it can lead other groups again.
-    @Test func whoIsRetiredNeedsNoRoom() async throws {
+    @Test func retiringAReplicaClearsItsDiskFullState() async throws {
         let rig = try await started()
         rig.machine.set(.diskFull)
         async let waiting = rig.propose()
@@ -317,7 +317,7 @@ private final class EchoMachine: StateMachine {
 
     /// Goal: if a commit fails on a full disk, the entries are rolled back and applied again later.
     /// Each caller still gets only one result.
-    @Test func whatWasAnsweredIsAppliedAgainWhenThereIsRoom() async throws {
+    @Test func entriesAreReappliedAfterADiskFullRollback() async throws {
         let rig = try Rig(temporary.path, group: GroupID(shard: ShardID(0)))
         rig.host.start()
         #expect(await rig.read() == nil)
@@ -343,7 +343,7 @@ private final class EchoMachine: StateMachine {
         rig.close()
     }
 
-    @Test func aBrokenStoreIsReportedOnceAndLeavesTheOutcomeOpen() async throws {
+    @Test func brokenStoreIsReportedOnceWithUnknownOutcome() async throws {
         let rig = try await started()
         rig.machine.set(.broken)
         #expect(await rig.propose() == .failure(.outcomeUnknown))
@@ -353,7 +353,7 @@ private final class EchoMachine: StateMachine {
         rig.close()
     }
 
-    @Test func afterAStopNothingIsTaken() async throws {
+    @Test func requestsAreRefusedAfterStop() async throws {
         let rig = try await started()
         rig.host.stop()
         #expect(await rig.propose() == .failure(.stopping))
@@ -361,14 +361,14 @@ private final class EchoMachine: StateMachine {
         rig.close()
     }
 
-    @Test func aClosedLaneLeavesTheOutcomeOpen() async throws {
+    @Test func closedApplyThreadYieldsAnUnknownOutcome() async throws {
         let rig = try await started()
         rig.lane.close()
         #expect(await rig.propose() == .failure(.outcomeUnknown))
         rig.close()
     }
 
-    @Test func entriesAndBytesStartCheckpoints() async throws {
+    @Test func entryAndByteLimitsTriggerCheckpoints() async throws {
         let rig = try Rig(temporary.path, checkpointEntries: 10)
         rig.host.start()
         for _ in 0..<30 { _ = await rig.propose() }

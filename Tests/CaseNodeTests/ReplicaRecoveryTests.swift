@@ -115,7 +115,7 @@ import Testing
     }
 
     @Test(arguments: Step.allCases)
-    func anInstallationIsFinishedOrUndone(step: Step) throws {
+    func interruptedSnapshotInstallIsFinishedOrUndone(step: Step) throws {
         try prepare(entries: 12, applied: 7)
         let before = try restart()
         #expect(before.applied == LogIndex(7))
@@ -188,7 +188,7 @@ import Testing
         after.close()
     }
 
-    @Test func theMembershipIsTheStoresThenTheLogsThenTheNodesOwn() throws {
+    @Test func membershipComesFromStoreThenLogThenBootstrap() throws {
         // A new group uses the bootstrap configuration and keeps it on later starts.
         #expect(try restart(founding: three).log.configuration == three)
         #expect(try restart(founding: Configuration()).log.configuration == three)
@@ -207,12 +207,12 @@ import Testing
         #expect(memory.base.index == LogIndex(1), "nobody begins with the log's first entry")
     }
 
-    @Test func aLogOfTheFirstFormatSaysThatItsNodeWasAlone() throws {
+    @Test func firstFormatLogImpliesASingleVoter() throws {
         try writeLog { try $0.append([.entries(GroupNode.group, [claim(1)])]) }
         #expect(try restart().log.configuration == Configuration(voters: [id]))
     }
 
-    @Test func whatWasSyncedAndIsGoneKeepsTheReplicaDown() throws {
+    @Test func recoveryFailsIfTheLogIsLost() throws {
         try prepare(entries: 12, applied: 7)
         // Delete the log. Recovery must fail, because the store is now ahead of the log.
         try FileManager.default.removeItem(atPath: path + "/log")
@@ -237,7 +237,7 @@ import Testing
         #expect(error != nil)
     }
 
-    @Test func aStoreThatIsGoneWhileTheLogWasCutKeepsTheReplicaDown() throws {
+    @Test func recoveryFailsIfTheStoreIsLostAfterCompaction() throws {
         try prepare(entries: 12, applied: 7)
         try writeLog { try $0.append([.compact(GroupNode.group, through: LogIndex(5))]) }
         for name in try SystemFiles().names(in: path) where name.hasPrefix("shard-0") {

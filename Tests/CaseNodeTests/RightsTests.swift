@@ -12,7 +12,7 @@ import Testing
 
     /// A customer sees that a call took place, but not the agent's summary, the transcript or the
     /// recording's location.
-    @Test func whatStaffKeepOfACallTheCallerDoesNotLearn() async throws {
+    @Test func customerCannotSeeInternalCallDetails() async throws {
         let node = try await RunningNode.start()
         let supervisor = try await node.add("sanna", .supervisor)
         let channel = try await node.add("phone", .intake)
@@ -51,7 +51,7 @@ import Testing
         try await node.stop()
     }
 
-    @Test func anUploadServesOnlyItsOwnerAndTheDeskOnlyStaff() async throws {
+    @Test func uploadsAreOwnerOnlyAndTheDeskIsStaffOnly() async throws {
         let node = try await RunningNode.start { $0.shardCount = 1 }
         let (rolf, eve) = try await (node.add("rolf", .requester), node.add("eve", .requester))
         let file = try await node.call(CasesMethods.upload, token: rolf) {
@@ -96,7 +96,7 @@ import Testing
     /// matters because the token is stored on a mail server.
     /// Method: call every other method in the protocol files. Each must refuse the token before
     /// reading the request.
-    @Test func aChannelHandsInAndNothingElse() async throws {
+    @Test func intakeTokenCanOnlySubmitContacts() async throws {
         let node = try await RunningNode.start()
         let channel = try await node.add("mailbox", .intake)
         let methods = try Self.methods()
@@ -112,7 +112,7 @@ import Testing
 
     /// Customers can't see agents' workloads, what they are viewing, or their canned replies.
     /// Ordinary agents can't see statistics.
-    @Test func whatStaffHaveForEachOtherIsForStaff() async throws {
+    @Test func staffOnlyDataIsHiddenFromCustomers() async throws {
         let node = try await RunningNode.start()
         let requester = try await node.add("rolf", .requester)
         let agent = try await node.add("eva", .agent, teams: ["default"])
@@ -147,7 +147,7 @@ import Testing
     }
 
     /// The watch must notice the revoked or expired token even though no case changes.
-    @Test func aWatchEndsWithinASecondOfItsToken() async throws {
+    @Test func watchEndsWithinASecondOfTokenExpiryOrRevocation() async throws {
         let node = try await RunningNode.start()
         _ = try await node.add("olle", .supervisor)
         let clock = ContinuousClock()
@@ -171,7 +171,7 @@ import Testing
         try await node.stop()
     }
 
-    @Test func whoCallsTooOftenIsToldWhenToReturn() async throws {
+    @Test func rateLimitedCallerGetsARetryDelay() async throws {
         let node = try await RunningNode.start()
         let supervisor = try await node.add("sanna", .supervisor)
         let requester = try await node.add("rolf", .requester)

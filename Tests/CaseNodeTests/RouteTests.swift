@@ -15,12 +15,12 @@ import Testing
         .overloaded(inFlight: 7, limit: 5), .tooLarge(bytes: 9, limit: 8), .diskFull,
         .outcomeUnknown, .stopping,
     ])
-    func failuresTravel(failure: ReplicaFailure) {
+    func failuresRoundTripOverTheWire(failure: ReplicaFailure) {
         #expect(ReplicaFailure(failure.wire) == failure)
     }
 
     /// An unrecognized failure kind from a newer version is treated as an unknown outcome.
-    @Test func anUnknownReasonLeavesTheOutcomeOpen() {
+    @Test func unknownFailureKindMeansUnknownOutcome() {
         var wire = ReplicaFailure.diskFull.wire
         wire.kind = .UNRECOGNIZED(99)
         #expect(ReplicaFailure(wire) == .outcomeUnknown)
@@ -31,7 +31,7 @@ import Testing
     /// A stalled leader receives a command and never responds. Once a new leader is elected, the
     /// call fails, so the caller can retry long before its deadline.
     @Test(.timeLimit(.minutes(1)))
-    func whatWasSentToALeaderOfBeforeIsGivenUp() async throws {
+    func callToAStalledLeaderFailsOnLeaderChange() async throws {
         let group = try ReplicaGroup(founders: [1, 2, 3])
         _ = try await group.claim()
         let old = await group.board.leader()

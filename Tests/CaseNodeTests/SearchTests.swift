@@ -65,7 +65,7 @@ import Testing
         }
     }
 
-    @Test func everybodyFindsWhatTheyMaySee() async throws {
+    @Test func searchRespectsAccessRights() async throws {
         let centre = try await Centre()
         let node = centre.node
         try await centre.archive("Lamp ended")

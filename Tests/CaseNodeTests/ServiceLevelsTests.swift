@@ -22,7 +22,7 @@ import Testing
 
     /// A case that misses its deadline stays with its owner. The supervisors named by its queue are
     /// notified once.
-    @Test func whatIsLateCallsForHelp() async throws {
+    @Test func missedDeadlineAlertsSupervisors() async throws {
         let node = try await RunningNode.start()
         let boss = try await node.add("sanna", .supervisor)
         let other = try await node.add("sven", .supervisor, teams: ["default"])
@@ -58,7 +58,7 @@ import Testing
 
     /// An urgent case alerts all supervisors of the queue's team if the queue has no `helpers`
     /// list. An agent can still take the case.
-    @Test func anUrgentCaseCallsForHelpAtOnce() async throws {
+    @Test func urgentCaseAlertsSupervisorsImmediately() async throws {
         let node = try await RunningNode.start()
         let boss = try await node.add("sanna", .supervisor, teams: ["default"])
         let eva = try await node.add("eva", .agent, teams: ["default"])
@@ -88,7 +88,7 @@ import Testing
 
     /// An absent owner loses a case whose customer is waiting. An owner who is present keeps the
     /// case.
-    @Test func anAbsentOwnerLosesWhatWaits() async throws {
+    @Test func absentOwnerLosesCasesWithAWaitingCustomer() async throws {
         let node = try await RunningNode.start()
         let boss = try await node.add("sanna", .supervisor)
         let (eva, bo) = (
@@ -111,7 +111,7 @@ import Testing
         try await node.stop()
     }
 
-    @Test func mistakesAreNamed() async throws {
+    @Test func invalidQueueSettingsNameTheField() async throws {
         let node = try await RunningNode.start()
         let mistakes: [(field: String, change: (inout PBQueue) -> Void)] = [
             ("queue.service_levels[1]", { $0.serviceLevels = ["solution 2d", "answer 1h"] }),

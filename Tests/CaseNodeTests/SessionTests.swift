@@ -47,7 +47,7 @@ import Testing
         try await node.call(DirectoryMethods.signOut, token: token)
     }
 
-    @Test func signingOutEndsThatSessionAndNoToken() async throws {
+    @Test func signingOutEndsOnlyThatSession() async throws {
         let node = try await start()
         let token = try await node.add("eva", .agent, teams: ["default"])
         let (first, second) = (try await signIn(node, token), try await signIn(node, token))
@@ -107,7 +107,7 @@ import Testing
 
     /// If all admin tokens are lost, access to a node's data directory is enough to create a new
     /// one.
-    @Test func whoeverOwnsADiskGetsIn() async throws {
+    @Test func adminTokenCanBeRecoveredWithDiskAccess() async throws {
         let data = temporary.path + "/data"
         #expect(throws: ConfigurationError.self) {
             _ = try AdminTokenRecovery.prepare(dataDirectory: data)

@@ -83,7 +83,7 @@ import Testing
     /// After a snapshot is installed, a coordinator on the same node must be notified of the
     /// snapshot's timers without polling. This needs its own test, because installing a snapshot
     /// applies no log entries.
-    @Test func aSnapshotSaysWhatIsDue() throws {
+    @Test func installingASnapshotReportsItsTimers() throws {
         let temporary = try TemporaryDirectory()
         let leader = try machine(temporary.path + "/leader")
         let id = try carryOut(.create(lamp), by: .supervisor, on: nil, at: 1, leader).id
@@ -110,7 +110,7 @@ import Testing
 
     /// Reading a corrupt SQLite file throws an error, and also reports that error to the node.
     /// After the state machine is closed, errors are no longer reported to the node.
-    @Test func whoReadsADamagedFileReportsIt() throws {
+    @Test func readingACorruptFileReportsTheError() throws {
         let temporary = try TemporaryDirectory()
         let whole = try machine(temporary.path)
         let id = try carryOut(.create(lamp), by: .supervisor, on: nil, at: 1, whole).id

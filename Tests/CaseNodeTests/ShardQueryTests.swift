@@ -60,7 +60,7 @@ import Testing
         try #require(machine.store.lastCaseID)
     }
 
-    @Test func everyQueryTravels() throws {
+    @Test func everyQueryRoundTripsOverTheWire() throws {
         let temporary = try TemporaryDirectory()
         let machine = try machine(temporary.path)
         let id = try id(in: machine)
@@ -93,7 +93,7 @@ import Testing
         }.get()
     }
 
-    @Test func aRefusalTravels() throws {
+    @Test func refusalRoundTripsOverTheWire() throws {
         let temporary = try TemporaryDirectory()
         let machine = try machine(temporary.path)
         let stranger = Actor(id: PrincipalID("eve"), role: .requester)
@@ -106,7 +106,7 @@ import Testing
         #expect(error?.message == WireError.notFound.message)
     }
 
-    @Test func whatIsNoQueryIsRefused() {
+    @Test func malformedQueryIsRefused() {
         #expect(throws: DecodingFault.self) { _ = try ForeignQuery([]) }
         #expect(throws: DecodingFault.self) { _ = try ForeignQuery([4] + Array("Nope".utf8)) }
         let long = ReadFeed(after: 1).question + [0]

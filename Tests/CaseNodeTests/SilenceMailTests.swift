@@ -6,7 +6,7 @@ import Testing
 
 /// Tests the mails sent to customers who don't reply to a question.
 extension MailTests {
-    @Test func aSilentCustomerIsRemindedAndToldOfTheEnd() async throws {
+    @Test func silentCustomerGetsAReminderAndAResolutionMail() async throws {
         try await withNode { scene in
             try await scene.node.putQueue("help") {
                 $0.acknowledges = false

@@ -19,7 +19,7 @@ import Testing
         mutating func shows(_ index: UInt64) { age.applied(through: LogIndex(index)) }
     }
 
-    @Test func whoWasNeverCompleteHasNoAge() {
+    @Test func ageIsUnknownUntilTheStoreFirstCatchesUp() {
         var store = Store(shows: 5)
         #expect(store.age.milliseconds(at: 100) == nil)
         store.hears(9, at: 100)
@@ -30,7 +30,7 @@ import Testing
         #expect(store.age.milliseconds(at: 250) == 150)
     }
 
-    @Test func aCompleteStoreIsAsOldAsTheLastWord() {
+    @Test func upToDateStoreAgesFromTheLastHeartbeat() {
         var store = Store(shows: 5)
         store.hears(5, at: 100)
         store.hears(4, at: 300)
@@ -52,7 +52,7 @@ import Testing
         #expect(store.age.milliseconds(at: 1_000) == 0)
     }
 
-    @Test func wordsThatComeTooOftenMakeItNoYounger() {
+    @Test func tooFrequentCommitIndexesAreNotRecorded() {
         var store = Store(shows: 1)
         store.hears(1, at: 0)
         store.hears(2, at: 100)
@@ -64,7 +64,7 @@ import Testing
         #expect(store.age.milliseconds(at: 200) == 100)
     }
 
-    @Test func wordsAreKeptUpToALimit() {
+    @Test func recordedCommitIndexesAreBounded() {
         var store = Store(shows: 1)
         store.hears(1, at: 0)
         let limit = Staleness.marksMax
@@ -79,7 +79,7 @@ import Testing
     }
 
     /// A commit index below one heard earlier comes from an outdated leader and is ignored.
-    @Test func aLowerIndexIsNotWaitedFor() {
+    @Test func lowerCommitIndexIsIgnored() {
         var store = Store(shows: 1)
         store.hears(1, at: 0)
         store.hears(9, at: 100)
@@ -92,7 +92,7 @@ import Testing
 
     /// A commit index below one reported earlier does not prove that the store is up to date, even
     /// if the store has applied it.
-    @Test func aLowerIndexThatIsShownSaysNothing() {
+    @Test func lowerCommitIndexIsIgnoredEvenIfApplied() {
         var store = Store(shows: 5)
         store.hears(5, at: 0)
         store.hears(9, at: 100)
@@ -106,7 +106,7 @@ import Testing
 
     /// After the process was paused, messages buffered in its sockets may be as old as the pause,
     /// so they are ignored for a while.
-    @Test func afterAStandstillNothingIsBelievedForAWhile() {
+    @Test func heartbeatsAreIgnoredBrieflyAfterAProcessPause() {
         var store = Store(shows: 5)
         store.age.ticked(at: 0)
         store.hears(5, at: 10)
@@ -127,7 +127,7 @@ import Testing
         #expect(store.age.milliseconds(at: end) == 0)
     }
 
-    @Test func whoeverIsAloneBelievesItself() {
+    @Test func soleVoterTrustsItsCommitIndexAfterAPause() {
         var store = Store(shows: 5)
         store.age.ticked(at: 0)
         store.age.ticked(at: 10_000)
@@ -136,7 +136,7 @@ import Testing
     }
 
     /// A tick that is merely late does not count as a process pause.
-    @Test func aLateTickIsNone() {
+    @Test func lateTickIsNotAProcessPause() {
         var store = Store(shows: 5)
         store.age.ticked(at: 0)
         store.age.ticked(at: Staleness.gapMax)

@@ -18,7 +18,7 @@ import Testing
         #expect(keeper.alarm == TimeSpan(milliseconds: 0))
     }
 
-    @Test func aClockThatFellBackIsWaitedForAtTheMonotonicRate() {
+    @Test func timeAdvancesMonotonicallyAfterABackwardJump() {
         var keeper = TimeKeeper(wall: at(0), monotonicMilliseconds: 0, floor: .zero)
         #expect(keeper.now(wall: at(-10_000), monotonicMilliseconds: 100) == at(100))
         #expect(keeper.alarm == TimeSpan(milliseconds: 10_100))
@@ -109,7 +109,7 @@ import Testing
         return last
     }
 
-    @Test func aStepOfMoreThanADayWaitsForAPerson() {
+    @Test func jumpOfMoreThanADayNeedsAdminApproval() {
         var keeper = TimeKeeper(wall: at(0), monotonicMilliseconds: 0, floor: .zero)
         let step = 400 * Self.day
         #expect(run(&keeper, from: 0) { _ in step } == at(12_000))
@@ -132,7 +132,7 @@ import Testing
 
     /// A jump of 20 hours is accepted, but a second one within an hour is not. A clock that runs
     /// much too fast is not followed either.
-    @Test func manySmallStepsAreNoWayAround() {
+    @Test func repeatedSmallJumpsCannotBypassTheLimit() {
         let part = Self.day * 5 / 6
         var keeper = TimeKeeper(wall: at(0), monotonicMilliseconds: 0, floor: .zero)
         #expect(run(&keeper, from: 0) { _ in part } == at(12_000 + part))
@@ -149,7 +149,7 @@ import Testing
 
     /// A forward clock jump of up to 30 days is accepted if the node was not running (off, stopped
     /// or suspended). If an earlier jump still awaits an admin's decision, the limit is one day.
-    @Test func aStartBelievesMore() {
+    @Test func largerJumpIsAcceptedAfterDowntime() {
         func start(_ days: Int64, _ limit: Int64) -> TimeKeeper {
             TimeKeeper(
                 wall: at(days * Self.day),
@@ -191,7 +191,7 @@ import Testing
     }
 
     /// If a majority of clocks agree, a jump of any size is accepted without an admin.
-    @Test func theMedianNeedsNobody() {
+    @Test func jumpAgreedByAMajorityNeedsNoApproval() {
         var keeper = TimeKeeper(wall: at(0), monotonicMilliseconds: 0, floor: .zero)
         for second in Int64(0)...3 {
             let wall = at(second * 1_000 + 400 * Self.day)
@@ -207,7 +207,7 @@ import Testing
     /// Method: the wall clock jumps randomly in both directions. A naive model tracks the wall and
     /// monotonic clocks.
     @Test(arguments: UInt64(1)...64)
-    func neverFallsUnderRandomClocks(seed: UInt64) {
+    func timeNeverGoesBackUnderRandomClockJumps(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         var wall: Int64 = 0
         var monotonic: Int64 = 0

@@ -10,7 +10,7 @@ import Testing
     private static let seal = TokenSeal { Array(repeating: 7, count: SealedBytes.keyBytes) }
 
     @Test(arguments: UInt64(1)...32)
-    func textsOfAllLengthsComeBack(seed: UInt64) {
+    func pageTokensOfAllLengthsRoundTrip(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         for count in 0..<64 {
             let bytes = (0..<count).map { _ in UInt8.random(in: 0...255, using: &random) }
@@ -18,13 +18,13 @@ import Testing
         }
     }
 
-    @Test func whatIsNoTokenIsRefused() {
+    @Test func malformedPageTokenIsRefused() {
         for text in ["a", "aaaaa", "a+b=", "åäö", "AA A", String(repeating: "A", count: 16_385)] {
             #expect(PageToken.decode(text) == nil, "\(text.prefix(8))")
         }
     }
 
-    @Test func aFeedPositionComesBack() throws {
+    @Test func feedPositionRoundTrips() throws {
         let position = FeedPosition(incarnation: 3, positions: [0, 7, .max])
         #expect(
             try FeedPosition(token: position.token(Self.seal), shardCount: 3, seal: Self.seal)
@@ -45,7 +45,7 @@ import Testing
 
     /// A resume token does not reveal how much activity there is in cases that the watcher can't
     /// see.
-    @Test func aFeedPositionTellsNothing() throws {
+    @Test func resumeTokenDoesNotLeakTheFeedPosition() throws {
         let quiet = FeedPosition(incarnation: 1, positions: [1, 2])
         let busy = FeedPosition(incarnation: 1, positions: [.max, 4_000_000])
         let tokens = [quiet, quiet, busy].map { $0.token(Self.seal) }
@@ -59,7 +59,7 @@ import Testing
     /// Decoding a corrupt token never crashes. It either throws a typed error that names the field,
     /// or returns a different feed position.
     @Test(arguments: UInt64(1)...64)
-    func damagedTokensAreTyped(seed: UInt64) {
+    func decodingCorruptTokensNeverTraps(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         let good = FeedPosition(incarnation: 1, positions: [1, 2, 3, 4]).token(Self.seal)
         for _ in 0..<200 {
@@ -83,7 +83,7 @@ import Testing
         }
     }
 
-    @Test func aPlaceBelongsToItsOrder() throws {
+    @Test func pageTokenIsValidOnlyForItsSortOrder() throws {
         let key = CaseSortKey([10])
         let token = ListService.token(key, .created)
         #expect(try ListService.place(token, .created) == key)
@@ -96,14 +96,14 @@ import Testing
     }
 
     @Test(arguments: ["Bearer s3cret", "bearer s3cret", "BEARER s3cret"])
-    func theSecretFollowsTheScheme(header: String) {
+    func secretIsParsedFromTheBearerHeader(header: String) {
         #expect(BearerToken.hash(in: header) == SHA256Digest(hashing: Array("s3cret".utf8)))
     }
 
     @Test(arguments: [
         "", "Bearer", "Bearer ", "Basic s3cret", "Bearers3cret", "Bearër s3cret", " Bearer x",
     ])
-    func whatIsNoBearerTokenHasNoSecret(header: String) {
+    func malformedBearerHeaderYieldsNoHash(header: String) {
         #expect(BearerToken.hash(in: header) == nil)
     }
 }

@@ -11,7 +11,7 @@ import Testing
     /// The protobuf encoding of field 99 with the value 1.
     private let unknown: [UInt8] = [0x98, 0x06, 1]
 
-    @Test func aClientsRequestIsRefusedByName() async throws {
+    @Test func refusalOfAClientRequestNamesTheUnknownField() async throws {
         let node = try await RunningNode.start()
         let token = try await node.add("olle", .supervisor)
         let request = try PBCreateRequest.with {
@@ -29,7 +29,7 @@ import Testing
         try await node.stop()
     }
 
-    @Test func aQuestionIsRefusedAndAnAnswerIsRead() throws {
+    @Test func unknownFieldIsRefusedInQueriesSkippedInResults() throws {
         let question = [UInt8(ReadFeed.fieldNumber << 3 | 2), 3] + unknown
         let fault = #expect(throws: DecodingFault.self) { try ForeignQuery(question) }
         #expect(fault?.reason == "ReadFeed: field 99 is unknown to this program")

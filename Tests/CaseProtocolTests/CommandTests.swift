@@ -10,7 +10,7 @@ import Testing
         try PBExecuteRequest(textFormatString: text).caseAction(directory: TestDirectory())
     }
 
-    @Test func everyActionBecomesTheModels() throws {
+    @Test func everyWireActionConvertsToTheModel() throws {
         let pairs: [(String, CaseAction)] = [
             ("comment { text: 't' }", .comment(CaseMessage(text: "t"))),
             ("note { text: 't' }", .note("t")),
@@ -90,7 +90,7 @@ import Testing
         #expect(try action("update { \(wire.textFormatString()) }") == .update(expected))
     }
 
-    @Test func everyFaultNamesItsField() {
+    @Test func everyValidationErrorNamesItsField() {
         let long = Fixture.tooLong
         let name = Fixture.longName
         let faults: [(String, String)] = [
@@ -147,7 +147,7 @@ import Testing
         }
     }
 
-    @Test func aTextAtTheLimitIsTaken() throws {
+    @Test func textAtTheLimitIsAccepted() throws {
         let text = String(Fixture.tooLong.dropLast())
         #expect(try action("note { text: '\(text)' }") == .note(text))
     }
@@ -173,7 +173,7 @@ import Testing
         } catch { return error.field }
     }
 
-    @Test func theLeastGetsTheDefaults() throws {
+    @Test func minimalRequestGetsTheDefaults() throws {
         let found = try new()
         #expect(found.title.isEmpty && found.channel == .api && found.priority == .normal)
         #expect(found.queue == TestDirectory.fallback && !found.asOwner)
@@ -209,7 +209,7 @@ import Testing
         #expect(found.links == [CaseLink(kind: .followUpOf, other: Fixture.caseID)])
     }
 
-    @Test func aRequesterSpeaksForNobodyElse() throws {
+    @Test func requesterCannotImpersonateAnother() throws {
         let found = try new(by: Fixture.requester) {
             $0.requester.principal = "somebody"
             $0.requester.address = "known@example.com"
@@ -232,7 +232,7 @@ import Testing
         #expect(field { $0.requester = PBRequester() } == "requester")
     }
 
-    @Test func whatStaffSortCasesByIsNotTheRequesters() throws {
+    @Test func requesterCannotSetStaffOnlyFields() throws {
         let link = PBCaseLink.with {
             $0.kind = .relatedTo
             $0.caseID = Fixture.caseID.description
@@ -261,7 +261,7 @@ import Testing
         }
     }
 
-    @Test func everyFaultNamesItsField() {
+    @Test func everyValidationErrorNamesItsField() {
         let name = Fixture.longName
         #expect(field { $0.message = "" } == "message")
         #expect(field { $0.message = Fixture.tooLong } == "message")

@@ -58,7 +58,7 @@ import Testing
         #expect(Set(table.map(\.2)).count == table.count)
     }
 
-    @Test func aMalformedRequestIsNeitherCommittedNorUnknown() {
+    @Test func malformedRequestMapsToInvalidArgument() {
         let error = WireError(RequestFault("requester.address", "is too long"))
         #expect(error.code == Code.invalidArgument)
         #expect(error.detail.kind == "invalid-request")
@@ -67,7 +67,7 @@ import Testing
         #expect(error.message == "requester.address: is too long")
     }
 
-    @Test func caseIDsAreReadWithTheFieldsName() throws {
+    @Test func caseIDParseErrorsNameTheField() throws {
         #expect(try CaseID(field: "f", Fixture.caseID.description) == Fixture.caseID)
         for text in ["", "x", "0000000000001", String(repeating: "0", count: 1_000)] {
             let fault = #expect(throws: RequestFault.self) { _ = try CaseID(field: "f", text) }

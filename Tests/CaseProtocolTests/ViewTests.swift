@@ -38,7 +38,7 @@ import Testing
     }
 
     @Test(arguments: CaseStatus.allCases)
-    func aRequesterGetsNothingThatStaffWroteForEachOther(status: CaseStatus) throws {
+    func requesterViewOmitsStaffOnlyFields(status: CaseStatus) throws {
         let shown = PBCase(marked(status), forStaff: false)
         #expect(!(try shown.jsonString()).contains(Self.mark))
         #expect(shown.tags.isEmpty && shown.fields.isEmpty)
@@ -48,7 +48,7 @@ import Testing
         #expect(shown.owner == "anna" && shown.status == PBCaseStatus(status))
     }
 
-    @Test func staffGetAllOfIt() {
+    @Test func staffViewIncludesAllFields() {
         let mark = Self.mark
         let shown = PBCase(marked(), forStaff: true)
         #expect(shown.tags == [mark] && shown.fields.map(\.value) == [mark])

@@ -165,7 +165,7 @@ import Testing
 
     /// Goal: after a rollback, commands run against the state in the file and not against buffered
     /// rows.
-    @Test func rowsThatWaitAreUndoneWithTheirTransaction() throws {
+    @Test func rollbackDiscardsBufferedRows() throws {
         let fixture = try ShardFixture(pagesMax: 60)
         let made = try fixture.succeed(People.kim, newCase())
         let text = String(repeating: "x", count: 2_000)
@@ -188,7 +188,7 @@ import Testing
         #expect(try fixture.verifiedVersions(of: made.id) != nil)
     }
 
-    @Test func closingKeepsWhatIsOpen() throws {
+    @Test func closingCommitsTheOpenTransaction() throws {
         let fixture = try ShardFixture()
         let made = try fixture.succeed(People.kim, newCase())
         fixture.log.add(command(People.boss, .note("x"), on: made.id), key: "x")

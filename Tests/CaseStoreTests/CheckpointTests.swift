@@ -32,7 +32,7 @@ import Testing
         #expect(store.lastCaseID == made.id)
     }
 
-    @Test func nothingIsCopiedUnasked() throws {
+    @Test func noCheckpointRunsAutomatically() throws {
         let fixture = try ShardFixture()
         let made = try fixture.succeed(People.kim, newCase())
         let before = try size(fixture.location.path)
@@ -44,7 +44,7 @@ import Testing
         #expect(try size(fixture.location.path) > before)
     }
 
-    @Test func aReaderHoldsBackAndIsHeldBackByNothing() throws {
+    @Test func openReaderDelaysCheckpointsButNotWrites() throws {
         let fixture = try ShardFixture()
         let made = try fixture.succeed(People.kim, newCase())
         // Another thread applies entries and checkpoints while a read is open.
@@ -72,7 +72,7 @@ import Testing
         #expect(outcome.isComplete && outcome.durableIndex == LogIndex(2))
     }
 
-    @Test func aLogThatHasGrownIsStartedAnew() throws {
+    @Test func oversizedWriteAheadLogIsReset() throws {
         let directory = try TemporaryDirectory()
         var configuration = StoreConfiguration()
         configuration.walBytesMax = 100_000

@@ -7,7 +7,7 @@ import Testing
 /// Applies every kind of action to a real store, and checks its row, history, audit entry and feed
 /// item.
 @Suite struct EveryActionTests {
-    @Test func everyActionLeavesItsRows() throws {
+    @Test func everyActionIsStoredAndAudited() throws {
         let fixture = try ShardFixture()
         var seen: Set<ActionName> = []
         var ids: [CaseID] = []

@@ -86,7 +86,7 @@ import Testing
 
     /// Case commands carry the retention settings. The shard uses them until a later command
     /// carries different ones.
-    @Test func theSettingsSayHowLong() throws {
+    @Test func retentionFollowsTheSettingsInCommands() throws {
         let fixture = try ShardFixture()
         let made = try fixture.succeed(People.kim, newCase())
         func note(feedFor hours: Int64) throws {
@@ -107,7 +107,7 @@ import Testing
         #expect(fixture.store.state.feedFloor == 2)
     }
 
-    @Test func aDueTimeIsTold() throws {
+    @Test func applyReportsTheDueTime() throws {
         let fixture = try ShardFixture()
         let made = try fixture.succeed(People.anna, newCase(asOwner: true))
         let until = noon + .seconds(60)

@@ -9,7 +9,7 @@ import Testing
 /// Method: apply a random log and count its events independently.
 @Suite struct FiguresTests {
     @Test(arguments: UInt64(1)...6)
-    func figuresAreWhatHistoriesSay(seed: UInt64) throws {
+    func statisticsMatchTheCaseHistories(seed: UInt64) throws {
         let log = RandomLog(seed: seed, count: 2_000)
         let directory = try TemporaryDirectory()
         let store = try ShardStore(at: directory.location(), shard: shardUnderTest)

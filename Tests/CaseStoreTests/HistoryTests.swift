@@ -56,7 +56,7 @@ import Testing
         }
     }
 
-    @Test func aRequesterNeverReadsWhatStaffWrite() throws {
+    @Test func requesterCannotReadStaffOnlyEntries() throws {
         let id = try confidential()
         let live = try requesterReads(id)
         #expect(!live.contains(secret))
@@ -71,7 +71,7 @@ import Testing
         #expect(archived.contains("A new lamp.") && archived.contains("kim's mail"))
     }
 
-    @Test func aRequestersFeedTellsOfNoNote() throws {
+    @Test func requesterFeedHidesNotes() throws {
         let id = try fixture.succeed(People.kim, newCase()).id
         try fixture.succeed(People.anna, .note(secret), on: id)
         try fixture.succeed(People.anna, .assignToMe, on: id)
@@ -138,7 +138,7 @@ import Testing
     /// After a case is erased, the customer's name stays in the change feed just long enough to
     /// notify the customer. After that, the name must be nowhere in the database file.
     @Test(arguments: [false, true])
-    func tenSecondsAfterAnErasureNothingNamesItsCustomer(isArchived: Bool) throws {
+    func customerNameIsGoneTenSecondsAfterErasure(isArchived: Bool) throws {
         let name = "mailto:q.zweifel@clinic.example"
         var zweifel = People.kim
         (zweifel.id, zweifel.aliases) = (PrincipalID(name), [])
@@ -224,7 +224,7 @@ import Testing
         }
     }
 
-    @Test func aPageEndsAtItsBytes() throws {
+    @Test func historyPageRespectsTheByteLimit() throws {
         let id = try fixture.succeed(People.kim, newCase()).id
         let text = String(repeating: "t", count: CaseLimits.textBytesMax)
         for _ in 0..<40 { try fixture.succeed(People.boss, .note(text), on: id) }

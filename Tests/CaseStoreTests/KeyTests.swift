@@ -7,7 +7,7 @@ import Testing
 /// Tests that commands run exactly once. Covers idempotency keys, their expiry by the shard's
 /// replicated time, and the deduplication of incoming mails, chats and calls.
 @Suite struct KeyTests {
-    @Test func aRepeatedKeyAnswersAsAtFirstAndDoesNothing() throws {
+    @Test func repeatedKeyReturnsTheFirstResultWithoutEffect() throws {
         let fixture = try ShardFixture()
         let made = try fixture.succeed(People.kim, newCase())
         let note = command(People.boss, .note("once"), on: made.id)
@@ -51,7 +51,7 @@ import Testing
         #expect(try fixture.record(made.id).status == .assigned)
     }
 
-    @Test func anotherContentUnderAKeyIsRefused() throws {
+    @Test func keyReusedWithDifferentContentIsRefused() throws {
         let fixture = try ShardFixture()
         let made = try fixture.succeed(People.kim, newCase())
         try fixture.act(People.boss, .note("a"), on: made.id, key: "k")
@@ -93,7 +93,7 @@ import Testing
         #expect(try fixture.record(made.id).version == 3)
     }
 
-    @Test func expiryGoesInPages() throws {
+    @Test func keysExpireInBatches() throws {
         var retention = StoreRetention()
         retention.keyPageMax = 4
         let fixture = try ShardFixture(retention: retention)
@@ -126,7 +126,7 @@ import Testing
         #expect(fixture.store.state.count(.new) == 1)
     }
 
-    @Test func digestsWithOnePrefixAreTold() throws {
+    @Test func digestsWithTheSamePrefixAreDistinguished() throws {
         let fixture = try ShardFixture()
         let prefix: [UInt8] = [1, 2, 3, 4, 5, 6, 7, 8]
         let digests = try (UInt8(0)..<3).map { last in

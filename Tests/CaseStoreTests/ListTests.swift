@@ -104,7 +104,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...8)
-    func listsAreThePlainFilter(seed: UInt64) throws {
+    func listsMatchANaiveFilter(seed: UInt64) throws {
         let log = RandomLog(seed: seed, count: 400)
         let (directory, store) = try store(log)
         defer { withExtendedLifetime(directory) {} }
@@ -154,7 +154,7 @@ import Testing
     }
 
     @Test(arguments: CaseSort.allCases)
-    func keysOrderAsTheListDoes(sort: CaseSort) throws {
+    func sortKeysMatchTheListOrder(sort: CaseSort) throws {
         let log = RandomLog(seed: 77, count: 300)
         let records = log.naive.cases.filter { sort != .queue || $0.status.rawValue <= 2 }
         let byKey = records.sorted { CaseSortKey(of: $0, in: sort) < CaseSortKey(of: $1, in: sort) }
@@ -166,7 +166,7 @@ import Testing
     }
 
     /// Encoding preserves every field of a query, so a replica on another node runs the same query.
-    @Test func queriesTravelWhole() throws {
+    @Test func queriesRoundTrip() throws {
         var query = CaseQuery(scope: People.boss)
         query.needsHelpIn = QueueList([People.queue.id])
         query.isUnread = true
@@ -176,7 +176,7 @@ import Testing
         #expect(try CaseQuery(decoding: query.encodedBytes) == query)
     }
 
-    @Test func whoManagesTheClusterSeesNoCase() throws {
+    @Test func adminSeesNoCases() throws {
         let (directory, store) = try store(RandomLog(seed: 5, count: 100))
         defer { withExtendedLifetime(directory) {} }
         let admin = Actor(id: PrincipalID("admin"), role: .admin)
@@ -188,7 +188,7 @@ import Testing
 
     /// The dispatcher finds exactly the live cases, whether it starts with a full scan or from a
     /// feed position.
-    @Test func theDispatcherReadsWhatThereIs() throws {
+    @Test func dispatcherFindsExactlyTheLiveCases() throws {
         let log = RandomLog(seed: 9, count: 2_000)
         let (directory, store) = try store(log)
         defer { withExtendedLifetime(directory) {} }

@@ -62,7 +62,7 @@ import Testing
         #expect(try fixture.record(live).status == .new)
     }
 
-    @Test func aNightRaisesTheTimeAndLeavesWhatClosesLater() throws {
+    @Test func nightlyJobAdvancesTimeAndSkipsCasesClosedLater() throws {
         let early = try close()
         let boundary = noon + .seconds(30)
         #expect(try begin(1, boundary) == .swept(count: 0, more: true, nextDueAt: nil))
@@ -80,7 +80,7 @@ import Testing
         #expect(try fixture.record(late).status == .archived)
     }
 
-    @Test func aNightRunsOnceHoweverOftenItIsAskedFor() throws {
+    @Test func nightlyJobIsIdempotent() throws {
         let ids = try (0..<3).map { _ in try close() }
         let boundary = noon + .seconds(30)
         _ = try begin(1, boundary)
@@ -99,7 +99,7 @@ import Testing
         #expect(fixture.store.state.count(.archived) == 3)
     }
 
-    @Test func aNightThatHasNotBegunArchivesNothing() throws {
+    @Test func archivingRequiresAStartedNightlyJob() throws {
         let id = try close()
         let boundary = noon + .seconds(30)
         guard case .refused(.invalid(field: "night", _)) = try archive(1, boundary) else {
@@ -157,7 +157,7 @@ import Testing
         #expect(try fixture.verifiedVersions(of: id) == Int(fixture.record(id).version))
     }
 
-    @Test func whatComesAfterTheArchiveIsFoundBesideIt() throws {
+    @Test func entriesAddedAfterArchivingAreReadable() throws {
         let id = try close()
         _ = try begin(1, noon + .seconds(30))
         _ = try archive(1, noon + .seconds(30))

@@ -20,7 +20,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...8)
-    func whatIsFoundIsTheNewest(seed: UInt64) {
+    func lookupReturnsTheNewestVersion(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         var cache = RecordCache()
         var newest: [CaseID: UInt64] = [:]

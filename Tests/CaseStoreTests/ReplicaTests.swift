@@ -26,7 +26,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...24)
-    func answersAndRowsAreTheNaiveShards(seed: UInt64) throws {
+    func resultsAndRowsMatchANaiveModel(seed: UInt64) throws {
         let directory = try TemporaryDirectory()
         let log = RandomLog(seed: seed, count: 400, retention: Self.retention)
         let store = try open(directory, "one")
@@ -98,7 +98,7 @@ import Testing
     /// Replicas that apply the same log end with the same rows, despite different batches,
     /// restarts, checkpoints, repeated entries and snapshots.
     @Test(arguments: UInt64(100)...112)
-    func replicasAgreeHoweverTheLogIsCut(seed: UInt64) throws {
+    func replicasAgreeRegardlessOfBatchingAndRestarts(seed: UInt64) throws {
         let directory = try TemporaryDirectory()
         let log = RandomLog(seed: seed, count: 300, retention: Self.retention)
         let first = try open(directory, "first")
@@ -151,7 +151,7 @@ import Testing
     /// A crash may leave any prefix of the write-ahead log. The store must open exactly at the end
     /// of some batch, and then catch up from the Raft log.
     @Test(arguments: UInt64(200)...215)
-    func aCrashLeavesTheEndOfSomeBatch(seed: UInt64) throws {
+    func crashRecoversToABatchBoundary(seed: UInt64) throws {
         let directory = try TemporaryDirectory()
         let log = RandomLog(seed: seed, count: 200, retention: Self.retention)
         let store = try open(directory, "running")

@@ -37,7 +37,7 @@ import Testing
 
     /// Goal: a search lists live cases first. Closed and archived cases follow, with the most
     /// recently ended first.
-    @Test func whatHasEndedStandsBelow() throws {
+    @Test func closedCasesRankBelowLiveCases() throws {
         let fixture = try ShardFixture()
         func make(_ title: String) throws -> CaseID {
             fixture.log.now = fixture.log.now + .seconds(60)

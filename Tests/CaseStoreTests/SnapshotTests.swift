@@ -9,7 +9,7 @@ import Testing
 @Suite struct SnapshotTests {
     private let entries = RandomLog(seed: 41, count: 200).entries
 
-    @Test func aCopyStandsByItself() throws {
+    @Test func snapshotIsSelfContained() throws {
         let directory = try TemporaryDirectory()
         let store = try ShardStore(at: directory.location(), shard: shardUnderTest)
         _ = try store.apply(Array(entries.prefix(120)))
@@ -120,7 +120,7 @@ import Testing
     }
 
     /// The sender gets no response and resends the snapshot. Then the receiver loses power.
-    @Test func aSnapshotThatComesAgainDoesNotTakeTheStoreBack() throws {
+    @Test func resentSnapshotDoesNotRollBackTheStore() throws {
         let directory = try TemporaryDirectory()
         let location = directory.location("shard-7")
         let (info, bytes, _) = try leadersSnapshot()
@@ -145,7 +145,7 @@ import Testing
         #expect(leftovers.isEmpty)
     }
 
-    @Test func whatIsNotTheExpectedSnapshotIsRefused() throws {
+    @Test func mismatchedSnapshotIsRefused() throws {
         let directory = try TemporaryDirectory()
         let (info, bytes, _) = try leadersSnapshot()
         func prepare(

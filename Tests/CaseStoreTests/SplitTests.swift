@@ -36,7 +36,7 @@ import Testing
         )
     }
 
-    @Test func theSenderGetsACaseThatOutlivesTheOther() throws {
+    @Test func splitGivesTheSenderAnIndependentCase() throws {
         #expect(try split(2, key: "k") == .refused(.needsVersion(2)))
         try fixture.apply(.raiseVersion(2))
         let result = try split(2, key: "k")
@@ -69,7 +69,7 @@ import Testing
             ), "mailto:cia@example.net"
         ),
     ])
-    func aMarkCountsOnlyForMailFromItsAddress(contact: Interaction, customer: String) throws {
+    func senderMarkAppliesOnlyToMailFromItsAddress(contact: Interaction, customer: String) throws {
         var record = try fixture.record(id)
         record.requester.principal = PrincipalID("kim")
         record.senders = [Sender(address: "Ben@example.net", kind: .customer)]
@@ -83,7 +83,7 @@ import Testing
         #expect(try fixture.record(made.id).requester.principal == PrincipalID(customer))
     }
 
-    @Test func anotherCustomerInheritsNoMarks() throws {
+    @Test func changingTheCustomerClearsSenderMarks() throws {
         try fixture.apply(.raiseVersion(2))
         try fixture.succeed(
             People.anna,
@@ -100,7 +100,7 @@ import Testing
     }
 
     @Test(arguments: [1, 3, 4, UInt64.max])
-    func nothingElseIsSplitOff(entry: UInt64) throws {
+    func onlyLaterInboundMessagesCanBeSplitOff(entry: UInt64) throws {
         try fixture.apply(.raiseVersion(2))
         #expect(
             try split(entry)

@@ -27,7 +27,7 @@ import Testing
         try fixture.apply(.sweep(epoch: epoch, asOf: asOf ?? fixture.log.now, limit: limit))
     }
 
-    @Test func closingWaitsForTheMailboxesAndOtherTimersDoNot() throws {
+    @Test func onlyAutoCloseWaitsForMailboxes() throws {
         let solved = try resolve()
         let parked = try fixture.succeed(People.anna, newCase(asOwner: true)).id
         try fixture.succeed(People.anna, .park(reason: "r", until: noon + .days(8)), on: parked)
@@ -38,7 +38,7 @@ import Testing
         #expect(try fixture.record(solved).status == .closed)
     }
 
-    @Test func aRestoreDelaysOnlyTheClosingsThatWereOverdueAtItsOpening() throws {
+    @Test func restoreDelaysOnlyAlreadyOverdueAutoCloses() throws {
         let overdue = try resolve()
         let parked = try fixture.succeed(People.anna, newCase(asOwner: true)).id
         try fixture.succeed(People.anna, .park(reason: "r", until: noon + .days(7)), on: parked)
@@ -74,7 +74,7 @@ import Testing
         #expect(try fixture.record(id).status == .closed)
     }
 
-    @Test func theShardsOwnTimeDecides() throws {
+    @Test func sweepUsesShardTimeNotCoordinatorTime() throws {
         let id = try resolve()
         // The coordinator's clock is ahead of the shard's.
         fixture.log.now = noon + .days(6)
@@ -96,7 +96,7 @@ import Testing
 
     /// Extending a service-level time limit also extends the deadlines of waiting cases. A case
     /// that has already missed its deadline stays late.
-    @Test func whatIsPromisedNowDecides() throws {
+    @Test func changedServiceLevelAppliesToWaitingCases() throws {
         func promise(_ hours: Int64, version: UInt64) throws {
             let levels = [ServiceLevel(.solution, within: .seconds(hours * 3_600))]
             let service = [People.queue.id: QueueService(levels: levels)]
@@ -147,7 +147,7 @@ import Testing
         #expect(fixture.store.state.count(.closed) == 5)
     }
 
-    @Test func whatWasParkedUntilNowGoesOn() throws {
+    @Test func parkedCaseReopensWhenDue() throws {
         let made = try fixture.succeed(People.anna, newCase(asOwner: true))
         let until = noon + .seconds(600)
         try fixture.succeed(People.anna, .park(reason: "stock", until: until), on: made.id)
@@ -183,7 +183,7 @@ import Testing
     }
 
     @Test(arguments: [UInt32(0), UInt32(StoreLimits.sweepPageMax) + 1])
-    func aPageHasItsBounds(limit: UInt32) throws {
+    func outOfRangePageLimitIsRefused(limit: UInt32) throws {
         for command: ShardCommand in [
             .sweep(epoch: firstEpoch, asOf: noon, limit: limit),
             .archivePage(epoch: firstEpoch, night: 0, boundary: .zero, limit: limit),
@@ -196,7 +196,7 @@ import Testing
         }
     }
 
-    @Test func aFullPageIsDone() throws {
+    @Test func sweepProcessesAMaximumSizePage() throws {
         for _ in 0..<StoreLimits.sweepPageMax + 1 {
             let new = newCase(asOwner: true)
             fixture.log.add(command(People.anna, new))
@@ -215,7 +215,7 @@ import Testing
         #expect(try sweep(limit: limit) == .swept(count: 1, more: false, nextDueAt: nil))
     }
 
-    @Test func whoIsGoneOwnsNothingLive() throws {
+    @Test func removedOwnersLiveCasesAreReleased() throws {
         var ids: [CaseID] = []
         for _ in 0..<3 {
             ids.append(try fixture.succeed(People.anna, newCase(asOwner: true)).id)

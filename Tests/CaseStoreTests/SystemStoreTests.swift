@@ -33,7 +33,7 @@ import Testing
     private func name(_ kind: UInt8, _ key: String) -> String { "\(kind):\(Array(key.utf8))" }
 
     @Test(arguments: UInt64(1)...12)
-    func recordsAreWhatWasPut(seed: UInt64) throws {
+    func storedRecordsMatchAModel(seed: UInt64) throws {
         let directory = try TemporaryDirectory()
         var random = SeededGenerator(seed: seed)
         var store = try SystemStore(at: directory.location())
@@ -101,7 +101,7 @@ import Testing
         }
     }
 
-    @Test func aShardsFileIsNoSystemGroup() throws {
+    @Test func shardFileCannotBeOpenedAsASystemStore() throws {
         let directory = try TemporaryDirectory()
         let location = directory.location()
         try ShardStore(at: location, shard: ShardID(1)).close()

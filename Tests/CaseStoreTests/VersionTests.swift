@@ -27,7 +27,7 @@ import Testing
         return try fixture.record(id).timers.contains { $0.kind == .urgent }
     }
 
-    @Test func rulesAndSchemaChangeAtTheEntry() throws {
+    @Test func rulesAndSchemaChangeWhenTheVersionIsRaised() throws {
         let fixture = try ShardFixture()
         let thanks = CaseAction.comment(CaseMessage(text: "Thanks!"))
         try fixture.reopen()
@@ -39,7 +39,7 @@ import Testing
         #expect(try callsAgain(after: .rejectSolution(reason: ""), fixture))
     }
 
-    @Test func anOlderProgramFollowsUpToTheEntry() throws {
+    @Test func olderBinaryAppliesEntriesUntilTheVersionIsRaised() throws {
         let (fixture, directory) = (try ShardFixture(), try TemporaryDirectory())
         let older = StoreConfiguration(versionKnown: 1)
         let old = try directory.open("shard", older)

@@ -24,7 +24,7 @@ struct AppendTests {
 
     private let both: [(text: String, version: UInt64)] = [("a", 2), ("b", 3)]
 
-    @Test func whatStandsOnceAndInOrderIsFine() {
+    @Test func appendsStoredOnceAndInOrderPass() {
         let appends = [append("a", 2, 0, 1), append("b", 3, 2, 3), append("c", nil, 2, nil)]
         let reads = [
             AppendHistory.Read(texts: ["a"], from: 1, to: 4),
@@ -34,30 +34,30 @@ struct AppendTests {
         #expect(checks(appends, both + [("c", 4)]).isEmpty)
     }
 
-    @Test func aLostAppendIsFound() {
+    @Test func lostAppendIsDetected() {
         #expect(
             checks([append("a", 2, 0, 1), append("b", 3, 2, 3)], [("a", 2)]) == ["nothing lost"]
         )
     }
 
-    @Test func adoubledAppendIsFound() {
+    @Test func duplicateAppendIsDetected() {
         let final: [(text: String, version: UInt64)] = [("a", 2), ("a", 3)]
         #expect(checks([append("a", 2, 0, 1)], final) == ["exactly once"])
     }
 
-    @Test func whatNobodyAppendedIsFound() {
+    @Test func phantomAppendIsDetected() {
         #expect(checks([append("a", 2, 0, 1)], both) == ["nothing invented"])
     }
 
-    @Test func anOrderAgainstTimeIsFound() {
+    @Test func realTimeOrderViolationIsDetected() {
         #expect(checks([append("a", 2, 4, 5), append("b", 3, 0, 1)], both) == ["linearizable"])
     }
 
-    @Test func anotherPlaceThanAcknowledgedIsFound() {
+    @Test func versionOtherThanAcknowledgedIsDetected() {
         #expect(checks([append("a", 9, 0, 1), append("b", 3, 2, 3)], both) == ["linearizable"])
     }
 
-    @Test func readsThatAreStaleOrFromTheFutureAreFound() {
+    @Test func staleAndFutureReadsAreDetected() {
         let appends = [append("a", 2, 0, 1), append("b", 3, 10, 11)]
         for (texts, from, to) in [(["a"], 12, 13), (["a", "b"], 5, 6), (["b"], 12, 13)] {
             let read = AppendHistory.Read(texts: texts, from: Int64(from), to: Int64(to))

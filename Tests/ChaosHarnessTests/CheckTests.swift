@@ -74,7 +74,7 @@ struct CheckTests {
 
     // MARK: Epochs
 
-    @Test func aShardThatForgetsItsCoordinatorIsFound() {
+    @Test func shardWithAnOutdatedEpochIsDetected() {
         let check = FencingCheck(term: Term(5))
         func count(_ term: UInt64) -> Int {
             let epoch = Epoch(incarnation: 1, term: Term(term))
@@ -88,7 +88,7 @@ struct CheckTests {
 
     // MARK: Secrets
 
-    @Test func whatIsForStaffIsFoundInWhatRequestersGet() {
+    @Test func staffDataLeakedToRequestersIsDetected() {
         #expect(Secrecy.violations(of: "x", ["{\"text\":\"hello\"}"], mark: "mark").isEmpty)
         #expect(Secrecy.violations(of: "x", ["a", "{\"text\":\"mark\"}"], mark: "mark").count == 1)
     }

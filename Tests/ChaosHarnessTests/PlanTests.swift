@@ -15,7 +15,7 @@ struct PlanTests {
     }
 
     @Test(arguments: UInt64(1)...20, [3, 5])
-    func aPlanStaysInsideThePromises(seed: UInt64, nodes: Int) {
+    func planStaysWithinTheFaultModel(seed: UInt64, nodes: Int) {
         let plan = plan(seed, nodes: nodes)
         for fault in plan.faults {
             #expect(fault.endsAt <= plan.settings.lasts)
@@ -39,7 +39,7 @@ struct PlanTests {
     }
 
     /// Ten plans that last one hour in total contain each kind of fault at least ten times.
-    @Test func anHourOverTenSeedsMeetsEveryFault() {
+    @Test func tenSeedsCoverEveryFaultKind() {
         var counts: [FaultKind: Int] = [:]
         for seed in UInt64(1)...10 { counts.merge(plan(seed).counts) { $0 + $1 } }
         for kind in FaultKind.allCases { #expect(counts[kind, default: 0] >= 10, "\(kind)") }
@@ -48,7 +48,7 @@ struct PlanTests {
     /// A disk must be set to lose unsynced data before every power cut, but not before other faults
     /// that stop the process.
     @Test(arguments: UInt64(1)...10)
-    func aDiskForgetsBeforeAPowerCut(seed: UInt64) {
+    func onlyPowerCutsLoseUnsyncedData(seed: UInt64) {
         let plan = plan(seed)
         for fault in plan.faults where fault.kind.stopsProcess {
             for slot in fault.slots {
@@ -59,7 +59,7 @@ struct PlanTests {
     }
 
     /// A replayed part of a plan contains the original faults, shifted to start at time zero.
-    @Test func knownPiecesArePartsOfTheirPlans() {
+    @Test func replayedPlanSlicesKeepTheOriginalFaults() {
         for known in KnownPiece.all {
             let whole = FaultPlan(FaultPlan.Settings(seed: known.seed, lasts: known.lasts))
             let piece = whole.piece(known.window)

@@ -28,7 +28,7 @@ struct RegisterTests {
         Step(.read, .seen(version: version, value: value), from: from, to: to)
     }
 
-    @Test func whatHappensOneAfterTheOtherIsFine() {
+    @Test func sequentialHistoryPasses() {
         let history = [
             write(1, "b", .written(2), 0, 1), write(1, "c", .stale(current: 2), 2, 3),
             read(2, "b", 4, 5),
@@ -36,7 +36,7 @@ struct RegisterTests {
         #expect(violation(history) == nil)
     }
 
-    @Test func whatNobodyKnowsMayHaveHappenedOrNot() {
+    @Test func writeWithUnknownOutcomeMayOrMayNotApply() {
         #expect(violation([write(1, "b", nil, 0, 0), read(2, "b", 5, 6)]) == nil)
         #expect(violation([write(1, "b", nil, 0, 0), read(1, "a", 5, 6)]) == nil)
         #expect(
@@ -46,30 +46,30 @@ struct RegisterTests {
 
     /// A replaced leader would produce this history if it served reads without confirming its
     /// leadership.
-    @Test func aStaleReadIsFound() throws {
+    @Test func staleReadIsDetected() throws {
         let found = try #require(violation([write(1, "b", .written(2), 0, 1), read(1, "a", 2, 3)]))
         #expect(found.check == "linearizable")
         #expect(found.operations.contains { $0.hasPrefix("> ") && $0.contains("seen") })
     }
 
-    @Test func aLostWriteIsFound() {
+    @Test func lostWriteIsDetected() {
         let history = [
             write(1, "b", .written(2), 0, 1), write(1, "c", .written(2), 2, 3),
         ]
         #expect(violation(history) != nil)
     }
 
-    @Test func twoWinnersOfOneVersionAreFound() {
+    @Test func twoWritesOfTheSameVersionAreDetected() {
         let history = [write(1, "b", .written(2), 0, 9), write(1, "c", .written(2), 0, 9)]
         #expect(violation(history) != nil)
     }
 
-    @Test func aRefusalOfTheRightVersionIsFound() {
+    @Test func wrongfulRefusalIsDetected() {
         #expect(violation([write(1, "b", .stale(current: 1), 0, 1)]) != nil)
         #expect(violation([write(1, "b", .other("wrong-status"), 0, 1)]) != nil)
     }
 
-    @Test func whatCantBeDecidedCountsAsBroken() throws {
+    @Test func undecidedHistoryCountsAsAViolation() throws {
         let history = (0..<20).map { write(1, "v\($0)", nil, 0, 0) } + [read(3, "v1", 1, 2)]
         let found = try #require(violation(history, stepsMax: 5))
         #expect(found.message.contains("undecided"))

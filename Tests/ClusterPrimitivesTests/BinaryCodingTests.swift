@@ -7,7 +7,7 @@ import Testing
     @Test(arguments: [
         UInt64(0), 1, 127, 128, 16_383, 16_384, UInt64(UInt32.max), UInt64.max >> 1, .max,
     ])
-    func numbersComeBack(number: UInt64) throws {
+    func numbersRoundTrip(number: UInt64) throws {
         var writer = ByteWriter()
         writer.write(number)
         writer.write(Int64(bitPattern: number))
@@ -21,7 +21,7 @@ import Testing
         try reader.finish()
     }
 
-    @Test func oneNumberHasOneEncoding() {
+    @Test func nonCanonicalVarintsAreRejected() {
         for bytes: [UInt8] in [
             [0x80, 0x00], [0xFF, 0x00], [0x80, 0x80, 0x00],
             [UInt8](repeating: 0x80, count: 10), [UInt8](repeating: 0xFF, count: 9) + [0x02],
@@ -34,7 +34,7 @@ import Testing
         }
     }
 
-    @Test func wrongValuesFault() {
+    @Test func invalidValuesThrow() {
         func faults(_ bytes: [UInt8], _ read: (inout ByteReader) throws -> Void) {
             #expect(throws: DecodingFault.self, "\(bytes)") {
                 var reader = ByteReader(bytes)
@@ -96,7 +96,7 @@ import Testing
         }
     }
 
-    @Test func sharedShapesComeBack() throws {
+    @Test func optionalsAndArraysRoundTrip() throws {
         let digest = SHA256Digest(hashing: [1])
         var writer = ByteWriter()
         writer.write(optional: digest)

@@ -26,7 +26,7 @@ import Testing
     @Test(arguments: [
         "", "a", "fifteen bytes !", "sixteen bytes !!", String(repeating: "x", count: 300),
     ])
-    func whereTheTextStandsDoesNotMatter(text: String) {
+    func equalityDoesNotDependOnStringStorage(text: String) {
         let piece = String(("<" + text + ">").dropFirst().dropLast())
         #expect(text.hasSameBytes(as: piece) && piece.hasSameBytes(as: text))
         #expect(Key(text: text).hashValue == Key(text: piece).hashValue)
@@ -36,7 +36,7 @@ import Testing
 
     /// Strings are compared in chunks, so check that a difference is detected at every position.
     @Test(arguments: 1...40)
-    func oneOtherByteMakesAnotherText(count: Int) {
+    func singleByteDifferenceIsDetectedAtEveryPosition(count: Int) {
         let bytes = [UInt8](repeating: UInt8(ascii: "x"), count: count)
         for place in bytes.indices {
             var other = bytes

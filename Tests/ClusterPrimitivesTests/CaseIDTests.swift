@@ -50,7 +50,7 @@ import Testing
 
     /// Swapping two different adjacent characters of an ID must be detected. Tests every possible
     /// pair, because random IDs could miss some.
-    @Test func everyPairOfNeighboursIsToldApart() {
+    @Test func swapIsCaughtForEveryCharacterPair() {
         for first in UInt64(0)..<32 {
             for second in UInt64(0)..<32 where first != second {
                 guard let id = CaseID(rawValue: first << 35 | second << 30) else {
@@ -65,7 +65,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...64)
-    func isReadAsPeopleWriteIt(seed: UInt64) throws {
+    func parsingToleratesCaseLookalikesAndSeparators(seed: UInt64) throws {
         var generator = SeededGenerator(seed: seed)
         let id = random(&generator)
         let text = id.description
@@ -79,7 +79,7 @@ import Testing
         #expect(try CaseID(parsing: spaced) == id)
     }
 
-    @Test func whatIsNoIDSaysWhy() {
+    @Test func invalidIDThrowsASpecificError() {
         #expect(throws: CaseIDError.badLength) { try CaseID(parsing: "") }
         #expect(throws: CaseIDError.badLength) { try CaseID(parsing: "0123456789AB") }
         #expect(throws: CaseIDError.badLength) { try CaseID(parsing: "00000000000000") }
@@ -89,7 +89,7 @@ import Testing
         #expect(CaseID(rawValue: 1 << 60) == nil)
     }
 
-    @Test func carriesItsParts() {
+    @Test func encodesTickShardAndSequence() {
         let id = CaseID(tick: (1 << 40) - 1, shard: ShardID(1023), sequence: 1023)
         #expect(id.rawValue == (1 << 60) - 1)
         #expect(id.tick == (1 << 40) - 1 && id.shard == ShardID(1023) && id.sequence == 1023)

@@ -15,7 +15,7 @@ import Testing
     }
 
     @Test(arguments: 0..<40)
-    func crc32cContinues(length: Int) {
+    func crc32cCanBeComputedIncrementally(length: Int) {
         let bytes = (0..<length).map { UInt8(truncatingIfNeeded: $0 &* 37) }
         let whole = CRC32C.checksum(bytes)
         for cut in 0...length {
@@ -61,7 +61,7 @@ import Testing
 
     /// The generator's output must never change, because stored data and replays from seeds depend
     /// on it.
-    @Test func theSeededSourceStands() {
+    @Test func seededGeneratorOutputIsStable() {
         var generator = SeededGenerator(seed: 1_234_567)
         #expect(generator.next() == 6_457_827_717_110_365_317)
         #expect(generator.next() == 3_203_168_211_198_807_973)

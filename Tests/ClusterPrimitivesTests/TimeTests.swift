@@ -13,11 +13,11 @@ import Testing
         (-62_135_596_800_000, "0001-01-01T00:00:00.000Z"),
         (253_402_300_799_999, "9999-12-31T23:59:59.999Z"),
     ])
-    func instantsInWords(milliseconds: Int64, words: String) {
+    func timestampsAreFormatted(milliseconds: Int64, words: String) {
         #expect(Timestamp(millisecondsSince1970: milliseconds).description == words)
     }
 
-    @Test func theEndsOfTimeDoNotTrap() {
+    @Test func extremeTimestampsDoNotTrap() {
         #expect(!Timestamp.distantFuture.description.isEmpty)
         #expect(!Timestamp(rawValue: .min).description.isEmpty)
         #expect(Timestamp.distantFuture + .days(1) == .distantFuture)
@@ -30,7 +30,7 @@ import Testing
         ("2h", 7_200_000),
         ("0s", 0), ("36525d", 3_155_760_000_000),
     ])
-    func spansAreRead(text: String, milliseconds: Int64) {
+    func spansAreParsed(text: String, milliseconds: Int64) {
         #expect(TimeSpan(text)?.milliseconds == milliseconds)
     }
 
@@ -39,12 +39,12 @@ import Testing
         "9223372036854775807d",
         "99999999999999999999s", "٧d",
     ])
-    func whatIsNoSpanIsNone(text: String) {
+    func invalidSpanYieldsNil(text: String) {
         #expect(TimeSpan(text) == nil)
     }
 
     @Test(arguments: UInt64(1)...16)
-    func spansComeBack(seed: UInt64) {
+    func spansRoundTrip(seed: UInt64) {
         var generator = SeededGenerator(seed: seed)
         for _ in 0..<200 {
             let span = TimeSpan(milliseconds: Int64(generator.next() % 3_155_760_000_000))

@@ -74,38 +74,38 @@ import Testing
         )
     }
 
-    @Test func oneAfterTheOther() {
+    @Test func sequentialCommandsAreLinearizable() {
         #expect(verdict([creation(), comment(2, 2, 3), take(3, 4, 5)]) == .linearizable)
     }
 
-    @Test func concurrentOnesInTheOrderOfTheirVersions() {
+    @Test func concurrentCommandsAreOrderedByVersion() {
         #expect(verdict([creation(), comment(3, 2, 9), comment(2, 2, 9)]) == .linearizable)
     }
 
-    @Test func twoWithOneVersion() {
+    @Test func duplicateVersionIsAViolation() {
         #expect(isViolated([creation(), comment(2, 2, 3), comment(2, 4, 5)]))
     }
 
-    @Test func aVersionThatSkipsOne() {
+    @Test func skippedVersionIsAViolation() {
         #expect(isViolated([creation(), comment(3, 2, 3)]))
     }
 
-    @Test func aLaterOneWithAnEarlierVersion() {
+    @Test func decreasingVersionIsAViolation() {
         #expect(isViolated([creation(), comment(3, 2, 3), comment(2, 4, 5)]))
     }
 
-    @Test func anUnknownOneThatCountedInTheEnd() {
+    @Test func commandWithUnknownOutcomeMayOrMayNotApply() {
         let unknown = Step(unknown: comment(2, 0, 0).input, from: 2)
         #expect(verdict([creation(), unknown, comment(3, 4, 5)]) == .linearizable)
         #expect(verdict([creation(), unknown, comment(2, 4, 5)]) == .linearizable)
     }
 
-    @Test func anUnknownOneThatCountedTwice() {
+    @Test func unacknowledgedCommandAppliedTwiceIsAViolation() {
         let unknown = Step(unknown: comment(2, 0, 0).input, from: 2)
         #expect(isViolated([creation(), unknown, comment(4, 4, 5)]))
     }
 
-    @Test func takenTwice() {
+    @Test func caseClaimedTwiceIsAViolation() {
         #expect(isViolated([creation(), take(2, 2, 3), take(3, 4, 5)]))
     }
 
@@ -119,7 +119,7 @@ import Testing
         #expect(isViolated([creation(), take(2, 2, 3), timer, late]), "it was not resolved")
     }
 
-    @Test func aReadOfACaseThatIsNotThere() {
+    @Test func caseMissingAfterCreationIsAViolation() {
         let nothing = Step(.read, .seen(nil), from: 4, to: 5)
         #expect(isViolated([creation(), nothing]))
         let during = Step(.read, .seen(nil), from: 0, to: 5)

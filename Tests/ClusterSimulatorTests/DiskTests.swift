@@ -29,7 +29,7 @@ import Testing
         disk.cutPower(using: &random)
     }
 
-    @Test func syncedBytesStayAndTheRestGoes() throws {
+    @Test func onlySyncedBytesSurvivePowerLoss() throws {
         let files = SimulatedLogFiles(disk)
         let file = try files.create("/m/log/a")
         try files.synchronizeDirectory("/m/log")
@@ -41,7 +41,7 @@ import Testing
         #expect(text("/m/log/a") == "durable")
     }
 
-    @Test func aNameIsNotDurableBeforeItsDirectoryIs() throws {
+    @Test func newFileIsNotDurableUntilItsDirectoryIsSynced() throws {
         let files = SimulatedLogFiles(disk)
         let file = try files.create("/m/log/a")
         try write("x", to: file, at: 0)
@@ -55,7 +55,7 @@ import Testing
         #expect(lost == 32)
     }
 
-    @Test func aRenameIsWholeOrNot() throws {
+    @Test func renameIsAtomic() throws {
         var seen: Set<[String]> = []
         for seed in UInt64(1)...64 {
             let disk = SimulatedDisk()
@@ -102,7 +102,7 @@ import Testing
         #expect(throws: Never.self) { _ = try SimulatedLogFiles(disk).open("/m/a") }
     }
 
-    @Test func thePowerGoesInTheMidstOfAnOperation() throws {
+    @Test func powerCutFailsTheCurrentAndLaterOperations() throws {
         let file = try SimulatedLogFiles(disk).create("/m/a")
         disk.operationsUntilCut = 2
         try write("a", to: file, at: 0)
@@ -122,7 +122,7 @@ import Testing
         #expect(text("/m/a").isEmpty)
     }
 
-    @Test func aFullDiskTakesNothingAndStaysUsable() throws {
+    @Test func fullDiskRefusesGrowthAndStaysUsable() throws {
         let file = try SimulatedLogFiles(disk).create("/m/a")
         disk.bytesMax = 4
         try write("abcd", to: file, at: 0)
@@ -133,7 +133,7 @@ import Testing
         #expect(text("/m/a") == "ABCDe")
     }
 
-    @Test func oneHolderOfALock() throws {
+    @Test func lockIsExclusive() throws {
         let files = SimulatedLogFiles(disk)
         let lock = try files.lock("/m/lock")
         #expect(throws: LogError.locked(file: "/m/lock")) { _ = try files.lock("/m/lock") }

@@ -52,9 +52,9 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
 }
 
 @Suite struct KnownGoodHistories {
-    @Test func nothingHappened() { #expect(verdict([]) == .linearizable) }
+    @Test func emptyHistoryIsLinearizable() { #expect(verdict([]) == .linearizable) }
 
-    @Test func oneAfterTheOther() {
+    @Test func sequentialHistoryIsLinearizable() {
         #expect(
             verdict([write(1, 0, 1), read(1, 2, 3), write(2, 4, 5), read(2, 6, 7)])
                 == .linearizable
@@ -82,11 +82,11 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
         #expect(verdict(history) == .linearizable)
     }
 
-    @Test func unknownReadsSayNothing() {
+    @Test func readsWithUnknownOutcomeAreIgnored() {
         #expect(verdict([Step(unknown: .read, from: 0), write(1, 1, 2)]) == .linearizable)
     }
 
-    @Test func answersAtTheInstantOfAQuestionAreConcurrent() {
+    @Test func operationsThatTouchInTimeAreConcurrent() {
         #expect(verdict([write(1, 0, 5), read(0, 5, 6)]) == .linearizable)
     }
 }
@@ -100,7 +100,7 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
         #expect(isViolated([write(1, 0, 1), write(2, 2, 3), read(1, 4, 5)]))
     }
 
-    @Test func readsThatGoBack() {
+    @Test func nonMonotonicReadsAreAViolation() {
         #expect(isViolated([write(1, 0, 10), read(1, 1, 2), read(0, 3, 4)]))
     }
 
@@ -111,7 +111,7 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
         #expect(isViolated(history))
     }
 
-    @Test func acknowledgedAndGone() {
+    @Test func lostAcknowledgedWriteIsAViolation() {
         #expect(isViolated([Step(.add(1), 1, from: 0, to: 1), read(0, 2, 3)]))
     }
 
@@ -119,7 +119,7 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
         #expect(isViolated([Step(.add(5), 5, from: 0, to: 1), read(10, 2, 3)]))
     }
 
-    @Test func anUnknownOneAppliedTwice() {
+    @Test func unknownOutcomeAppliedTwiceIsAViolation() {
         let history = [
             Step(unknown: .add(5), from: 0), read(5, 2, 3), read(10, 4, 5),
         ]
@@ -130,11 +130,11 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
         #expect(isViolated([read(1, 0, 1), write(1, 2, 3)]))
     }
 
-    @Test func anUnknownWriteSeenBeforeItWasAsked() {
+    @Test func writeSeenBeforeItsInvocationIsAViolation() {
         #expect(isViolated([read(7, 0, 1), Step(unknown: .write(7), from: 2)]))
     }
 
-    @Test func twoWinners() {
+    @Test func twoSuccessfulSwapsOfOneValueAreAViolation() {
         let history = [
             Step(.swap(from: 0, to: 1), 1, from: 0, to: 5),
             Step(.swap(from: 0, to: 2), 1, from: 0, to: 5),
@@ -149,7 +149,7 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
         #expect(isViolated(history))
     }
 
-    @Test func explainsAsMuchAsItCan() {
+    @Test func violationReportsTheLongestValidPrefix() {
         let history = [write(1, 0, 1), read(1, 2, 3), read(0, 4, 5)]
         #expect(verdict(history) == .violated(explained: [0, 1]))
     }
@@ -159,7 +159,7 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
 /// operations whose outcome is unknown.
 @Suite struct AgainstBruteForce {
     @Test(arguments: UInt64(1)...400)
-    func sameAsTryingEveryOrder(seed: UInt64) {
+    func agreesWithBruteForce(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         let count = Int.random(in: 2...6, using: &random)
         let history = (0..<count).map { _ in draw(&random) }
@@ -201,7 +201,7 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
     }
 }
 
-@Test func givesUpAndSaysSo() {
+@Test func reportsUndecidedAtTheStepLimit() {
     // Many concurrent writes and a read that matches none of them force the checker to try every
     // order.
     let writes = (1...30).map { write($0, 0, 100) }

@@ -77,7 +77,7 @@ private final class Machine {
         }
     }
 
-    @Test func aFullDiskIsSaidSo() throws {
+    @Test func fullDiskIsReported() throws {
         let machine = Machine("vfs-full")
         let queue = try open(machine)
         try queue.writeWithoutTransaction { db in

@@ -11,7 +11,7 @@ import Testing
     }
 
     /// A simulation depends only on its seed.
-    @Test func oneSeedOneTrace() throws {
+    @Test func sameSeedGivesTheSameTrace() throws {
         let first = try run(11)
         let second = try run(11)
         #expect(first.traceHash == second.traceHash)
@@ -20,7 +20,7 @@ import Testing
     }
 
     @Test(arguments: [UInt64(5), 8])
-    func fixedWorlds(seed: UInt64) throws { _ = try run(seed) }
+    func fixedSeedsPass(seed: UInt64) throws { _ = try run(seed) }
 
     /// Runs the full simulations for seeds that once failed:
     ///
@@ -42,5 +42,5 @@ import Testing
         318_024_680, 978, 2_781_928_693, 321_445_478, 902_092_033,
         406_600_583, 97, 1_293, 424_704_527,
     ])
-    func worldsThatFailedOnce(seed: UInt64) throws { _ = try World(WorldOptions(seed: seed)).run() }
+    func regressionSeedsPass(seed: UInt64) throws { _ = try World(WorldOptions(seed: seed)).run() }
 }

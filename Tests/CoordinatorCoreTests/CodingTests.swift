@@ -113,7 +113,7 @@ import Testing
     }
 
     @Test(arguments: commands.indices)
-    func commandsComeBack(position: Int) throws {
+    func commandsRoundTrip(position: Int) throws {
         let command = Self.stamped(Self.commands[position])
         #expect(try StampedSystemCommand(decoding: command.encodedBytes) == command)
         let bare = StampedSystemCommand(at: .zero, command: command.command)
@@ -122,13 +122,13 @@ import Testing
 
     /// The tags must be consecutive from 1, which detects an enum case missing from the lists
     /// above.
-    @Test func theListsHoldEveryCase() {
+    @Test func samplesCoverEveryEnumCase() {
         #expect(Self.commands.map(\.fieldNumber).sorted() == (1...28).map { UInt8($0) } + [33])
         #expect(Self.refusals.map(\.fieldNumber).sorted() == (1...18).map { UInt8($0) })
     }
 
     @Test(arguments: refusals.indices)
-    func refusalsComeBackAndSpeak(position: Int) throws {
+    func refusalsRoundTripAndHaveDescriptions(position: Int) throws {
         let refusal = Self.refusals[position]
         #expect(try SystemRefusal(decoding: refusal.encodedBytes) == refusal)
         #expect(!refusal.description.isEmpty)
@@ -145,7 +145,7 @@ import Testing
     /// Goal: decoding never traps, and every decoded value survives a round trip.
     /// Method: truncate the bytes of real commands, flip bits and insert bytes.
     @Test(arguments: UInt64(1)...8)
-    func spoiltBytesNeverTrap(seed: UInt64) {
+    func corruptBytesNeverTrap(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         let samples = Self.commands.map { Self.stamped($0).encodedBytes }
         for _ in 0..<2_000 {
@@ -176,11 +176,11 @@ import Testing
         return cluster.rows.map { ($0.key, $0.value) }
     }
 
-    @Test func noRowsAreAnUnfoundedCluster() throws {
+    @Test func noRowsLoadAsTheInitialState() throws {
         #expect(try SystemState(records: []) == SystemState())
     }
 
-    @Test func rowsMustFitTheirKeysAndEachOther() {
+    @Test func inconsistentRowsAreRejected() {
         let good = rows()
         #expect(throws: Never.self) { try SystemState(records: good) }
         let twice = good + [good[0]]
@@ -206,7 +206,7 @@ import Testing
 
     /// Goal: loading a corrupted row never traps.
     @Test(arguments: UInt64(1)...4)
-    func spoiltRowsNeverTrap(seed: UInt64) {
+    func corruptRowsNeverTrap(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         let good = rows().sorted { ($0.0.kind, $0.0.key) < ($1.0.kind, $1.0.key) }
         for _ in 0..<500 {

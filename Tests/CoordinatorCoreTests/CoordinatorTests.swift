@@ -42,7 +42,7 @@ import Testing
     }
 
     /// Goal: a shard with many batches of due cases does not delay the first batch of other shards.
-    @Test func pagesShareTheSlots() {
+    @Test func busyShardDoesNotStarveOtherSweeps() {
         var world = CoordinatorSimulation(seed: 1, shardCount: 64)
         world.pageMax = 1
         let due = world.now
@@ -74,7 +74,7 @@ import Testing
 
     /// Goal: if the coordinator misses the notification of a due time, the case is handled at most
     /// a minute late.
-    @Test func lostAnnouncementsAreFound() {
+    @Test func missedDueNotificationDelaysAtMostAMinute() {
         var world = CoordinatorSimulation(seed: 1, shardCount: 2)
         world.elect()
         world.run(milliseconds: 1_000)
@@ -84,7 +84,7 @@ import Testing
     }
 
     /// Goal: a shard that responds but makes no progress is not polled in a tight loop.
-    @Test func aStuckShardIsAskedSlowly() {
+    @Test func stuckShardIsNotPolledInATightLoop() {
         var sweeps = SweepPlanner(epoch: Epoch(incarnation: 1, term: Term(1)), shardCount: 1)
         var attempts: UInt64 = 0
         var asked = 0
@@ -196,7 +196,7 @@ import Testing
         #expect(world.stopped == 1)
     }
 
-    @Test func afterStopItSaysNothing() {
+    @Test func stoppedCoordinatorEmitsNoEffects() {
         let cluster = TestCluster.founded()
         let old = Epoch(incarnation: 1, term: .zero)
         var coordinator = Coordinator(epoch: old, shardCount: 4)
@@ -213,7 +213,7 @@ import Testing
     }
 
     /// Goal: responses to earlier attempts and duplicate responses are ignored.
-    @Test func lateAnswersArePassedOver() {
+    @Test func lateAndDuplicateResponsesAreIgnored() {
         let cluster = TestCluster.founded(shards: 1)
         var coordinator = Coordinator(epoch: cluster.epoch, shardCount: 1)
         let tick = CoordinatorEvent.tick(now: cluster.now, state: cluster.state, zone: .utc)
@@ -239,7 +239,7 @@ import Testing
     /// Goal: a node that becomes coordinator again ignores responses to requests from its earlier
     /// epoch. An old refusal must not stop the new coordinator, and an old result must not be
     /// mistaken for the response to a new request.
-    @Test func answersToAPredecessorArePassedOver() {
+    @Test func responsesFromAnEarlierEpochAreIgnored() {
         let cluster = TestCluster.founded(shards: 1)
         let tick = CoordinatorEvent.tick(now: cluster.now, state: cluster.state, zone: .utc)
         var first = Coordinator(epoch: Epoch(incarnation: 1, term: Term(1)), shardCount: 1)
@@ -278,7 +278,7 @@ import Testing
     }
 
     /// Goal: `ownerBack` is sent only when no `ownerGone` for that owner is still in flight.
-    @Test func aReturnWaitsForTheLeaving() throws {
+    @Test func ownerBackWaitsForInFlightOwnerGone() throws {
         var cluster = TestCluster.founded(shards: 1)
         let anna = PrincipalID("anna")
         let reviewer = DirectoryEntry(id: anna, role: .reviewer)
@@ -302,7 +302,7 @@ import Testing
     }
 
     /// Goal: `beginNight` is sent again to a shard that does not know of the current nightly job.
-    @Test func aShardThatForgotTheNightBeginsItAgain() throws {
+    @Test func beginNightIsResentToAShardThatLostIt() throws {
         var cluster = TestCluster.founded(shards: 1)
         cluster.advance(.days(2))
         cluster.must(.planNight(number: 1, boundary: cluster.now, epoch: cluster.epoch))
@@ -341,7 +341,7 @@ import Testing
     /// saving transitions.
     /// Method: simulate the seconds around each job for a year, with occasional failovers.
     @Test(arguments: ["00:00", "02:00", "02:30", "03:00", "23:45"])
-    func oneNightADayForAYear(time: String) throws {
+    func nightlyJobRunsOncePerDayForAYear(time: String) throws {
         let zone = try Self.stockholm()
         var world = CoordinatorSimulation(seed: 7, shardCount: 2, schedule: time, zone: zone)
         let schedule = try #require(NightSchedule(time))
@@ -371,7 +371,7 @@ import Testing
 
     /// Goal: missed nightly jobs are combined into a single job that runs immediately and only
     /// once.
-    @Test func missedNightsAreCaughtUp() throws {
+    @Test func missedNightlyJobsRunAsOne() throws {
         let zone = try Self.stockholm()
         var world = CoordinatorSimulation(seed: 1, shardCount: 2, zone: zone)
         world.elect()
@@ -393,7 +393,7 @@ import Testing
 
     /// Goal: after a failover, the next coordinator finishes the interrupted nightly job under its
     /// original number.
-    @Test func anInterruptedNightGoesOn() throws {
+    @Test func nightlyJobResumesAfterFailover() throws {
         var world = CoordinatorSimulation(seed: 3, shardCount: 30, schedule: "every 60s")
         world.pageMax = 1
         world.elect()
@@ -447,7 +447,7 @@ import Testing
         #expect(slots.finish(2) == nil)
     }
 
-    @Test func failuresRestLongerUpToABound() {
+    @Test func retryBackoffGrowsUpToALimit() {
         var slots = RetryQueue<Int>(limit: 1)
         var attempts: UInt64 = 0
         slots.want(7)

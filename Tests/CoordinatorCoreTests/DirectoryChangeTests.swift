@@ -12,7 +12,7 @@ import Testing
             .map { try DirectoryChange(record: $0.value) }
     }
 
-    @Test func eachChangeOfAPersonLeavesALink() throws {
+    @Test func eachChangeByAUserAddsAnAuditEntry() throws {
         var cluster = TestCluster.founded()
         let queue = WorkQueue(id: QueueID("billing"), team: TeamID("default"))
         var louder = queue
@@ -51,7 +51,7 @@ import Testing
     }
 
     /// The audit chain must hold no customer data, so that an erasure has nothing to remove there.
-    @Test func customersAreNotNamed() throws {
+    @Test func auditChainHoldsNoCustomerData() throws {
         var cluster = TestCluster.founded()
         cluster.ask(.putPrincipal(.requester("kund", contacts: ["k@example.com"])), key: "1")
         let token = NewToken(
@@ -66,7 +66,7 @@ import Testing
     }
 
     /// A removed user's name cannot be given to a new user, but the removed user can be restored.
-    @Test func whoWasRemovedCanReturn() throws {
+    @Test func removedUserCanBeRestored() throws {
         var cluster = TestCluster.founded()
         let anna = DirectoryEntry.agent("anna", teams: ["default"])
         cluster.must(.putPrincipal(anna), .removePrincipal(anna.id))
@@ -86,7 +86,7 @@ import Testing
         #expect(again == .refused(.notFound(field: "name", id: "anna")))
     }
 
-    @Test func theOldestLinksGo() throws {
+    @Test func oldestAuditEntriesAreDropped() throws {
         var cluster = TestCluster.founded()
         cluster.state.meta.changes = UInt64(SystemLimits.changesKept)
         let key = SystemRecord.changeKey(1)

@@ -48,7 +48,7 @@ import Testing
 
     /// Every command carries the list of queues with `commentPends`. The list must therefore be up
     /// to date and in the same order on all nodes.
-    @Test func queuesWhereACommentPendsAreKeptSorted() {
+    @Test func queuesWithCommentPendsAreKeptSorted() {
         var cluster = TestCluster.founded()
         cluster.must(.putTeam(Team(id: TeamID("a"))))
         func put(_ id: String, _ pends: Bool) {
@@ -68,7 +68,7 @@ import Testing
     }
 
     /// Each command of an AI agent carries the queues that it serves.
-    @Test func anAIAgentSendsWhereItsQueueLetsIt() {
+    @Test func aiAgentMaySendOnlyInQueuesThatAllowIt() {
         var cluster = TestCluster.founded()
         let queues = ["a", "b"].map { QueueID($0) }
         func put(_ id: QueueID, _ sends: Bool) {
@@ -85,7 +85,7 @@ import Testing
         #expect(cluster.state.actor(PrincipalID("bot"))?.sendsIn == [queues[0]])
     }
 
-    @Test func removalsWaitForWhatRefersToThem() {
+    @Test func referencedEntriesCannotBeRemoved() {
         var cluster = TestCluster.founded()
         cluster.must(
             .putTeam(Team(id: TeamID("a"))),
@@ -240,7 +240,7 @@ import Testing
         )
     }
 
-    @Test func requestersBindByVerifiedContacts() {
+    @Test func requestersAreMatchedByVerifiedContacts() {
         var cluster = TestCluster.founded()
         cluster.must(
             .putPrincipal(.requester("kund-1", contacts: ["Kund@Example.com", "+46701234567"]))
@@ -267,7 +267,7 @@ import Testing
         #expect(loose?.rawValue == "mailto:kund@example.com")
     }
 
-    @Test func theLastAdminStays() {
+    @Test func lastAdminCannotBeRemovedOrDemoted() {
         var cluster = TestCluster.founded()
         let root = TestCluster.admin
         #expect(cluster.apply(.removePrincipal(root)).refusal == .lastAdmin)
@@ -297,7 +297,7 @@ import Testing
 
     /// Cases refer to users by name, so a new user with an old name would inherit the former user's
     /// cases.
-    @Test func aNameIsNeverGivenAgain() throws {
+    @Test func userNameIsNeverReused() throws {
         var cluster = TestCluster.founded()
         let anna = PrincipalID("anna")
         let requester = DirectoryEntry(id: anna, role: .requester, contacts: ["anna@example.com"])
@@ -360,7 +360,7 @@ import Testing
 @Suite struct OwnerNoticeTests {
     private let anna = PrincipalID("anna")
 
-    @Test func everyShardHearsOfWhoLeftAndOfWhoReturned() throws {
+    @Test func everyShardIsNotifiedOfOwnerGoneAndBack() throws {
         var cluster = TestCluster.founded(shards: 3)
         cluster.must(.putPrincipal(.agent("anna")))
         #expect(cluster.state.notices.isEmpty)
@@ -385,7 +385,7 @@ import Testing
         #expect(cluster.state.notices.isEmpty)
     }
 
-    @Test func aRoleThatOwnsNothingIsALeaving() {
+    @Test func changeToANonOwningRoleCreatesAGoneNotice() {
         var cluster = TestCluster.founded()
         cluster.must(.putPrincipal(.agent("anna")), .setPresence(anna, .available))
         cluster.must(.putPrincipal(DirectoryEntry(id: anna, role: .reviewer)))
@@ -397,7 +397,7 @@ import Testing
         #expect(cluster.state.pendingNotices.map(\.kind) == [.gone])
     }
 
-    @Test func whoNeverOwnedLeavesQuietly() {
+    @Test func removingARequesterCreatesNoNotice() {
         var cluster = TestCluster.founded()
         cluster.must(
             .putPrincipal(.requester("r", contacts: ["a@b"])),

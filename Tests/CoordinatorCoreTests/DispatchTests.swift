@@ -90,7 +90,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...60)
-    func nobodyGetsTooMany(seed: UInt64) {
+    func noAgentExceedsTheirCaseLimit(seed: UInt64) {
         var centre = Centre(seed: seed)
         // With odd seeds the agents are away, so they only get the cases that they claim.
         let presence = seed.isMultiple(of: 2) ? Presence.available : .away
@@ -129,7 +129,7 @@ import Testing
 
     /// Cases are offered by priority, then by waiting time. Each goes to the agent with the fewest
     /// cases.
-    @Test func theFirstInLineComesFirst() {
+    @Test func casesAreOfferedByPriorityThenWaitingTime() {
         var centre = Centre(seed: 3)
         let early = [centre.make(.low), centre.make(), centre.make(), centre.make(.urgent)]
         centre.run(milliseconds: 1_000)
@@ -143,7 +143,7 @@ import Testing
         #expect(orders == [early[3], late[0], early[1], early[2], late[1], early[0]])
     }
 
-    @Test func whoeverFinishesOneGetsTheNext() {
+    @Test func agentGetsTheNextCaseAfterFinishingOne() {
         var centre = Centre(seed: 4)
         centre.world.elect()
         for _ in 0..<20 { centre.make() }
@@ -156,7 +156,7 @@ import Testing
     }
 
     /// An agent who has declined a case is not offered it again for a minute, and the board says why it waits.
-    @Test func whatAllHaveDeclinedSaysSo() throws {
+    @Test func caseDeclinedByAllAgentsShowsWhyItWaits() throws {
         var centre = Centre(seed: 6)
         for agent in Self.agents.dropFirst() {
             centre.world.cluster.must(.setPresence(agent, .away))
@@ -175,7 +175,7 @@ import Testing
 
     /// A case that no agent can take keeps waiting without blocking other cases, and the board
     /// shows the reason.
-    @Test func whatNobodyCanHaveSaysWhy() throws {
+    @Test func unassignableCaseShowsWhyItWaits() throws {
         var centre = Centre(seed: 5)
         let team = TeamID("default")
         centre.world.cluster.must(
@@ -201,7 +201,7 @@ import Testing
 
     /// An agent whose status is "available" but who is inactive gets no cases until they are active
     /// again. An agent whose status is "away" gets no cases even when active.
-    @Test func onlyWhoIsThereGetsCases() throws {
+    @Test func onlyActiveAvailableAgentsGetCases() throws {
         var centre = Centre(seed: 8)
         centre.world.presence.quiet = .seconds(10)
         centre.world.cluster.must(.setPresence(Self.agents[1], .away))
@@ -250,7 +250,7 @@ import Testing
 
     /// A case released from an absent owner goes before all others of its priority. A case released
     /// from an AI agent goes to a human.
-    @Test func whatCameBackIsNext() throws {
+    @Test func releasedCaseIsOfferedFirst() throws {
         var centre = Centre(seed: 10)
         let early = centre.make()
         let back = centre.make()
@@ -265,7 +265,7 @@ import Testing
 
     /// An agent who misses an offer gets no other offer, even before the directory marks them as
     /// away.
-    @Test func whoMissesAnOfferGetsNoOther() {
+    @Test func missedOfferBlocksFurtherOffers() {
         var centre = Centre(seed: 7)
         for agent in Self.agents.dropFirst() {
             centre.world.cluster.must(.setPresence(agent, .away))
@@ -283,7 +283,7 @@ import Testing
     }
 
     /// When an offer expires, another agent gets the case and the first agent is marked as away.
-    @Test func whoMissesAnOfferIsAway() {
+    @Test func missedOfferMarksTheAgentAway() {
         var centre = Centre(seed: 6)
         centre.world.elect()
         let id = centre.make()

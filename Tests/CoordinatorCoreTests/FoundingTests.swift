@@ -28,7 +28,7 @@ import Testing
         #expect(state.shardMap.allSatisfy { $0.voters.count == 3 })
     }
 
-    @Test func nothingBeforeTheFoundingAndNoSecond() {
+    @Test func bootstrapMustComeFirstAndOnlyOnce() {
         var cluster = TestCluster()
         #expect(cluster.apply(.putTeam(Team(id: TeamID("a")))).refusal == .notInitialized)
         #expect(cluster.ask(.putTeam(Team(id: TeamID("a"))), key: "k").refusal == .notInitialized)
@@ -54,7 +54,7 @@ import Testing
     ]
 
     @Test(arguments: bad.indices)
-    func badFoundingsNameTheField(position: Int) {
+    func invalidBootstrapNamesTheField(position: Int) {
         let (field, spoil) = Self.bad[position]
         var founding = TestCluster.founding()
         spoil(&founding)
@@ -68,7 +68,7 @@ import Testing
         #expect(cluster.state.cluster == nil)
     }
 
-    @Test func foundersMustDiffer() {
+    @Test func initialMembersMustBeDistinct() {
         var founding = TestCluster.founding(nodes: 2)
         founding.members[1].id = NodeID(1)
         var cluster = TestCluster()
@@ -135,7 +135,7 @@ import Testing
         #expect(unknown == .notFound(field: "member.id", id: "9"))
     }
 
-    @Test func versionsRiseOnlyWhenAllKnowThem() {
+    @Test func raisingTheVersionNeedsSupportFromAllNodes() {
         var cluster = TestCluster.founded(nodes: 2)
         let early = cluster.apply(.raiseClusterVersion(2)).refusal
         #expect(early == .versionUnknown(to: NodeID(1), known: 1))
@@ -152,7 +152,7 @@ import Testing
         #expect(down == .invalid(field: "version", reason: "never falls; it is 2"))
     }
 
-    @Test func theShardMapFollowsRaftInItsOrder() throws {
+    @Test func shardMapIgnoresOutdatedReports() throws {
         var cluster = TestCluster.founded(shards: 2, nodes: 1)
         cluster.must(.addMember(TestCluster.member(2)), .addMember(TestCluster.member(3)))
         let shard = ShardID(1)
@@ -252,7 +252,7 @@ import Testing
         #expect(cluster.apply(.nightFinished(number: 1, epoch: old)).refusal == stale)
     }
 
-    @Test func anEpochBelongsToTheEntryAndTheIncarnation() {
+    @Test func epochMustFitTheEntryTermAndIncarnation() {
         var cluster = TestCluster.founded()
         let above = cluster.apply(.beginEpoch(Epoch(incarnation: 1, term: Term(2)))).refusal
         #expect(above == .invalid(field: "epoch.term", reason: "is above the entry's"))
@@ -260,7 +260,7 @@ import Testing
         #expect(foreign == .invalid(field: "epoch.incarnation", reason: "is not the cluster's"))
     }
 
-    @Test func aRestoreFencesOffWhatWasBefore() {
+    @Test func restoreFencesOffEarlierEpochs() {
         var cluster = TestCluster.founded()
         cluster.term = Term(9)
         cluster.must(.beginEpoch(cluster.epoch))

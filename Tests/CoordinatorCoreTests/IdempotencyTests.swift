@@ -7,7 +7,7 @@ import Testing
 @Suite struct IdempotencyTests {
     private let team = SystemCommand.putTeam(Team(id: TeamID("x")))
 
-    @Test func aRepeatAnswersWhatTheFirstAnsweredAndDoesNothing() throws {
+    @Test func repeatedKeyReturnsTheFirstResultWithoutEffect() throws {
         var cluster = TestCluster.founded()
         let first = cluster.ask(team, key: "k", content: "1")
         cluster.advance(.seconds(60))
@@ -30,7 +30,7 @@ import Testing
         #expect(cluster.state.team(TeamID("x")) != nil)
     }
 
-    @Test func otherContentUnderTheKeyIsRefused() {
+    @Test func keyReusedWithDifferentContentIsRefused() {
         var cluster = TestCluster.founded()
         let first = cluster.ask(team, key: "k", content: "1")
         #expect(cluster.ask(team, key: "k", content: "2").refusal == .keyReused)
@@ -50,7 +50,7 @@ import Testing
         #expect(cluster.state.team(TeamID("x")) == nil)
     }
 
-    @Test func expiredOnesDrain() throws {
+    @Test func expiredResultsAreRemoved() throws {
         var cluster = TestCluster.founded()
         for number in 0..<50 { cluster.ask(team, key: "k\(number)") }
         #expect(cluster.state.results.count == 50)
@@ -85,7 +85,7 @@ import Testing
         #expect(cluster.state.results.count == 0)
     }
 
-    @Test func timeNeverFalls() {
+    @Test func timeNeverGoesBack() {
         var cluster = TestCluster.founded()
         cluster.advance(.seconds(10))
         cluster.must(team)

@@ -5,7 +5,7 @@ import Testing
 @testable import CoordinatorCore
 
 @Suite struct NightRecordTests {
-    @Test func planDoneFinished() throws {
+    @Test func nightlyJobFinishesOnlyWhenAllShardsAreDone() throws {
         var cluster = TestCluster.founded(shards: 2)
         cluster.advance(.seconds(100))
         let boundary = cluster.now + .seconds(-1)
@@ -70,7 +70,7 @@ import Testing
         #expect(cluster.state.nights.isEmpty)
     }
 
-    @Test func theRecordIsBoundedAndNumbersGoOn() throws {
+    @Test func historyIsBoundedAndNumberingContinues() throws {
         var cluster = TestCluster.founded(shards: 1)
         for number in UInt64(1)...100 {
             cluster.advance(.seconds(5))

@@ -36,7 +36,7 @@ import Testing
         }
     }
 
-    @Test func theSecondNodeLearnsAndTheThirdBringsBothTheirVotes() {
+    @Test func secondNodeIsALearnerUntilAThirdJoins() {
         var cluster = TestCluster.founded(shards: 4, nodes: 1)
         #expect(Placement.changes(cluster.state).isEmpty)
         cluster.must(.addMember(TestCluster.member(2)))
@@ -69,7 +69,7 @@ import Testing
     /// Goal: a node that was added but never started can be removed, even if shards were assigned
     /// to it. No shard is left with two voters, which would tolerate no failure. A learner can be
     /// removed, but a voter cannot.
-    @Test func aJoinThatNeverCameIsTakenBack() {
+    @Test func nodeThatNeverStartedCanBeRemoved() {
         var cluster = TestCluster.founded(shards: 4, nodes: 1)
         cluster.must(.addMember(TestCluster.member(2)))
         var never = TestCluster.member(3)
@@ -91,7 +91,7 @@ import Testing
         #expect(Placement.changes(cluster.state).isEmpty)
     }
 
-    @Test func aLostNodesPlacesGoToItsSuccessorAndNothingElseMoves() {
+    @Test func replacementMovesOnlyTheLostNodesReplicas() {
         var cluster = TestCluster.founded(shards: 5, nodes: 5)
         let before = cluster.state.shardMap.map(\.target)
         let successor = TestCluster.member(6)
@@ -113,7 +113,7 @@ import Testing
         #expect(Placement.changes(cluster.state).isEmpty)
     }
 
-    @Test func aSuccessorThatIsLostAsWellIsSucceeded() {
+    @Test func replacementNodeCanItselfBeReplaced() {
         var cluster = TestCluster.founded(shards: 2, nodes: 3)
         cluster.must(
             .replaceMember(NodeID(2), with: TestCluster.member(4)),
@@ -126,7 +126,7 @@ import Testing
         }
     }
 
-    @Test func whatCannotBeReplacedIsRefused() {
+    @Test func invalidReplacementsAreRefused() {
         var cluster = TestCluster.founded(nodes: 3)
         let unknown = cluster.apply(.replaceMember(NodeID(9), with: TestCluster.member(10))).refusal
         #expect(unknown == .notFound(field: "lost", id: "9"))
@@ -140,7 +140,7 @@ import Testing
     /// Goal: after any joins and replacements, placement converges. Each shard has its replicas on
     /// distinct remaining nodes, and node loads differ by at most one.
     @Test(arguments: UInt64(1)...24)
-    func randomMembersComeToRest(seed: UInt64) {
+    func placementConvergesAfterRandomMembershipChanges(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         var cluster = TestCluster.founded(shards: 16, nodes: 1)
         var index: UInt64 = 0
@@ -169,7 +169,7 @@ import Testing
         }
     }
 
-    @Test func aShardThatIsOnItsWayIsNotSentElsewhere() {
+    @Test func movingShardIsNotReassigned() {
         var cluster = TestCluster.founded(shards: 5, nodes: 5)
         cluster.must(.addMember(TestCluster.member(6)))
         let changes = Placement.changes(cluster.state)
@@ -181,7 +181,7 @@ import Testing
         #expect(!next.isEmpty && next.allSatisfy { !moving.contains($0.shard) })
     }
 
-    @Test func theFoundersAreKnownForEver() throws {
+    @Test func initialMembersAreRememberedAfterChanges() throws {
         var cluster = TestCluster.founded(shards: 5, nodes: 5)
         let first = (0..<5).map { cluster.state.firstVoters(of: ShardID($0)) }
         cluster.must(
@@ -195,7 +195,7 @@ import Testing
     }
 
     /// A coordinator proposes a placement only once, and its successor continues the work.
-    @Test func theCoordinatorPlansAndItsSuccessorGoesOn() {
+    @Test func placementIsProposedOnceAndSurvivesFailover() {
         var cluster = TestCluster.founded(shards: 2, nodes: 1)
         cluster.must(.addMember(TestCluster.member(2)), .addMember(TestCluster.member(3)))
         var attempts: UInt64 = 0

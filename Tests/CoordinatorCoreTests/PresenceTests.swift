@@ -72,7 +72,7 @@ import Testing
         var isTyping: Bool { book.isTyping(Self.eva, on: Self.id, cluster.state, at: now) }
     }
 
-    @Test func tenMinutesWithoutAWord() {
+    @Test func agentIsAbsentAfterTenIdleMinutes() {
         var centre = Centre()
         centre.wait(700)
         #expect(!centre.isThere())
@@ -89,7 +89,7 @@ import Testing
 
     /// An agent counts as absent a minute after closing their last window of the web UI. The delay
     /// allows for page reloads, which disconnect briefly.
-    @Test func aMinuteAfterTheLastDesk() {
+    @Test func agentIsAbsentAMinuteAfterClosingTheLastWindow() {
         var centre = Centre(nodes: 2)
         centre.logs[0].opened(Centre.eva)
         centre.logs[1].opened(Centre.eva)
@@ -115,7 +115,7 @@ import Testing
     }
 
     /// An agent who goes offline counts as absent immediately, until they are active again.
-    @Test func whoSaysSoIsGone() {
+    @Test func offlineAgentIsAbsentImmediately() {
         var centre = Centre()
         centre.act(on: Centre.id)
         centre.wait(10)
@@ -130,7 +130,7 @@ import Testing
 
     /// A new coordinator has no presence history, so it initially treats agents as present unless
     /// they have closed the web UI.
-    @Test func aNewCoordinatorCountsEverybody() {
+    @Test func newCoordinatorAssumesAgentsArePresent() {
         var centre = Centre()
         centre.wait(1_200)
         #expect(!centre.isThere())
@@ -144,7 +144,7 @@ import Testing
     }
 
     /// Downtime of the agent's node does not count as absence, for up to an hour.
-    @Test func anOutageTakesNobodysCases() {
+    @Test func nodeOutageDoesNotCountAsAbsence() {
         var centre = Centre(nodes: 2)
         centre.wait(700)
         centre.act()
@@ -172,7 +172,7 @@ import Testing
     }
 
     /// An agent in a phone call counts as present, even without typing.
-    @Test func whoeverIsInACallIsThere() {
+    @Test func agentInACallIsPresent() {
         var centre = Centre()
         centre.logs[0].talked(Centre.eva, in: "pbx-1", hasEnded: false, at: centre.now)
         centre.wait(2_400)
@@ -189,7 +189,7 @@ import Testing
     /// Method: generate random activity and node failures, and compare with a naive model that only
     /// records activity times.
     @Test(arguments: UInt64(1)...40)
-    func whoWorksIsThere(seed: UInt64) {
+    func recentlyActiveAgentIsNeverAbsent(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         var centre = Centre(nodes: 3)
         var lastAct: [PrincipalID: Timestamp] = [:]

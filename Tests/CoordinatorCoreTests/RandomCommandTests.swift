@@ -193,7 +193,7 @@ import Testing
     /// Method: apply the commands of the coding tests in random order, with random principals and
     /// times.
     @Test(arguments: UInt64(1)...8)
-    func anyCommandIsTotal(seed: UInt64) throws {
+    func noCommandTrapsAndRefusalsChangeNothing(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         var cluster = TestCluster()
         for step in 0..<800 {

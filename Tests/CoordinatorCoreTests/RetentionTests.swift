@@ -15,14 +15,14 @@ import Testing
         #expect(throws: SystemRefusal.self) { try settings.set("erase-after", to: period) }
     }
 
-    @Test func anOlderClusterNeitherTakesNorStoresThePeriod() {
+    @Test func olderClusterVersionRejectsTheEraseAfterSetting() {
         var cluster = TestCluster.founded()
         let refusal = cluster.apply(Self.set("never")).refusal
         #expect(refusal == .notFound(field: "setting", id: "erase-after"))
         #expect(!cluster.state.settings.rawValue.values.contains { $0.name == "erase-after" })
     }
 
-    @Test func aWrongPeriodOrClockErasesNothingMoreForSevenNights() {
+    @Test func wrongPeriodOrClockErasesNoExtraCasesForSevenNights() {
         var cluster = TestCluster.founded()
         for member in cluster.state.activeMembers {
             cluster.must(.reportVersion(member.id, known: 4))

@@ -18,7 +18,7 @@ import Testing
 
     private static let start = Timestamp(millisecondsSince1970: utc(2026, 1, 1) * 1_000)
 
-    @Test func levelsAreReadAsTheyAreWritten() {
+    @Test func serviceLevelsRoundTripThroughText() {
         for text in ["first-answer 4h", "urgent first-answer 30m", "solution 2d"] {
             #expect(ServiceLevel(text)?.text == text)
         }
@@ -30,7 +30,7 @@ import Testing
         }
     }
 
-    @Test func hoursNameWhatCantBeRead() throws {
+    @Test func invalidOpeningHoursAreRefused() throws {
         for text in [
             "monday 08:00-17:00", "mon", "mon 8-17", "mon 17:00-08:00", "fri-mon 08:00-17:00",
             "mon 08:00-17:00 12:00-18:00", "mon-tue-wed 08:00-17:00", "mon 08:00-24:30", "mon -",

@@ -84,7 +84,7 @@ import Testing
         )
     }
 
-    @Test func anotherDefaultQueueTakesWhatNobodyClaims() {
+    @Test func newDefaultQueueGetsUnmatchedContacts() {
         var cluster = TestCluster.founded()
         cluster.must(
             .putQueue(WorkQueue(id: QueueID("inbox"), team: TeamID("default"))),
@@ -97,7 +97,7 @@ import Testing
         #expect(back == .notFound(field: "default-queue", id: "default"))
     }
 
-    @Test func schedulesReadWhatTheyWrite() {
+    @Test func schedulesRoundTripThroughText() {
         for minute in 0..<1_440 {
             let schedule = NightSchedule.daily(minute: minute)
             #expect(NightSchedule(schedule.description) == schedule)

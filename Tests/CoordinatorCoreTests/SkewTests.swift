@@ -51,7 +51,7 @@ import Testing
 
     /// Goal: clock skew never blocks a sweep forever.
     @Test(arguments: [Int64(0), 5, 150, 3_000, 45_000])
-    func aShardWhoseClockLiesBehindIsSwept(skewMilliseconds: Int64) throws {
+    func shardWithALaggingClockIsSwept(skewMilliseconds: Int64) throws {
         var shard = SlowShard(
             skew: TimeSpan(milliseconds: skewMilliseconds),
             due: TestCluster.start + .seconds(2)
@@ -66,7 +66,7 @@ import Testing
     /// Goal: a clock that was hours behind for two seconds does not delay cases that become due
     /// afterwards.
     @Test(arguments: [Int64(3), 4, 6, 10, 60])
-    func aSkewThatIsOverMakesNothingLate(dueSeconds: Int64) throws {
+    func pastClockSkewDoesNotDelayLaterCases(dueSeconds: Int64) throws {
         var shard = SlowShard(
             skew: TimeSpan(milliseconds: 4 * 3_600_000),
             due: TestCluster.start + .seconds(dueSeconds)

@@ -26,7 +26,7 @@ import Testing
         )
     }
 
-    @Test func aTokenSaysWhoAndWithWhichRights() {
+    @Test func tokenYieldsIdentityAndRights() {
         var cluster = cluster()
         cluster.must(.issueToken(token("t1")))
         let state = cluster.state
@@ -37,7 +37,7 @@ import Testing
         #expect(state.authenticate(tokenHash: TestCluster.hash("t2"), at: cluster.now) == nil)
     }
 
-    @Test func anAIAgentHasTheTeamsOfItsQueuesAndARequesterItsAliases() {
+    @Test func actorHasAIQueueTeamsOrRequesterAliases() {
         var cluster = cluster()
         cluster.must(
             .putQueue(WorkQueue(id: QueueID("q2"), team: TeamID("b"))),
@@ -59,7 +59,7 @@ import Testing
         #expect(cluster.state.agentFacts(PrincipalID("bot"))?.teams.map(\.rawValue) == ["a", "b"])
     }
 
-    @Test func expiryRevocationAndLeavingEndIt() {
+    @Test func expiryRevocationAndUserRemovalInvalidateTokens() {
         var cluster = cluster()
         let end = cluster.now + .seconds(10)
         cluster.must(.issueToken(token("t1", expiresAt: end)), .issueToken(token("t2")))
@@ -81,7 +81,7 @@ import Testing
     }
 
     /// Rights taken away do not come back through an old token.
-    @Test func anotherRoleEndsTheTokensOfTheOld() {
+    @Test func roleChangeInvalidatesTokens() {
         var cluster = cluster()
         cluster.must(
             .issueToken(token("t1")),
@@ -122,7 +122,7 @@ import Testing
     }
 
     /// The last admin token cannot be revoked, because no admin could then issue another.
-    @Test func theLastTokenOfAnAdminStays() {
+    @Test func lastAdminTokenCannotBeRevoked() {
         var cluster = cluster()
         let root = TestCluster.admin
         #expect(cluster.apply(.revokeToken("t-root")).refusal == .lastAdmin)
@@ -153,7 +153,7 @@ import Testing
 
     /// An operator with access to a node's disk can get a new admin token, even if the admin
     /// already has the maximum number of tokens.
-    @Test func aNodesTokenFindsRoom() {
+    @Test func recoveryTokenIsIssuedEvenAtTheTokenLimit() {
         var cluster = cluster()
         func new(_ id: String, _ kind: TokenKind) -> NewToken {
             NewToken(
@@ -189,7 +189,7 @@ import Testing
         )
     }
 
-    @Test func aSessionEndsAloneAndWithItsToken() {
+    @Test func sessionEndsIndividuallyOrWithItsToken() {
         var cluster = cluster()
         func works(_ id: String, toSignIn: Bool = false) -> Bool {
             let hash = TestCluster.hash(id)
@@ -254,7 +254,7 @@ import Testing
         #expect(cluster.state.sessionCount == 0 && cluster.state.token("t1") != nil)
     }
 
-    @Test func theLimitCountsLiveOnesAndDeadOnesMakeRoom() {
+    @Test func tokenLimitCountsOnlyValidTokens() {
         var cluster = cluster()
         for number in 0..<SystemLimits.tokensPerPrincipalMax {
             cluster.must(.issueToken(token("t\(number)")))

@@ -92,7 +92,7 @@ func utc(
         try PosixZone(parsing: Array(text.utf8))
     }
 
-    @Test func texts() throws {
+    @Test func posixZoneStringsAreParsed() throws {
         #expect(try zone("UTC0") == PosixZone(offset: 0, summer: nil))
         #expect(try zone("<+0530>-5:30") == PosixZone(offset: 19_800, summer: nil))
         #expect(try zone("EST+5").offset == -18_000)
@@ -130,13 +130,13 @@ func utc(
         "CET-1CEST,J0,J1", "CET-1CEST,J366,J1", "CET-1CEST,366,1", "<CET-1", "CET-1:60",
         "CET-1CEST,M3.5.0/168,M10.5.0", "CET-1CEST,M3.5.0,M10.5.0x", "CET-99999999999999999999",
     ])
-    func badTexts(text: String) {
+    func invalidPosixZoneStringsAreRejected(text: String) {
         #expect(throws: DecodingFault.self) { try zone(text) }
     }
 }
 
 @Suite struct ZoneRulesTests {
-    @Test func stockholmByHandAndByItsRule() throws {
+    @Test func stockholmRuleMatchesKnownTransitions() throws {
         let bytes = ZoneFiles.build(offsets: [3_600, 7_200], footer: "CET-1CEST,M3.5.0,M10.5.0/3")
         let zone = try ZoneRules(tzif: bytes)
         // The last Sundays of March and October, at 01:00 UTC.
@@ -162,7 +162,7 @@ func utc(
         }
     }
 
-    @Test func aDayOfFiguresIsAsLongAsItsClocksSay() throws {
+    @Test func statisticsDayLengthFollowsDaylightSaving() throws {
         let zone = try ZoneRules(
             tzif: ZoneFiles.build(offsets: [3_600, 7_200], footer: "CET-1CEST,M3.5.0,M10.5.0/3")
         )
@@ -180,7 +180,7 @@ func utc(
         }
     }
 
-    @Test func changesOfTheFileGoBeforeItsRule() throws {
+    @Test func footerRuleAppliesFromTheLastTransition() throws {
         let bytes = ZoneFiles.build(
             offsets: [0, 3_600, -3_600],
             changes: [(at: 1_000, type: 1), (at: 5_000_000, type: 2)],
@@ -196,7 +196,7 @@ func utc(
 
     /// RFC 8536, 3.3.1: permanent daylight saving time is expressed by rules whose end and start
     /// meet at New Year.
-    @Test func summerAllTheYear() throws {
+    @Test func permanentDaylightSavingTime() throws {
         let bytes = ZoneFiles.build(offsets: [0], footer: "XXX3EDT4,0/0,J365/23")
         let zone = try ZoneRules(tzif: bytes)
         for day in Int64(0)..<1_000 {
@@ -209,7 +209,7 @@ func utc(
         }
     }
 
-    @Test func aDayThatIsNotThereHasNoNight() throws {
+    @Test func skippedCalendarDayHasNoNightlyJob() throws {
         // Samoa crossed the date line at the end of 29 December 2011, from UTC-10 to UTC+14.
         let line = utc(2011, 12, 30, 10)
         let bytes = ZoneFiles.build(
@@ -233,7 +233,7 @@ func utc(
         #expect(schedule.last(after: before, through: just, in: zone) == nil)
     }
 
-    @Test func aGapAtMidnightMovesTheNightIntoTheDay() throws {
+    @Test func timeInAMidnightGapMovesToTheEndOfTheGap() throws {
         // The clocks jump from 00:00 to 01:00 on 10 March.
         let gap = utc(2030, 3, 10)
         let zone = try #require(
@@ -304,7 +304,7 @@ func utc(
     }
 
     @Test(arguments: UInt64(1)...4)
-    func spoiltFilesNeverTrap(seed: UInt64) {
+    func corruptFilesNeverTrap(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         let good = ZoneFiles.build(
             offsets: [0, 3_600],
@@ -376,7 +376,7 @@ func utc(
             "Europe/Stockholm", "Australia/Lord_Howe", "America/Santiago", "Antarctica/Troll",
         ]
     )
-    func nightsAgreeWithThePlatform(name: String) throws {
+    func nightlyJobTimesAgreeWithThePlatform(name: String) throws {
         let zone = try ZoneFiles.rules(name)
         let oracle = try #require(TimeZone(identifier: name))
         func offset(_ seconds: Int64) -> Int64 {
@@ -423,7 +423,7 @@ func utc(
     }
 
     @Test(.enabled(if: ZoneFiles.areThere, "no zone files on this machine"))
-    func everyZoneFileOfTheMachineReads() throws {
+    func everySystemZoneFileParses() throws {
         var count = 0
         for name in TimeZone.knownTimeZoneIdentifiers {
             guard let bytes = ZoneFiles.bytes(name) else { continue }

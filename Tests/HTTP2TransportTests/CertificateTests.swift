@@ -113,7 +113,7 @@ import Darwin
     }
 
     /// Certificates signed before an authority's renewal remain valid under the renewed authority.
-    @Test func aRenewedAuthorityIsTheSameOne() throws {
+    @Test func renewedAuthorityAcceptsEarlierCertificates() throws {
         let authority = try CertificateAuthority.make(commonName: "a", days: 1)
         let issued = try authority.issue("leaf")
         let renewed = try authority.renewed(days: 9)
@@ -124,7 +124,7 @@ import Darwin
 
     /// The certificate file is replaced atomically, even if an earlier renewal left a temporary
     /// file.
-    @Test func aCertificateIsReplacedWhole() throws {
+    @Test func certificateFileIsReplacedAtomically() throws {
         let folder = try PEMFolder()
         try folder.write("old", to: folder.certificate)
         try folder.write("left by a cut", to: folder.certificate + ".new")
@@ -135,7 +135,7 @@ import Darwin
         #expect(stat(folder.certificate + ".new", &status) != 0)
     }
 
-    @Test func aLeafIsNoAuthority() throws {
+    @Test func leafCertificateCannotActAsAnAuthority() throws {
         let authority = try CertificateAuthority.make(commonName: "a", days: 1)
         let leaf = try authority.issue(
             CertificateRequest(commonName: "leaf", dnsNames: ["leaf"], usage: .server, days: 1)

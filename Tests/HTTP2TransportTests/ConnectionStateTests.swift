@@ -41,7 +41,7 @@ import Testing
         )
     }
 
-    @Test func handshakeHasItsTime() {
+    @Test func handshakeTimesOut() {
         let machine = machine()
         #expect(machine.tick(now: Self.start + .seconds(9)).isEmpty)
         #expect(machine.tick(now: Self.start + .seconds(10)) == [.close(.handshakeTimeout)])

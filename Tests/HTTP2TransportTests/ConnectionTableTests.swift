@@ -31,7 +31,7 @@ import Testing
         connections.indices.filter { connections[$0].look() }
     }
 
-    @Test func theMostSilentStrangerGivesWay() {
+    @Test func longestIdleUnauthenticatedConnectionIsEvicted() {
         let strangers = (0..<7).map { _ in Connection(table) }
         #expect(closed(strangers).isEmpty)
         table.heard(strangers[0].channel)
@@ -40,7 +40,7 @@ import Testing
         #expect(closed(next).isEmpty)
     }
 
-    @Test func aFloodOfStrangersClosesNoKnownCaller() {
+    @Test func unauthenticatedFloodEvictsNoAuthenticatedCaller() {
         let staff = (0..<3).map { _ in Connection(table, .staff) }
         let customers = (0..<2).map { _ in Connection(table, .customer) }
         let strangers = (0..<100).map { _ in Connection(table) }
@@ -48,7 +48,7 @@ import Testing
         #expect(closed(strangers) == Array(0..<98))
     }
 
-    @Test func customersLeaveStaffTheirPlaces() {
+    @Test func customersDoNotEvictStaff() {
         let staff = (0..<4).map { _ in Connection(table, .staff) }
         let customers = (0..<100).map { _ in Connection(table, .customer) }
         #expect(closed(staff).isEmpty)
@@ -56,7 +56,7 @@ import Testing
     }
 
     /// When seven agents hold all slots, a new connection evicts the one with no request in flight.
-    @Test func idleConnectionsGoBeforeThoseThatAreAnswered() {
+    @Test func idleConnectionsAreEvictedBeforeBusyOnes() {
         let staff = (0..<7).map { _ in Connection(table, .staff) }
         for busy in staff where busy !== staff[4] { table.keepsPlace(busy.channel, true) }
         let next = Connection(table)
@@ -64,7 +64,7 @@ import Testing
         #expect(!next.look())
     }
 
-    @Test func silenceHasItsTime() {
+    @Test func idleConnectionsTimeOut() {
         let patience = ConnectionTable.Patience(strangers: .seconds(10), known: .seconds(60))
         let table = ConnectionTable(descriptorsMax: 8, patience: patience)
         let all = [Connection(table), Connection(table, .staff), Connection(table, .staff)]
@@ -78,7 +78,7 @@ import Testing
     }
 
     /// The table's activity records do not grow with the number of requests.
-    @Test func theOrderHoldsHoweverOftenSomebodyIsHeard() {
+    @Test func evictionOrderHoldsAfterManyRequests() {
         let strangers = (0..<7).map { _ in Connection(table) }
         for round in 0..<10_000 { table.heard(strangers[round % 6].channel) }
         let next = Connection(table)

@@ -57,7 +57,7 @@ import Testing
 
     /// Closing the socket ends all streams. The HTTP/2 session still has pointers to them, so the
     /// handler must not ask it for more frames.
-    @Test func nothingIsLaidOutForStreamsThatAreOver() throws {
+    @Test func noFramesAreBuiltAfterTheSocketCloses() throws {
         let channel = EmbeddedChannel()
         let socket = GoneOnWrite()
         let connection = Connection()
@@ -94,7 +94,7 @@ import Testing
     }
 
     /// Retaining a stream does not retain its closed connection or session.
-    @Test func aConnectionThatEndedIsLetGo() throws {
+    @Test func closedConnectionIsDeallocated() throws {
         weak var gone: HTTP2Handler?
         var kept: HTTP2Stream?
         let channel = EmbeddedChannel()

@@ -59,14 +59,14 @@ import Testing
         TransportError.closed
     )
 
-    @Test func aSilentHostHoldsUpNoOther() {
+    @Test func stalledLookupDoesNotBlockOtherHosts() {
         _ = names.ask(lookups, "silent", as: "a")
         _ = names.ask(lookups, "there", as: "b")
         names.answer(1, Self.found)
         #expect(names.replies == ["b found"])
     }
 
-    @Test func whoAsksWhileALookupIsFreshJoinsIt() {
+    @Test func requestsShareARecentLookupInFlight() {
         _ = names.ask(lookups, "host", as: "a")
         _ = names.ask(lookups, "host", as: "b")
         #expect(names.begun == 1)
@@ -76,7 +76,7 @@ import Testing
         #expect(names.begun == 2, "an answer is for those who waited, not kept")
     }
 
-    @Test func aHostThatIsBackAnswersThoseWhoWaitedForASilentLookup() {
+    @Test func newerLookupCompletesWaitersOfAStalledOne() {
         _ = names.ask(lookups, "host", as: "a")
         names.pass(milliseconds: HostLookups.freshMillisecondsMin)
         _ = names.ask(lookups, "host", as: "b")
@@ -87,7 +87,7 @@ import Testing
         #expect(names.replies.count == 2)
     }
 
-    @Test func anOldFailureSaysNothingToThoseWhoWaitForANewerLookup() {
+    @Test func oldFailureDoesNotFailWaitersOfANewerLookup() {
         _ = names.ask(lookups, "host", as: "a")
         names.pass(milliseconds: HostLookups.freshMillisecondsMin)
         _ = names.ask(lookups, "host", as: "b")
@@ -107,14 +107,14 @@ import Testing
         #expect(names.replies.count == 100)
     }
 
-    @Test func whoIsCancelledHearsNothing() {
+    @Test func cancelledRequestGetsNoResult() {
         let id = names.ask(lookups, "host", as: "a")
         lookups.cancel(id, "host", port: 1)
         names.answer(0, Self.found)
         #expect(names.replies.isEmpty)
     }
 
-    @Test func theSystemKnowsAddressesAndItself() throws {
+    @Test func systemResolvesIPLiteralsAndLocalhost() throws {
         let address = try systemLookup("127.0.0.1", 7_400).get()
         #expect(address.v4.first?.port == 7_400)
         #expect(try !systemLookup("localhost", 1).get().v4.isEmpty)

@@ -142,7 +142,7 @@ import Testing
     /// The handshake, the plaintext and the clean shutdown do not depend on how the bytes are
     /// fragmented.
     @Test(arguments: UInt64(1)...16)
-    func anyCut(seed: UInt64) throws {
+    func worksWithAnyFragmentation(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let contexts = try contexts()
         let server = try end(contexts.server, serverName: nil)
@@ -181,7 +181,7 @@ import Testing
         ("::1", true), ("other.test", false), ("a.b.wild.test", false), ("wild.test", false),
         ("10.0.0.2", false), ("node", false), ("node.test.evil", false),
     ])
-    func names(name: String, isGood: Bool) throws {
+    func serverNameIsVerified(name: String, isGood: Bool) throws {
         var random = SeededGenerator(seed: 1)
         let contexts = try contexts()
         let server = try end(contexts.server, serverName: nil)
@@ -204,7 +204,7 @@ import Testing
 
     /// Non-TLS data and TLS data with a flipped bit cause an error and never yield plaintext.
     @Test(arguments: UInt64(1)...32)
-    func damage(seed: UInt64) throws {
+    func corruptDataNeverYieldsPlaintext(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let contexts = try contexts()
         let server = try end(contexts.server, serverName: nil)

@@ -105,7 +105,7 @@ struct AIAgentTests {
 
     /// If the queue allows unreviewed replies, the AI agent replies once and escalates any
     /// follow-up.
-    @Test func answersWhereTheQueueLetsIt() async throws {
+    @Test func repliesDirectlyIfTheQueueAllowsIt() async throws {
         try await withAgent(queue: { $0.aiSendsUnseen = true }) { scene in
             let kim = scene.cast.kim
             let known = try await scene.ask("My router has no internet.")
@@ -132,7 +132,7 @@ struct AIAgentTests {
 
     /// A crashed AI agent cannot give up its cases. They are released once a customer has waited
     /// too long.
-    @Test func whatItHadWhenItDiedComesBack() async throws {
+    @Test func casesOfACrashedAIAgentAreReleased() async throws {
         let adjust: (inout QueueEntry) -> Void = {
             $0.aiSendsUnseen = true
             $0.absentTime = "1s"

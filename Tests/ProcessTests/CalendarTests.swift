@@ -32,7 +32,7 @@ struct CalendarTests {
         begin + TimeSpan(milliseconds: (16 + day * 24 - (day > 7 ? 1 : 0)) * 3_600_000)
     }
 
-    @Test func nineDaysAndTheStartOfSummerTime() async throws {
+    @Test func timersRunForNineDaysAcrossADaylightSavingChange() async throws {
         let clock = try FakeClock(startingAt: Self.begin)
         let nodes = try await LocalCluster { _ in try clock.environment() }
         let journey = try await Journey(nodes, clock)

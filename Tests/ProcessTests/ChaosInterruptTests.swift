@@ -10,7 +10,7 @@ import Testing
 struct ChaosInterruptTests {
     /// Interrupts the second of two runs, to check that signal handling still works after the
     /// first.
-    @Test func aRunThatIsBrokenOffLeavesNothing() async throws {
+    @Test func interruptedRunCleansUp() async throws {
         let directory = try TemporaryDirectory()
         let options = Command.options(
             "casechaos",

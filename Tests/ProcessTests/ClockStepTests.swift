@@ -45,7 +45,7 @@ struct ClockStepTests {
 
     /// Goal: the web UI asks an admin to confirm a clock jump, even if the wrong clock makes all
     /// certificates appear expired.
-    @Test func theDeskAsksAnAdmin() async throws {
+    @Test func webUIAsksAnAdminToConfirmAClockJump() async throws {
         var options = options
         let desk = freePort()
         options.hasTLS = true
@@ -63,7 +63,7 @@ struct ClockStepTests {
         #expect(await node.stop() == 0)
     }
 
-    @Test func aStepAheadWaitsForAPerson() async throws {
+    @Test func forwardClockJumpNeedsAdminApproval() async throws {
         var node = try await start()
         var admin = try node.admin()
         _ = try await admin.add("eva", .agent)

@@ -60,7 +60,7 @@ struct DamageTests {
     /// interrupted, unacknowledged write. `log.meta` also comes from the first kill, so it does not
     /// mark the appended bytes as durable.
     @Test(arguments: [UInt64(1)])
-    func aCutWriteLosesNothing(seed: UInt64) async throws {
+    func tornWriteLosesNoAcknowledgedData(seed: UInt64) async throws {
         let (scene, first) = try await prepare(comments: 60)
         await first.kill()
         let before = scene.options.directory.path + "/before"
@@ -123,7 +123,7 @@ struct DamageTests {
     // MARK: Damage to durable data
 
     @Test(arguments: [UInt64(1)])
-    func damageBelowTheMarkIsNamedAndLeftAlone(seed: UInt64) async throws {
+    func corruptionOfDurableLogIsReportedAndUntouched(seed: UInt64) async throws {
         let (scene, node) = try await prepare(comments: 60)
         #expect(await node.stop() == 0)
         let whole = LogOnDisk(dataDirectory: scene.options.dataDirectory)
@@ -172,7 +172,7 @@ struct DamageTests {
 
     // MARK: Files that are gone, or of another time
 
-    @Test func whatIsGoneIsMissed() async throws {
+    @Test func missingDataIsDetectedAtStartup() async throws {
         // Checkpoint frequently, so that the stores hold data that is no longer in the log.
         let (scene, node) = try await prepare(
             Self.arguments + ["--checkpoint-entries", "16"],
@@ -254,7 +254,7 @@ struct DamageTests {
     }
 
     /// A missing store is rebuilt if the log still holds all entries.
-    @Test func aStoreIsMadeAgainFromAWholeLog() async throws {
+    @Test func missingStoreIsRebuiltFromACompleteLog() async throws {
         let (scene, node) = try await prepare(comments: 40)
         await node.kill()
         let options = try scene.copy(of: scene.options.dataDirectory)

@@ -32,7 +32,7 @@ struct DistributionTests {
         $0.statuses = [.assigned, .open]
     }
 
-    @Test func everybodyGetsTheirShareAndNobodyTooMuch() async throws {
+    @Test func casesAreDistributedFairlyWithinAgentLimits() async throws {
         let nodes = try await LocalCluster(["--shards", "8"])
         let boss = try await nodes.enrol("sam", .supervisor)
         var made: [String] = []
@@ -130,7 +130,7 @@ struct DistributionTests {
 
     /// When two agents claim a case concurrently, one gets it and the other gets the reason for the
     /// refusal. Afterwards, both can still take their maximum number of cases.
-    @Test func oneCaseHasOneTaker() async throws {
+    @Test func onlyOneConcurrentClaimWins() async throws {
         let nodes = try await LocalCluster(["--shards", "4"])
         let (one, other) = (try await agent(1, nodes), try await agent(2, nodes))
         for number in 0..<Self.claims {

@@ -12,7 +12,7 @@ struct EdgeTests {
     /// that limit. The connections stay idle or send incomplete forms, and they come from the same
     /// IP address as an agent. Meanwhile, check that the agent's pages and API calls and the health
     /// probes still work.
-    @Test func idleAndSlowConnectionsKeepNobodyOut() async throws {
+    @Test func idleAndSlowConnectionsDoNotLockUsersOut() async throws {
         // Allow the descriptors that the node needs itself, plus a few connections per listener.
         let descriptors = 330 + 6 * ProcessInfo.processInfo.processorCount
         let desk = freePort()
@@ -57,7 +57,7 @@ struct EdgeTests {
 
     /// Browsers get a renewed certificate without a restart. The web server can still connect to
     /// its own node, whose certificate was also renewed.
-    @Test func theDeskTakesARenewedCertificate() async throws {
+    @Test func webUIReloadsARenewedCertificate() async throws {
         let (open, local) = (freePort(), freePort())
         func start(_ host: String, _ desk: Int) async throws -> NodeProcess {
             let console = ["--console-listen-host", host, "--console-listen-port", "\(desk)"]

@@ -21,7 +21,7 @@ struct ErasureTests {
         return Array(lines.joined(separator: "\r\n").utf8)
     }
 
-    @Test func whatIsErasedLeavesEveryDisk() async throws {
+    @Test func erasedDataIsRemovedFromEveryDisk() async throws {
         let nodes = try await LocalCluster(["--shards", "4"])
         let supervisor = try await nodes.enrol("sam", .supervisor)
         let intake = try await nodes.enrol("mailgate", .intake)

@@ -22,7 +22,7 @@ struct FiguresTests {
     /// The service levels of both queues. The Python script assumes the same values.
     static let levels = ["first-answer 1s", "next-answer 1s", "solution 3s"]
 
-    @Test func figuresAreWhatTheCasesSay() async throws {
+    @Test func statisticsMatchTheCases() async throws {
         let nodes = try await LocalCluster(["--shards", "4"])
         let admin = try nodes.admin()
         for (name, team) in [("default", "default"), ("billing", "default")] {

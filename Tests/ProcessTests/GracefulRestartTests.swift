@@ -19,7 +19,7 @@ struct GracefulRestartTests {
     static let gapMax = TestSize.duration("CASECLUSTER_RESTART_GAP_MS")
 
     @Test(arguments: [TestSize.seed])
-    func eachNodeInTurnUnderLoad(seed: UInt64) async throws {
+    func rollingRestartUnderLoad(seed: UInt64) async throws {
         var random = SeededGenerator(seed: seed)
         let nodes = try await LocalCluster(["--shards", "\(Self.shards)"])
         let client = try nodes.client(token: await nodes.admin().add("load", .agent)) {

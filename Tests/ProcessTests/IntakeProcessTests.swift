@@ -40,7 +40,7 @@ struct IntakeProcessTests {
         }
     }
 
-    @Test func wholeMailsAreTakenOnceInAnyOrder() async throws {
+    @Test func intactMailsAreAcceptedOnceInAnyOrder() async throws {
         let mails = try SampleMails.all()
         try await withNode { scene in
             var first: [String: IntakeReceipt] = [:]
@@ -79,7 +79,7 @@ struct IntakeProcessTests {
 
     /// When copies of a mail arrive concurrently, exactly one is accepted.
     @Test(arguments: [UInt64(1), 2])
-    func copiesThatRaceAreOneContact(seed: UInt64) async throws {
+    func concurrentDuplicatesAreAcceptedOnce(seed: UInt64) async throws {
         let mails = try SampleMails.all()
         let copies = 6
         var random = SeededGenerator(seed: seed)
@@ -103,7 +103,7 @@ struct IntakeProcessTests {
     /// A truncated mail is accepted if its sender can be parsed. Otherwise it is refused with a
     /// specific error.
     @Test(arguments: [UInt64(1)])
-    func cutMails(seed: UInt64) async throws {
+    func truncatedMailIsAcceptedIfItHasASender(seed: UInt64) async throws {
         struct Cut {
             let mail: SampleMails.Mail
             let count: Int

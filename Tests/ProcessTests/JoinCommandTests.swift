@@ -25,7 +25,7 @@ struct JoinCommandTests {
         try await first.casectl(arguments)
     }
 
-    @Test func aNodeWithoutOptionsTakesTwoOthersIn() async throws {
+    @Test func twoNodesJoinANodeWithDefaultOptions() async throws {
         let tls = first.dataDirectory + "/tls"
         var nodes = [try await NodeProcess.start(first)]
         let reader = try await nodes[0].enrol("sam", .supervisor)
@@ -80,7 +80,7 @@ struct JoinCommandTests {
     /// Goal: an address that peers cannot use is refused with a suggestion. A mistyped address can
     /// be corrected permanently. A join that never completes can be cancelled without any node
     /// losing its vote.
-    @Test func aWrongJoinIsCorrectedOrTakenBack() async throws {
+    @Test func wrongJoinCanBeCorrectedOrCancelled() async throws {
         let node = try await NodeProcess.start(first)
         let join = ["node", "join", "--no-wait", "--id"]
         let nowhere = try await refusal("node", "join", "--id", "2", "--peer-address", "0.0.0.0")

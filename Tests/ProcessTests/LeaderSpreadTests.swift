@@ -8,7 +8,7 @@ struct LeaderSpreadTests {
     static let shards = 6
     static let workers = 12
 
-    @Test func leadershipGoesBackToWhoWasAway() async throws {
+    @Test func leadershipRebalancesAfterANodeRestarts() async throws {
         let nodes = try await LocalCluster(["--shards", "\(Self.shards)"])
         let load = try await nodes.load(workers: Self.workers, shards: Self.shards)
         // Leadership must become balanced regardless of the first election results.

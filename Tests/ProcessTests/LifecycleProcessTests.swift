@@ -217,7 +217,7 @@ struct LifecycleProcessTests {
         #expect(await cast.node.stop() == 0)
     }
 
-    @Test func whoLeavesTheDirectoryLeavesTheirCases() async throws {
+    @Test func removedAgentsCasesAreReleased() async throws {
         var cast = try await begin(night: "02:00")
         let (kim, bert, sven) = (cast.kim, cast.bert, cast.supervisor)
         var ids: [String] = []

@@ -142,7 +142,7 @@ struct MembershipTests {
 
     /// With five nodes and three replicas per shard, every node handles every call, even for shards
     /// that it does not hold.
-    @Test func fiveNodesHoldThreeReplicasAndAnswerForAll() async throws {
+    @Test func eachOfFiveNodesServesAllShardsWithThreeReplicas() async throws {
         let cluster = try await LocalCluster(
             of: 5,
             ["--shards", "2", "--log-segment-bytes", "262144"]

@@ -25,7 +25,7 @@ struct PausedLeaderTests {
     static let silenceMax = TestSize.duration("CASECLUSTER_SILENCE_MS")
 
     @Test(arguments: [TestSize.seed])
-    func aPausedLeaderIsReplacedAndWakesHarmless(seed: UInt64) async throws {
+    func pausedLeaderIsReplacedAndResumesSafely(seed: UInt64) async throws {
         let nodes = try await LocalCluster(["--shards", "\(Self.shards)"])
         let load = try await nodes.load(workers: Self.workers, shards: Self.shards)
         let secret = try await nodes.admin().add("sam", .supervisor)

@@ -32,7 +32,7 @@ struct SnapshotCrashTests {
     static let rounds = TestSize.number("CASECLUSTER_SNAPSHOT_KILLS", else: 1)
 
     @Test(arguments: [TestSize.seed])
-    func aFollowerThatNeedsASnapshotComesBack(seed: UInt64) async throws {
+    func followerSurvivesKillsDuringSnapshotInstall(seed: UInt64) async throws {
         let scene = try await Scene(seed)
         let load = scene.load
         await load.advance(by: Self.commentsBefore)

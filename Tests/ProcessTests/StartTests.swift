@@ -15,7 +15,7 @@ struct StartTests {
 
     // MARK: With nothing said
 
-    @Test func noFlagsMakeAWholeClusterOnLoopback() async throws {
+    @Test func startWithoutFlagsCreatesAClusterOnLoopback() async throws {
         let directory = try TemporaryDirectory()
         // Override the port only if another test or program is using the default.
         let isDefaultFree = isFree(port: 7_400)

@@ -26,7 +26,7 @@ struct SupportTests {
 
     /// Children must not inherit other descriptors. An inherited pipe would stay open after its
     /// writer exits.
-    @Test func aChildHasItsThreeDescriptorsAndItsFolder() async throws {
+    @Test func childGetsOnlyStdioAndItsWorkingDirectory() async throws {
         let directory = try TemporaryDirectory()
         let pipe = Pipe()
         var options = ChildProcess.Options("sh", ["-c", "pwd; ls /proc/self/fd; cat"])
@@ -47,7 +47,7 @@ struct SupportTests {
 
     /// A killed process leaves a libfaketime semaphore named after its PID. A later process with
     /// the same PID must still start. The shell creates such a leftover and then execs the program.
-    @Test func aClockStandsWhereAProcessOfTheSameNumberDied() async throws {
+    @Test func fakeClockWorksDespiteALeftoverSemaphore() async throws {
         let clock = try FakeClock(startingAt: Self.start)
         let left = "/dev/shm/sem.faketime_sem_"
         let (shown, pid) = try await time(
@@ -60,7 +60,7 @@ struct SupportTests {
 
     /// A program must start even if its allocator reads the clock before libfaketime is
     /// initialized, as jemalloc does in release builds.
-    @Test func aClockStandsUnderAnAllocatorThatLooksAtIt() async throws {
+    @Test func fakeClockWorksWithAnAllocatorThatReadsTheTime() async throws {
         let allocators = try FileManager.default.contentsOfDirectory(atPath: "/usr/lib")
             .map { "/usr/lib/\($0)/libjemalloc.so.2" }
         let allocator = try #require(

@@ -18,7 +18,7 @@ import Testing
 
     /// The first command for a new cluster can wait for the node to start. Other commands fail
     /// immediately if no node is running.
-    @Test func theFirstCommandWaitsAndOthersSayAtOnce() async throws {
+    @Test func firstCommandWaitsForTheNodeAndOthersFailFast() async throws {
         let clock = ContinuousClock()
         let begin = clock.now
         let early = try await casectl("case", "list", "--plaintext", without: "CASECTL_TOKEN_FILE")
@@ -35,7 +35,7 @@ import Testing
     }
 
     /// Goal: `add` never replaces an existing entry, and `set` changes only the given fields.
-    @Test func addAddsAndSetSets() async throws {
+    @Test func addNeverReplacesAndSetChangesOnlyGivenFields() async throws {
         let node = try await NodeProcess.start(options)
         for (add, again, set, change) in [
             (

@@ -46,7 +46,7 @@ struct ThreeNodeTests {
         try await nodes.stopAll()
     }
 
-    @Test func aMinorityAnswersNothingAndTheQuorumGoesOn() async throws {
+    @Test func quorumKeepsServingAndAMinorityDoesNot() async throws {
         let nodes = try await LocalCluster(["--shards", "2"])
         let token = try await nodes.admin().add("sam", .supervisor)
         try await nodes.kill(3)

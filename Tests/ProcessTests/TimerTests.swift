@@ -19,7 +19,7 @@ struct TimerTests {
     /// holds even if the coordinator is killed after closing 10% to 90% of them.
     /// Method: use the default reopen window of seven days, and keep all three nodes down until the
     /// last case is due.
-    @Test func aKilledCoordinatorClosesEachOnce() async throws {
+    @Test func eachCaseClosesOnceDespiteACoordinatorKill() async throws {
         for _ in 0..<Self.attemptsMax where try await killsInTime() { return }
         Issue.record("each kill came too late to prove anything")
     }

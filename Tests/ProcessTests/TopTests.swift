@@ -60,7 +60,7 @@ struct TopTests {
         )
     }
 
-    @Test func samplesSayWhatTheNodesDo() async throws {
+    @Test func samplesReflectNodeActivity() async throws {
         let nodes = try await LocalCluster(["--shards", "4"])
         let load = try await nodes.load(workers: 8, shards: 4)
         await load.advance(by: 50)
@@ -109,7 +109,7 @@ struct TopTests {
     }
 
     @Test(arguments: ["q", "^C"])
-    func aTerminalIsDrawnAnewAndGivenBack(key: String) async throws {
+    func terminalIsRedrawnAndRestored(key: String) async throws {
         let nodes = try await LocalCluster(["--shards", "4"])
         var script = Command.python(
             "terminal.py",

@@ -56,7 +56,7 @@ struct CallTests {
 
     /// Most clients accept only 8 KiB of headers, so a longer error message would make them lose
     /// the whole status.
-    @Test func aLongTextArrivesShortened() async throws {
+    @Test func longErrorMessageIsTruncated() async throws {
         try await Harness.run { harness in
             let failed = await status { try await harness.client.unary(Echo.talk, []) }
             #expect(failed?.code == .aborted)
@@ -72,7 +72,11 @@ struct CallTests {
             ("later", 101, .resourceExhausted),
         ] as [(String, Int, RPCStatusCode?)]
     )
-    func whoMayCallAndHowMuch(who: String, bytes: Int, refusal: RPCStatusCode?) async throws {
+    func authorizationAndSizeLimitDependOnTheCaller(
+        who: String,
+        bytes: Int,
+        refusal: RPCStatusCode?
+    ) async throws {
         try await Harness.run { harness in
             let message = [UInt8](repeating: 7, count: bytes)
             let failed = await status {
@@ -88,7 +92,7 @@ struct CallTests {
     }
 
     @Test(arguments: Security.allCases)
-    func manyAtOnce(security: Security) async throws {
+    func concurrentCallsBeyondTheStreamLimitSucceed(security: Security) async throws {
         try await Harness.run(security) { harness in
             // Exceed the server's limit on concurrent streams. The extra calls wait in the client.
             try await withThrowingTaskGroup(of: Void.self) { group in
@@ -116,7 +120,7 @@ struct CallTests {
     }
 
     @Test(arguments: Security.allCases)
-    func bothWays(security: Security) async throws {
+    func bidirectionalStreaming(security: Security) async throws {
         try await Harness.run(security) { harness in
             for path in [Echo.chat, Echo.push] {
                 let call = harness.client.stream(path)
@@ -146,7 +150,7 @@ struct CallTests {
     /// Concurrent bidirectional streams deliver all messages in order, with any window sizes and
     /// watermarks.
     @Test(arguments: UInt64(1)...12)
-    func anyWindow(seed: UInt64) async throws {
+    func streamsWorkWithAnyFlowControlWindow(seed: UInt64) async throws {
         var random = SeededGenerator(seed: seed)
         func limits() -> (HTTP2Limits, RPCLimits) {
             var http2 = HTTP2Limits()
@@ -212,7 +216,7 @@ struct CallTests {
     }
 
     /// The server is notified when the client cancels, drops or abandons a stream.
-    @Test func serverHearsOfTheEnd() async throws {
+    @Test func serverIsNotifiedOfCancellation() async throws {
         try await Harness.run { harness in
             let first = harness.client.stream(Echo.stuck)
             first.writer.write([1])
@@ -259,7 +263,7 @@ struct CallTests {
     }
 
     /// A draining server aborts unfinished calls when the drain timeout expires.
-    @Test func drainCutsWhatHangs() async throws {
+    @Test func drainTimeoutAbortsUnfinishedCalls() async throws {
         try await Harness.run { harness in
             let hanging = Task {
                 await status { try await harness.client.unary(Echo.hold, []) }

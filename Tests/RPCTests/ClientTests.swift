@@ -50,7 +50,7 @@ struct ClientTests {
 
     /// REFUSED_STREAM means that the call was not processed, so the client retries it a limited
     /// number of times.
-    @Test func refusedIsRetried() async throws {
+    @Test func refusedStreamIsRetried() async throws {
         try await run { server, client in
             async let reply = reply(client)
             let peer = await server.accept()
@@ -73,7 +73,7 @@ struct ClientTests {
 
     /// If the connection breaks after the request was sent, the outcome is unknown and the client
     /// does not retry.
-    @Test func lostIsNotRetried() async throws {
+    @Test func callOnALostConnectionIsNotRetried() async throws {
         try await run { server, client in
             async let reply = reply(client)
             let peer = await server.accept()
@@ -215,7 +215,7 @@ struct ClientTests {
 
     /// If no server listens, calls fail immediately with the reason, and the reconnect backoff
     /// grows.
-    @Test func nobodyListens() async throws {
+    @Test func callsFailFastIfNoServerListens() async throws {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         let server = try await RawServer.listen(group: group)
         let port = server.port

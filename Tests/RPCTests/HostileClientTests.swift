@@ -44,7 +44,7 @@ struct HostileClientTests {
             ([:], [("long", String(repeating: "x", count: 16_000))], "grpc-status", "8"),
         ] as [([String: String?], [(String, String)], String, String)]
     )
-    func heads(
+    func invalidRequestHeaders(
         replacing: [String: String?],
         adding: [(String, String)],
         name: String,
@@ -125,7 +125,7 @@ struct HostileClientTests {
     /// Randomly corrupted or truncated frames after a valid preface do not crash the server or
     /// affect other clients.
     @Test(arguments: UInt64(1)...48)
-    func noise(seed: UInt64) async throws {
+    func corruptFramesDoNotCrashTheServer(seed: UInt64) async throws {
         try await run { peer, _ in
             var random = SeededGenerator(seed: seed)
             var bytes = RawPeer.hello()
@@ -202,7 +202,7 @@ struct HostileClientTests {
     /// A client whose calls all time out can retry them. The timed-out streams immediately stop
     /// counting toward the stream limit. If the server refuses streams above that limit, it does
     /// not treat them as abuse.
-    @Test func timeoutsCutNoConnection() async throws {
+    @Test func callTimeoutsDoNotCloseTheConnection() async throws {
         try await run(server: { $0.http2.concurrentStreamsMax = 100 }) { peer, harness in
             peer.send(RawPeer.hello())
             var stream: UInt32 = 1
@@ -248,7 +248,7 @@ struct HostileClientTests {
     }
 
     /// A streaming handler ends when its caller resets the stream, which frees its slot.
-    @Test func streamsMakeRoomAgain() async throws {
+    @Test func resettingAStreamingCallFreesItsSlot() async throws {
         try await run(server: { $0.http2.abandonedHandlersMax = 3 }) { peer, _ in
             peer.send(RawPeer.hello())
             var stream: UInt32 = 1
@@ -284,7 +284,7 @@ struct HostileClientTests {
         RawPeer.frame(RawFrame.windowUpdate, RawPeer.bytes(1)),
         RawPeer.frame(0xFA, [1, 2, 3]),
     ])
-    func idleFrames(frame: [UInt8]) async throws {
+    func emptyFrameFloodClosesTheConnection(frame: [UInt8]) async throws {
         try await run { peer, _ in
             peer.send(RawPeer.hello() + RawPeer.request(1, Echo.unary))
             for _ in 0..<20 { peer.send((0..<100).flatMap { _ in frame }) }
@@ -308,7 +308,7 @@ struct HostileClientTests {
 
     /// The server authenticates the caller before reading the body, so it can refuse a call that
     /// sends only headers.
-    @Test func theHeadIsEnoughToRefuse() async throws {
+    @Test func callIsRefusedBeforeItsBodyIsRead() async throws {
         try await run { peer, _ in
             peer.send(RawPeer.hello() + RawPeer.request(1, Echo.gated))
             let head = await peer.next(RawFrame.headers, stream: 1)
@@ -321,7 +321,7 @@ struct HostileClientTests {
     }
 
     /// New connections evict silent ones, while an authenticated connection stays open.
-    @Test func silentConnectionsKeepNobodyOut() async throws {
+    @Test func newConnectionsEvictSilentOnes() async throws {
         let table = ConnectionTable(descriptorsMax: 8)
         try await run(server: { $0.connections = table }) { known, harness in
             known.send(RawPeer.hello())
@@ -349,7 +349,7 @@ struct HostileClientTests {
         }
     }
 
-    @Test func aStrangerHasItsTime() async throws {
+    @Test func unauthenticatedConnectionTimesOut() async throws {
         let patience = ConnectionTable.Patience(strangers: .milliseconds(50), known: nil)
         let table = ConnectionTable(descriptorsMax: 8, patience: patience)
         try await run(server: { $0.connections = table }) { peer, _ in
@@ -395,7 +395,7 @@ struct HostileClientTests {
     /// The server returns flow-control credit for unread streams, so that they cannot exhaust the
     /// connection's window.
     @Test(arguments: ["/test.Echo/Nothing", Echo.stuck, Echo.unary])
-    func creditOfUnreadStreams(path: String) async throws {
+    func unreadStreamsReturnFlowControlCredit(path: String) async throws {
         try await run(server: { $0.http2.connectionWindowBytes = 100_000 }) { peer, _ in
             peer.send(RawPeer.hello())
             var window = 65_535
@@ -420,7 +420,7 @@ struct HostileClientTests {
 
     /// The server grants no flow-control credit for messages that the handler has not read, so the
     /// sender stops when the stream's window is full.
-    @Test func untakenMessagesGiveNoCredit() async throws {
+    @Test func unreadMessagesGrantNoFlowControlCredit() async throws {
         try await run(server: { $0.http2.streamWindowBytes = 65_535 }) { peer, _ in
             peer.send(RawPeer.hello() + RawPeer.request(1, Echo.stuck))
             let message = [UInt8](repeating: 1, count: 1_000)
@@ -446,7 +446,7 @@ struct HostileClientTests {
     }
 
     /// The server closes a connection that sends nothing.
-    @Test func silence() async throws {
+    @Test func silentConnectionIsClosed() async throws {
         try await run(
             server: {
                 $0.http2.handshakeTime = .milliseconds(50)
@@ -474,7 +474,7 @@ struct HostileClientTests {
 
     /// If a writer ignores backpressure, the call ends with a gRPC status, even when no
     /// flow-control credit is left.
-    @Test func overrunReader() async throws {
+    @Test func ignoringBackpressureEndsTheCall() async throws {
         try await run { peer, _ in
             peer.send(
                 RawPeer.hello(RawPeer.setting(4, 0))
@@ -488,7 +488,7 @@ struct HostileClientTests {
 
     /// If a writer ignores backpressure while a message is partly sent, the server can only reset
     /// the stream.
-    @Test func overrunReaderWithinAMessage() async throws {
+    @Test func ignoringBackpressureMidMessageResetsTheStream() async throws {
         try await run { peer, _ in
             peer.send(
                 RawPeer.hello() + RawPeer.request(1, Echo.overrun)

@@ -155,7 +155,7 @@ import Testing
     }
 
     /// The pool backs off from a server that closes each connection before sending anything.
-    @Test func unprovedConnectionsBackOff() {
+    @Test func backsOffIfConnectionsCloseBeforeAnyData() {
         var state = State(
             slotCount: 1,
             pendingCallsMax: 5,

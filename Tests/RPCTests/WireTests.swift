@@ -83,7 +83,7 @@ import Testing
         "grpc-accept-encoding",
         "grpc-status", "grpc-message", "grpc-message-type",
     ])
-    func theProtocolsOwnFieldsAreNoMetadata(name: String) throws {
+    func reservedHeadersAreExcludedFromMetadata(name: String) throws {
         var headers = HTTP2Headers()
         headers.append(name, "1")
         headers.append("x-" + name.filter(\.isLetter), "2")
@@ -100,7 +100,7 @@ import Testing
         (999_876_543, "999900u"), (999_990_000, "1000000u"), (1_000_000_000, "1000000u"),
         (10_000_000_001, "10010000u"), (600_000_000_000, "600000m"), (Int64.max, "5256000M"),
     ])
-    func timeoutsAreShort(nanoseconds: Int64, text: String) {
+    func timeoutHeadersAreRounded(nanoseconds: Int64, text: String) {
         #expect(TimeoutText.encode(.nanoseconds(nanoseconds)) == text)
     }
 

@@ -6,7 +6,7 @@ import Testing
 /// Tests each rule that requires state to be durable before it is sent or applied.
 @Suite("Durability")
 struct DurabilityTests {
-    @Test func voteLeavesOnlyAgainstReceipt() throws {
+    @Test func voteIsSentOnlyAfterSync() throws {
         var replica = try DrivenReplica()
         replica.receive(.vote, from: 2, term: 1)
         replica.take()
@@ -16,7 +16,7 @@ struct DurabilityTests {
         #expect(replica.takeSent(.voteResponse).map(\.to) == [NodeID(2)])
     }
 
-    @Test func acknowledgementLeavesOnlyAgainstReceipt() throws {
+    @Test func acknowledgementIsSentOnlyAfterSync() throws {
         var replica = try DrivenReplica()
         replica.receive(.append, from: 2, term: 1) { $0.entries = [Entry(1, 1)] }
         replica.take()
@@ -27,7 +27,7 @@ struct DurabilityTests {
 
     /// An append of entries that are already durable is acknowledged immediately, without a disk
     /// write.
-    @Test func repeatedAcknowledgementLeavesAtOnce() throws {
+    @Test func durableEntriesAreAcknowledgedImmediately() throws {
         var replica = try DrivenReplica()
         for _ in 0..<2 {
             replica.receive(.append, from: 2, term: 1) { $0.entries = [Entry(1, 1)] }
@@ -41,7 +41,7 @@ struct DurabilityTests {
     }
 
     /// A single voter commits an entry only after its own disk has synced it.
-    @Test func singleVoterAppliesOnlyAfterItsDisk() throws {
+    @Test func singleVoterAppliesOnlyAfterSync() throws {
         var replica = try DrivenReplica(voters: [1])
         replica.run(.campaign)
         #expect(replica.core.role == .leader)
@@ -55,7 +55,7 @@ struct DurabilityTests {
 
     /// A quorum of followers can commit an entry before the leader has synced it. The leader
     /// applies it only after syncing.
-    @Test func leaderAppliesOnlyWhatItsDiskHolds() throws {
+    @Test func leaderAppliesOnlyLocallySyncedEntries() throws {
         var replica = try DrivenReplica()
         replica.lead()
         replica.core.step(.propose([[1]]))
@@ -102,7 +102,7 @@ struct DurabilityTests {
 
     /// A replica writes a new term, then its vote in that term. The disk confirms both writes with
     /// identical receipts. The replica may send the vote only after the second receipt.
-    @Test func receiptsThatLookAlikeReleaseOneAfterTheOther() throws {
+    @Test func identicalReceiptsConfirmWritesOneAtATime() throws {
         var replica = try DrivenReplica()
         replica.receive(.voteResponse, from: 3, term: 4) { $0.reject = true }
         replica.take()
@@ -117,7 +117,7 @@ struct DurabilityTests {
     }
 
     /// The receipt for a write also confirms all earlier writes.
-    @Test func oneReceiptMayAnswerSeveralWrites() throws {
+    @Test func receiptConfirmsAllEarlierWrites() throws {
         var replica = try DrivenReplica()
         for index: UInt64 in 1...3 {
             replica.receive(.append, from: 2, term: 1) {
@@ -147,7 +147,7 @@ struct DurabilityTests {
         #expect(replica.core.step(.persisted(receipt)) == .unknownReceipt)
     }
 
-    @Test func oneWriteAtATimeWhereAsked() throws {
+    @Test func synchronousStorageAllowsOneWriteAtATime() throws {
         var replica = try DrivenReplica { $0.asyncStorageWrites = false }
         replica.lead()
         replica.acknowledge(1, from: 2)

@@ -31,7 +31,7 @@ struct ElectionTests {
     }
 
     /// A replica with a live leader ignores vote requests, except for a leadership transfer.
-    @Test func voterProtectsTheLeaderItHears() throws {
+    @Test func voterWithALiveLeaderIgnoresVoteRequests() throws {
         var replica = try DrivenReplica { $0.checkQuorum = true }
         replica.receive(.heartbeat, from: 2, term: 1)
         replica.settle()
@@ -47,7 +47,7 @@ struct ElectionTests {
 
     /// After `holdBack(true)`, a replica still votes and follows a leader, but never starts an
     /// election, even on request.
-    @Test func whoIsHeldBackDoesNotStand() throws {
+    @Test func heldBackReplicaDoesNotCampaign() throws {
         var replica = try DrivenReplica { $0.preVote = true }
         replica.run(.holdBack(true))
         for _ in 0..<100 { replica.run(.tick) }
@@ -69,7 +69,7 @@ struct ElectionTests {
     /// leader is silent. This must hold even if its election timeout is as short as the leader's
     /// lease.
     @Test(arguments: UInt64(1)...20)
-    func whoIsHeldBackProtectsNoSilentLeader(seed: UInt64) throws {
+    func heldBackReplicaVotesOnceItsLeaderIsSilent(seed: UInt64) throws {
         var replica = try DrivenReplica {
             $0.checkQuorum = true
             $0.preVote = true
@@ -85,7 +85,7 @@ struct ElectionTests {
         #expect(replica.takeSent(.preVoteResponse).map(\.reject) == [false], "SIM_SEED=\(seed)")
     }
 
-    @Test func theOnlyVoterStandsThoughHeldBack() throws {
+    @Test func soleVoterCampaignsEvenIfHeldBack() throws {
         var replica = try DrivenReplica(voters: [1])
         replica.run(.holdBack(true))
         replica.run(.campaign)
@@ -103,7 +103,7 @@ struct ElectionTests {
     }
 
     /// Raft paper, section 5.4.1: a candidate with an outdated log gets no vote.
-    @Test func logBehindGetsNoVote() throws {
+    @Test func candidateWithAnOutdatedLogGetsNoVote() throws {
         var replica = try DrivenReplica()
         replica.receive(.append, from: 2, term: 1) { $0.entries = [Entry(1, 1), Entry(1, 2)] }
         replica.settle()
@@ -116,7 +116,7 @@ struct ElectionTests {
         #expect(replica.takeSent(.voteResponse).map(\.reject) == [true])
     }
 
-    @Test func oneVoteATerm() throws {
+    @Test func oneVotePerTerm() throws {
         var replica = try DrivenReplica()
         for peer: UInt64 in [2, 3, 2] { replica.receive(.vote, from: peer, term: 1) }
         replica.settle()
@@ -126,7 +126,7 @@ struct ElectionTests {
     /// Leaders that get a shared tick counter send heartbeats on the same ticks, regardless of when
     /// they were elected. Without that counter, each leader counts ticks from its own election.
     @Test(arguments: [true, false])
-    func heartbeatsFallTogether(isTold: Bool) throws {
+    func sharedTickCounterAlignsHeartbeats(isTold: Bool) throws {
         var spoke: [Set<Int>] = []
         for elected in 0..<8 {
             var replica = try DrivenReplica { $0.heartbeatTicks = 4 }
@@ -153,7 +153,7 @@ struct ElectionTests {
 
     /// A replica must apply committed configuration changes before campaigning, because one of them
     /// may remove it as a voter.
-    @Test func standsOnlyWithChangesApplied() throws {
+    @Test func campaignsOnlyAfterApplyingConfigurationChanges() throws {
         var replica = try DrivenReplica()
         let change = ConfigurationChange(steps: [.init(.remove, NodeID(1))])
         replica.receive(.append, from: 2, term: 1) {
@@ -186,7 +186,7 @@ struct ElectionTests {
         #expect(requests.allSatisfy { $0.context == Campaign.transferContext })
     }
 
-    @Test func proposalsWaitOutATransfer() throws {
+    @Test func proposalsAreRefusedDuringLeadershipTransfer() throws {
         var replica = try DrivenReplica()
         replica.lead()
         replica.acknowledge(1, from: 2)
@@ -200,7 +200,7 @@ struct ElectionTests {
     @Test(arguments: [
         (Message.Kind.vote, true), (.vote, false), (.preVote, true), (.preVote, false),
     ])
-    func answerTellsWhatIsCommitted(kind: Message.Kind, isUpToDate: Bool) throws {
+    func voteResponseCarriesTheCommitIndex(kind: Message.Kind, isUpToDate: Bool) throws {
         var replica = try DrivenReplica()
         replica.receive(.append, from: 2, term: 3) {
             $0.entries = [Entry(2, 1), Entry(3, 2)]
@@ -222,7 +222,7 @@ struct ElectionTests {
     /// A candidate adopts the commit index from a vote response of any term, but only if its log
     /// contains that entry.
     @Test(arguments: [Message.Kind.voteResponse, .preVoteResponse], [UInt64(1), 4])
-    func candidateLearnsWhatIsCommitted(kind: Message.Kind, term: UInt64) throws {
+    func candidateAdoptsCommitIndexFromVoteResponses(kind: Message.Kind, term: UInt64) throws {
         var replica = try DrivenReplica { $0.preVote = kind == .preVoteResponse }
         replica.receive(.append, from: 2, term: 3) { $0.entries = [Entry(2, 1), Entry(3, 2)] }
         replica.settle()
@@ -243,7 +243,7 @@ struct ElectionTests {
     }
 
     /// A leader advances its commit index only by counting acknowledgements.
-    @Test func leaderLearnsNothingFromAnswers() throws {
+    @Test func leaderIgnoresCommitIndexInVoteResponses() throws {
         var replica = try DrivenReplica()
         replica.lead()
         replica.receive(.voteResponse, from: 3) { ($0.commit, $0.logTerm) = (LogIndex(1), Term(1)) }
@@ -256,7 +256,7 @@ struct ElectionTests {
     /// This must also work for responses from an older term, because removed replicas miss later
     /// elections.
     @Test(arguments: [UInt64(1), 2])
-    func whoStayedLeadsWithoutThoseWhoLeft(term: UInt64) throws {
+    func candidateWinsWithoutRemovedVoters(term: UInt64) throws {
         let joint = Configuration(
             voters: [1, 2, 4].map { NodeID($0) },
             votersOutgoing: [3, 4, 5].map { NodeID($0) },

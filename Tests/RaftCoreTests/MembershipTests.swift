@@ -60,7 +60,7 @@ struct MembershipTests {
     /// Removed members may still be needed until a quorum of the remaining members has durably
     /// recorded that the joint configuration has ended. To inform the remaining members, the leader
     /// appends an extra entry after the leave-joint entry.
-    @Test func whoLeftMayGoOnceThoseWhoStayKnow() throws {
+    @Test func membershipSettlesOnceTheNewQuorumHasStoredIt() throws {
         var replica = try DrivenReplica()
         replica.lead()
         #expect(!replica.core.status.isMembershipSettled)
@@ -92,7 +92,7 @@ struct MembershipTests {
 
     /// Until a new leader commits an entry, it cannot know whether the other members have also left
     /// the joint configuration.
-    @Test func aNewLeaderSettlesByItsFirstEntry() throws {
+    @Test func membershipSettlesOnANewLeadersFirstCommit() throws {
         let now = Configuration(voters: [1, 2, 4].map { NodeID($0) })
         var replica = try DrivenReplica(storage: MemoryLog(configuration: now))
         replica.lead()
@@ -103,7 +103,7 @@ struct MembershipTests {
 
     /// A leader that is being demoted to a learner transfers leadership before the group leaves the
     /// joint configuration.
-    @Test func leaderThatIsDemotedHandsOverFirst() throws {
+    @Test func demotedLeaderTransfersLeadershipFirst() throws {
         var replica = try DrivenReplica()
         replica.lead()
         replica.acknowledge(1, from: 2)
@@ -118,7 +118,7 @@ struct MembershipTests {
         #expect(replica.takeSent(.timeoutNow).map(\.to) == [NodeID(2)])
     }
 
-    @Test func leaderRefusesToEndItsOwnVote() throws {
+    @Test func leaderRefusesToRemoveItselfDirectly() throws {
         var replica = try DrivenReplica()
         replica.lead()
         replica.acknowledge(1, from: 2)
@@ -128,7 +128,7 @@ struct MembershipTests {
     /// Goal: a leader being removed tries another successor if the first does not respond, and
     /// accepts proposals between attempts.
     /// Method: both remaining voters are up to date, but neither responds to `timeoutNow`.
-    @Test func whoHasToGoAsksTheOthersInTurn() throws {
+    @Test func leaderBeingRemovedTriesSuccessorsInTurn() throws {
         var replica = try DrivenReplica()
         replica.lead()
         for node: UInt64 in 2...3 { replica.acknowledge(1, from: node) }
@@ -153,7 +153,7 @@ struct MembershipTests {
 
     /// The entry that ends a joint configuration is empty. A size limit can therefore never reject
     /// it and leave the group stuck in that configuration.
-    @Test func leavingTakesNoBytes() throws {
+    @Test func leaveJointEntryIsEmpty() throws {
         #expect(ConfigurationChange.leaveJoint.encodedBytes.isEmpty)
         let change = ConfigurationChange(
             transition: .jointExplicitLeave,
@@ -165,7 +165,7 @@ struct MembershipTests {
     }
 
     /// All replicas skip configuration changes that are undecodable or invalid.
-    @Test func unreadableChangeIsPassedOver() throws {
+    @Test func invalidConfigurationChangeIsSkipped() throws {
         var replica = try DrivenReplica()
         let before = replica.core.configuration
         let unreadable: [[UInt8]] = [[0xFF], ConfigurationChange.leaveJoint.encodedBytes]
@@ -185,7 +185,7 @@ struct MembershipTests {
         #expect(replica.core.configuration == before)
     }
 
-    @Test func configurationThatContradictsItselfIsNotRead() {
+    @Test func inconsistentConfigurationFailsToDecode() {
         let wrong = Configuration(voters: [NodeID(1)], learners: [NodeID(1)])
         #expect(!wrong.isValid)
         #expect(throws: DecodingFault.self) { try Configuration(decoding: wrong.encodedBytes) }

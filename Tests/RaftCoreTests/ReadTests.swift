@@ -16,7 +16,7 @@ struct ReadTests {
 
     /// A new leader serves no reads until it has committed an entry in its term. Before that, it
     /// does not know which writes the previous leader acknowledged.
-    @Test func freshLeaderGrantsNothing() throws {
+    @Test func newLeaderServesNoReadsBeforeItsFirstCommit() throws {
         var replica = try DrivenReplica()
         replica.lead()
         replica.run(.readIndex(context: [1]))
@@ -28,7 +28,7 @@ struct ReadTests {
 
     /// A single voter must also commit in its term before serving reads. Its commit index is
     /// persisted lazily and may lag after a restart.
-    @Test func freshSingleVoterGrantsNothing() throws {
+    @Test func singleVoterServesNoReadsBeforeItsFirstCommit() throws {
         var storage = MemoryLog(configuration: Configuration(voters: [NodeID(1)]))
         storage.append([Entry(1, 1), Entry(1, 2)])
         var replica = try DrivenReplica(
@@ -84,7 +84,7 @@ struct ReadTests {
         #expect(replica.reads.map(\.index) == [LogIndex(1), LogIndex(2)])
     }
 
-    @Test func lostRoundIsMadeGoodByTheNextHeartbeat() throws {
+    @Test func nextHeartbeatConfirmsReadsOfALostRound() throws {
         var replica = try DrivenReplica()
         replica.lead()
         replica.acknowledge(1, from: 2)
@@ -96,7 +96,7 @@ struct ReadTests {
         #expect(replica.reads.map(\.context) == [[1], [2]])
     }
 
-    @Test func othersReadsAreAnsweredByMessage() throws {
+    @Test func followerReadIndexRequestGetsAResponse() throws {
         var replica = try DrivenReplica()
         replica.lead()
         replica.acknowledge(1, from: 2)
@@ -118,7 +118,7 @@ struct ReadTests {
         #expect(replica.run(.readIndex(context: [3])) == .tooManyReads(limit: 2))
     }
 
-    @Test func leaseGrantsAtOnce() throws {
+    @Test func leaseReadIsServedImmediately() throws {
         var replica = try DrivenReplica {
             $0.readMode = .lease
             $0.checkQuorum = true

@@ -41,7 +41,7 @@ struct ReplicationTests {
     }
 
     /// A delayed append does not truncate later entries unless it conflicts with them.
-    @Test func delayedAppendCutsNothingOff() throws {
+    @Test func delayedAppendDoesNotTruncateTheLog() throws {
         var replica = try DrivenReplica()
         let entries = [Entry(1, 1), Entry(1, 2), Entry(1, 3)]
         replica.receive(.append, from: 2, term: 1) { $0.entries = entries }
@@ -50,7 +50,7 @@ struct ReplicationTests {
         #expect(replica.core.status.lastIndex == LogIndex(3))
     }
 
-    @Test func contradictionOfWhatIsCommittedIsRefused() throws {
+    @Test func appendConflictingWithCommittedEntriesIsRefused() throws {
         var replica = try DrivenReplica()
         replica.receive(.append, from: 2, term: 1) {
             $0.entries = [Entry(1, 1), Entry(1, 2)]
@@ -140,7 +140,7 @@ struct ReplicationTests {
 
     /// A follower that needs compacted entries gets a snapshot, but only one whose configuration
     /// includes that follower.
-    @Test func snapshotFitsItsReceiver() throws {
+    @Test func snapshotConfigurationMustIncludeItsReceiver() throws {
         let voters = [1, 2, 3].map { NodeID($0) }
         var storage = MemoryLog(configuration: Configuration(voters: voters))
         storage.append([Entry(1, 1), Entry(1, 2)])

@@ -31,7 +31,7 @@ struct SafetyTests {
 
     /// Checks that the simulation makes progress, because an idle run would also pass the safety
     /// checks.
-    @Test func simulationIsBusy() throws {
+    @Test func simulationMakesProgress() throws {
         var applied = 0
         var reads = 0
         var changes = 0

@@ -8,7 +8,7 @@ import Testing
 @Suite("Totality")
 struct TotalityTests {
     @Test(arguments: UInt64(1)...20)
-    func randomBytesAreReadOrRefused(seed: UInt64) {
+    func decodingRandomBytesNeverTraps(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
         for _ in 0..<500 {
             let bytes = (0..<Int.random(in: 0...60, using: &random)).map { _ in
@@ -25,7 +25,7 @@ struct TotalityTests {
     }
 
     @Test(arguments: UInt64(1)...40)
-    func randomMessagesStopNobody(seed: UInt64) throws {
+    func randomMessagesNeverTrap(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         var replica = try DrivenReplica {
             $0.preVote = seed % 2 == 0
@@ -95,7 +95,7 @@ struct TotalityTests {
     }
 
     /// A replica refuses to start if its stored state is inconsistent.
-    @Test func contradictionsOnDiskAreRefused() throws {
+    @Test func inconsistentStoredStateIsRefused() throws {
         var storage = MemoryLog(configuration: Configuration(voters: [NodeID(1)]))
         storage.append([Entry(1, 1), Entry(1, 2), Entry(1, 3)])
         let lost = HardState(term: Term(1), commit: LogIndex(5))

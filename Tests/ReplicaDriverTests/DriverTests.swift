@@ -61,7 +61,7 @@ import Testing
         #expect(replica.outcome(2) == [.readable])
     }
 
-    @Test func aFollowersReadIsRefusedAndHoldsUpNothing() throws {
+    @Test func followerRefusesReadsAndProposals() throws {
         var replica = try DrivenDriver(voters: [1, 2, 3])
         replica.receive(.heartbeat, from: 2, term: 1)
         replica.driver.read(ticket: 1)
@@ -100,7 +100,7 @@ import Testing
         #expect(replica.outcome(1) == [.readable])
     }
 
-    @Test func bytesGatheredAreBoundedButOneAlwaysFits() throws {
+    @Test func proposalBytesAreBoundedButOneAlwaysFits() throws {
         var replica = try DrivenDriver.leadingAlone { $0.proposalBytesMax = 100 }
         replica.propose(1, bytes: 150)
         replica.propose(2, bytes: 1)
@@ -113,7 +113,7 @@ import Testing
         #expect(replica.outcome(4) == [.applied(LogIndex(4))])
     }
 
-    @Test func whatTheLogCouldNotTakeIsNeverProposed() throws {
+    @Test func oversizedPayloadIsNeverProposed() throws {
         var replica = try DrivenDriver.leadingAlone { $0.payloadBytesMax = 10 }
         let last = replica.driver.status.lastIndex
         replica.propose(1, bytes: 11)
@@ -123,7 +123,7 @@ import Testing
         #expect(replica.outcome(2) == [.applied(last.next)])
     }
 
-    @Test func stopEndsEverythingOnce() throws {
+    @Test func stopCompletesEveryPendingRequestOnce() throws {
         var replica = try DrivenDriver.leadingAlone()
         replica.propose(1)
         replica.driver.flush()
@@ -150,7 +150,7 @@ import Testing
         )
     }
 
-    @Test func lostLeadershipLeavesTheOutcomeOpen() throws {
+    @Test func lostLeadershipYieldsAnUnknownOutcome() throws {
         var replica = try DrivenDriver(voters: [1, 2, 3])
         replica.leadThree()
         #expect(replica.driver.currentLeadership.isReady)
@@ -206,7 +206,7 @@ import Testing
         replica.ports.sent.filter { $0.kind == .append && $0.entries.isEmpty }
     }
 
-    @Test func aCommitIndexIsToldByATickAtMost() throws {
+    @Test func commitIndexIsSentWithinOneTick() throws {
         var replica = try DrivenDriver(voters: [1, 2, 3])
         replica.leadThree()
         replica.receive(.appendResponse, from: 3, term: 1, index: 1)
@@ -238,7 +238,7 @@ import Testing
         #expect(notices(replica).isEmpty, "they have said so")
     }
 
-    @Test func whoReadsElsewhereMakesNothingWait() throws {
+    @Test func readIndexSendsCommitUpdatesWithoutDelay() throws {
         var replica = try DrivenDriver(voters: [1, 2, 3])
         replica.leadThree()
         replica.receive(.appendResponse, from: 3, term: 1, index: 1)
@@ -255,7 +255,7 @@ import Testing
         #expect(!notices(replica).contains { $0.commit == LogIndex(3) }, "a tick later it is")
     }
 
-    @Test func whoLeadsNoMoreTellsNothing() throws {
+    @Test func deposedLeaderDropsDelayedCommitUpdates() throws {
         var replica = try DrivenDriver(voters: [1, 2, 3])
         replica.leadThree()
         replica.receive(.appendResponse, from: 3, term: 1, index: 1)

@@ -9,7 +9,7 @@ import Testing
     /// Method: run random steps, and check each step against a simple record of everything observed
     /// so far.
     @Test(arguments: UInt64(1)...40)
-    func everyScheduleKeepsThePromises(seed: UInt64) throws {
+    func everyScheduleKeepsRaftGuarantees(seed: UInt64) throws {
         let group = try SimulatedGroup(seed: seed)
         try group.run(steps: 6_000)
         try group.settle()
@@ -17,7 +17,7 @@ import Testing
 
     /// Checks that the random schedules reach the rare code paths. Otherwise they would prove
     /// nothing.
-    @Test func theSchedulesMeetTheRarePaths() throws {
+    @Test func schedulesCoverTheRarePaths() throws {
         var met = SimulatedGroup.Coverage()
         for seed in UInt64(101)...106 {
             let group = try SimulatedGroup(seed: seed)

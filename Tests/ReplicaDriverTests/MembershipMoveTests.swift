@@ -46,7 +46,7 @@ import Testing
         ConfigurationChange(transition: .single, steps: [.init(action, NodeID(node))])
     }
 
-    @Test func newcomersLearnFirstAndVoteTogether() throws {
+    @Test func newNodesJoinAsLearnersAndArePromotedTogether() throws {
         var leader = try Leader()
         #expect(leader.next([1]) == nil)
         for node in UInt64(2)...3 {
@@ -66,7 +66,7 @@ import Testing
         #expect(!leader.replica.driver.membership.isJoint || leader.next([1]) == nil)
     }
 
-    @Test func aLearnerThatIsToStayOneIsLeftAlone() throws {
+    @Test func intendedLearnerIsNotPromoted() throws {
         var leader = try Leader()
         leader.carryOut(single(.addLearner, 2))
         leader.acknowledge(2)
@@ -74,7 +74,7 @@ import Testing
         #expect(leader.next([1]) == single(.remove, 2))
     }
 
-    @Test func whoIsReplacedGoesInTheSameChangeInWhichItsSuccessorVotes() throws {
+    @Test func replacementSwapsVotersInOneChange() throws {
         var leader = try Leader()
         for node in UInt64(2)...3 { leader.carryOut(single(.addLearner, node)) }
         for node in UInt64(2)...3 { leader.acknowledge(node) }
@@ -91,7 +91,7 @@ import Testing
         #expect(joint.steps == [.init(.addVoter, NodeID(4)), .init(.remove, NodeID(2))])
     }
 
-    @Test func nobodyKnowsAndNobodyMoves() throws {
+    @Test func noMoveWithoutTargetVotersOrLeadership() throws {
         let leader = try Leader()
         #expect(leader.next([], [2]) == nil)
         let follower = try DrivenDriver()

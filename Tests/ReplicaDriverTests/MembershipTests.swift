@@ -16,7 +16,7 @@ import Testing
         replica.settle()
     }
 
-    @Test func aChangeGoesToTheStoreWithTheConfigurationItLeadsTo() throws {
+    @Test func changeIsStoredWithItsResultingConfiguration() throws {
         var replica = try DrivenDriver.leadingAlone()
         replica.driver.propose(addLearner(2), ticket: 1)
         replica.settle()
@@ -28,7 +28,7 @@ import Testing
         #expect(replica.driver.status.configuration == kept[LogIndex(2)])
     }
 
-    @Test func aChangeThatDoesNotFitIsRefused() throws {
+    @Test func invalidChangeIsRefused() throws {
         var replica = try DrivenDriver()
         replica.driver.propose(addLearner(2), ticket: 1)
         #expect(replica.outcome(1) == [.failed(.notLeader(leader: nil))])
@@ -47,7 +47,7 @@ import Testing
         }
     }
 
-    @Test func aNewcomerIsNotBroughtUpFromTheFirstEntry() throws {
+    @Test func newLearnerGetsASnapshotInsteadOfTheWholeLog() throws {
         var replica = try DrivenDriver.leadingAlone()
         for ticket in 1...4 { replica.propose(ticket) }
         replica.settle()
@@ -95,7 +95,7 @@ import Testing
         return replica
     }
 
-    @Test func aCopyIsMadeSentAndDroppedOnce() throws {
+    @Test func snapshotIsCreatedSentAndDroppedOnce() throws {
         var replica = try leaderWithSomebodyBehind()
         #expect(replica.ports.copiesWanted == 1)
         replica.receive(.heartbeatResponse, from: 3, term: 1)
@@ -117,7 +117,7 @@ import Testing
         #expect(replica.ports.snapshotsSent.count == 1)
     }
 
-    @Test func aCopyThatDidNotArriveIsSentAgainAfterAWhile() throws {
+    @Test func undeliveredSnapshotIsResentAfterADelay() throws {
         var replica = try leaderWithSomebodyBehind()
         let id = SnapshotID(index: LogIndex(21), term: Term(1))
         let configuration = replica.driver.status.configuration
@@ -132,7 +132,7 @@ import Testing
         #expect(replica.ports.snapshotsSent.count == 2)
     }
 
-    @Test func aCopyThatCanNotBeMadeIsAskedForAgainAfterAWhile() throws {
+    @Test func failedSnapshotCreationIsRetriedAfterADelay() throws {
         var replica = try leaderWithSomebodyBehind()
         let configuration = replica.driver.status.configuration
         replica.driver.snapshotMade(nil, configuration: configuration)
@@ -144,7 +144,7 @@ import Testing
         #expect(replica.ports.copiesWanted == 2)
     }
 
-    @Test func whatAFollowerNeedsIsKeptWithinLimits() throws {
+    @Test func logIsRetainedForLaggingFollowersWithinLimits() throws {
         var replica = try DrivenDriver(voters: [1, 2, 3]) { limits in
             limits.retainedBytes = 16
             limits.heldBytesMax = 40
@@ -171,7 +171,7 @@ import Testing
     /// transfer makes progress. Otherwise it would need one snapshot after another.
     /// Method: set the retention limit for lagging members to a tenth of the limit for snapshot
     /// receivers.
-    @Test func whatTheReceiverOfASnapshotWillNeedIsKeptWhileItGetsOn() throws {
+    @Test func logIsRetainedWhileASnapshotTransferProgresses() throws {
         var replica = try leaderWithSomebodyBehind { limits in
             limits.heldForSnapshotBytesMax = 80
             limits.progressTicksMax = 10
@@ -202,7 +202,7 @@ import Testing
     }
 
     /// Goal: a second attempt to transfer leadership picks a different voter.
-    @Test func aHandOverTakesTurns() throws {
+    @Test func leadershipTransferRotatesItsTarget() throws {
         var replica = try DrivenDriver(voters: [1, 2, 3])
         replica.leadThree()
         replica.receive(.appendResponse, from: 3, term: 1, index: 1)
@@ -222,7 +222,7 @@ import Testing
     ///
     /// Regression test: a leader with a full disk once tried to transfer leadership only at those
     /// moments, and so never succeeded.
-    @Test func aHandOverSaysThatNobodyIsThereYet() throws {
+    @Test func handOverReturnsFalseWithoutAnActiveFollower() throws {
         var replica = try DrivenDriver(voters: [1, 2, 3], checksQuorum: true)
         replica.leadThree()
         replica.receive(.heartbeatResponse, from: 2, term: 1)
@@ -235,7 +235,7 @@ import Testing
         #expect(replica.driver.leads && replica.driver.status.transferee == NodeID(2))
     }
 
-    @Test func aStalledDiskHandsLeadershipOver() throws {
+    @Test func stalledDiskTriggersLeadershipTransfer() throws {
         var replica = try DrivenDriver(voters: [1, 2, 3]) { $0.stalledWriteTicks = 5 }
         replica.leadThree()
         replica.receive(.heartbeatResponse, from: 2, term: 1)
@@ -254,7 +254,7 @@ import Testing
         #expect(replica.outcome(2) == [.failed(.notLeader(leader: NodeID(2)))])
     }
 
-    @Test func aReadIndexNeedsNoStoreAndAStoreNoRound() throws {
+    @Test func readIndexAndWaitUntilAppliedAreIndependent() throws {
         var replica = try DrivenDriver.leadingAlone()
         replica.propose(1)
         replica.driver.flush()
@@ -272,7 +272,7 @@ import Testing
         #expect(replica.outcome(5) == [.failed(.stopping)])
     }
 
-    @Test func aReceivedSnapshotTakesTheStoresPlaceBeforeItIsAcknowledged() throws {
+    @Test func snapshotIsInstalledBeforeItIsAcknowledged() throws {
         var replica = try DrivenDriver(voters: [1, 2, 3])
         let id = SnapshotID(index: LogIndex(30), term: Term(4))
         let three = replica.driver.status.configuration

@@ -16,14 +16,14 @@ import Testing
         return .max
     }
 
-    @Test func whoIsFitForAWhileGetsItBack() {
+    @Test func preferredLeaderIsRestoredAfterAHealthyPeriod() {
         var returns = returns()
         let first = ticks(&returns)
         #expect(first == 3)
     }
 
     @Test(arguments: [PreferredLeader.Standing.unfit, .leads, nil])
-    func whoIsNotBeginsAnew(standing: PreferredLeader.Standing?) {
+    func interruptionRestartsTheHealthyPeriod(standing: PreferredLeader.Standing?) {
         var returns = returns()
         let early = [returns.tick(.fit), returns.tick(.fit), returns.tick(standing)]
         #expect(!early.contains(true))
@@ -31,7 +31,7 @@ import Testing
         #expect(next == 3)
     }
 
-    @Test func aMomentOfSilenceCountsForNothing() {
+    @Test func briefSilenceDoesNotRestartTheHealthyPeriod() {
         var returns = returns()
         _ = (returns.tick(.fit), returns.tick(.silent), returns.tick(.silent))
         let next = ticks(&returns)
@@ -44,7 +44,7 @@ import Testing
         #expect(late == 3)
     }
 
-    @Test func whoDoesNotKeepItWaitsLonger() {
+    @Test func repeatedTransfersBackOff() {
         var returns = returns()
         let waits = (1...4).map { _ in ticks(&returns) }
         #expect(waits == [3, 6, 12, 12])
@@ -56,7 +56,7 @@ import Testing
         #expect(next == 3)
     }
 
-    @Test func whoHasLedForLongIsForgiven() {
+    @Test func stableLeadershipResetsTheBackoff() {
         var returns = returns()
         for _ in 1...3 { _ = ticks(&returns) }
         // Time during which other nodes lead does not reset the backoff.
@@ -96,7 +96,7 @@ import Testing
         replica.ports.sent.filter { $0.kind == .timeoutNow }.map(\.to)
     }
 
-    @Test func aLeaderGivesBackToWhoHoldsEverything() throws {
+    @Test func transfersToThePreferredLeaderOnceItCatchesUp() throws {
         var replica = try leader()
         tick(&replica, 5)
         #expect(asked(replica).isEmpty, "node 3 is not known to hold anything")
@@ -108,7 +108,7 @@ import Testing
         #expect(replica.driver.leaderReturns == 1)
     }
 
-    @Test func whoseDiskIsSlowIsGivenNothing() throws {
+    @Test func noTransferToAPreferredLeaderWithASlowDisk() throws {
         var replica = try leader()
         replica.receive(.appendResponse, from: 3, term: 1, index: 1)
         // Node 3 acknowledges each entry some ticks after it was committed.
@@ -126,7 +126,7 @@ import Testing
         #expect(replica.driver.leaderReturns == 1)
     }
 
-    @Test func whatWasGivenBeforeIsProposedBefore() throws {
+    @Test func pendingProposalsAreAppendedBeforeTheTransfer() throws {
         var replica = try leader()
         replica.receive(.appendResponse, from: 3, term: 1, index: 1)
         tick(&replica, 2)
@@ -139,7 +139,7 @@ import Testing
         #expect(replica.outcome(7).isEmpty)
     }
 
-    @Test func nobodyIsGivenWhatIsItsOwnOrAllTheSame() throws {
+    @Test func noTransferIfPreferredLeaderIsUnsetSelfOrUnknown() throws {
         for preferred in [nil, NodeID(1), NodeID(9)] {
             var replica = try leader()
             replica.driver.preferredLeader = preferred

@@ -76,7 +76,7 @@ import Testing
         Array(0..<96) + Array(stride(from: 96, to: 4080, by: 41)) + Array(4080..<end)
     }
 
-    @Test func everyFlippedByteBelowTheMarkIsRefused() throws {
+    @Test func everyFlippedByteInDurableDataIsRefused() throws {
         let (disk, _, mark) = try marked()
         var random = SeededGenerator(seed: 5)
         let firstEnd = try #require(end(ofFirstSegment: disk))
@@ -99,7 +99,7 @@ import Testing
         return header[32..<40].reversed().reduce(0) { $0 << 8 | Int($1) }
     }
 
-    @Test func everyCutBelowTheMarkIsRefused() throws {
+    @Test func everyTruncationOfDurableDataIsRefused() throws {
         let (disk, _, mark) = try marked()
         let path = LogFixture.segmentPath(2)
         let bytes = disk.bytes(path)
@@ -117,7 +117,7 @@ import Testing
         }
     }
 
-    @Test func bytesBehindTheLogsEndDoNotMatter() throws {
+    @Test func bytesPastTheEndOfTheLogAreIgnored() throws {
         let (disk, expected, mark) = try marked()
         var random = SeededGenerator(seed: 6)
         let firstEnd = try #require(end(ofFirstSegment: disk))
@@ -183,7 +183,7 @@ import Testing
 
     /// Truncates the last, unsynced batch at every possible byte offset. Earlier data must survive,
     /// and the leftover bytes must never be read as part of a later write.
-    @Test func everyCutOfAnUnsyncedTail() throws {
+    @Test func recoversFromEveryTruncationOfAnUnsyncedTail() throws {
         let disk = SimulatedDisk()
         let (log, _) = try open(disk)
         try log.append([.entries(Self.group, (1...3).map { LogFixture.entry($0) })])
@@ -222,7 +222,7 @@ import Testing
 
     /// If a later batch records that a damaged batch was durable, recovery must report corruption
     /// instead of assuming an interrupted write. This holds even if `mark()` was never called.
-    @Test func aLaterBatchBearsWitness() throws {
+    @Test func laterBatchProvesADamagedBatchWasDurable() throws {
         let disk = SimulatedDisk()
         let (log, _) = try open(disk)
         var starts: [Int] = []
@@ -252,7 +252,7 @@ import Testing
 
     /// Recovery must reject old batches left in a reused segment file. All batches here have the
     /// same size, so an intact old batch directly follows the last new one.
-    @Test func staleBatchesOfAReusedSegmentDoNotCheck() throws {
+    @Test func staleBatchesOfAReusedSegmentAreRejected() throws {
         let disk = SimulatedDisk()
         let (log, _) = try open(disk)
         var reused = 0
@@ -275,7 +275,7 @@ import Testing
         #expect(reused > 20, "old batches did stand at the end \(reused) times")
     }
 
-    @Test func aDamagedEntryIsNotHandedOut() throws {
+    @Test func readingACorruptEntryThrows() throws {
         let disk = SimulatedDisk()
         let (log, _) = try open(disk)
         try log.append([.entries(Self.group, [LogFixture.entry(1)])])

@@ -112,7 +112,7 @@ import Testing
         #expect(recovered[group]?.hardState.term == Term(72))
     }
 
-    @Test func aFullDiskRefusesACallWhole() throws {
+    @Test func fullDiskRefusesAnAppendAtomically() throws {
         let disk = SimulatedDisk()
         disk.bytesMax = 60 << 10
         let (log, _) = try LogFixture.open(disk)
@@ -150,7 +150,7 @@ import Testing
         #expect(recovered[group]?.last.index == LogIndex(last))
     }
 
-    @Test func noRoomForAFirstLogIsATypedError() throws {
+    @Test func creatingALogOnAFullDiskThrowsDiskFull() throws {
         let disk = SimulatedDisk()
         disk.bytesMax = 10 << 10
         #expect(
@@ -177,7 +177,7 @@ import Testing
         #expect(recovered[group]?.last.index == LogIndex(1))
     }
 
-    @Test func anothersLogIsRefused() throws {
+    @Test func logOfAnotherNodeOrClusterIsRefused() throws {
         let disk = SimulatedDisk()
         try LogFixture.open(disk).log.close()
         let mine = LogFixture.identity

@@ -64,7 +64,7 @@ import Testing
         log.close()
     }
 
-    @Test func aDirectoryThatIsNotThere() throws {
+    @Test func missingDirectoryThrows() throws {
         let scratch = try Scratch()
         #expect(throws: LogError.missing(directory: "\(scratch.path)/none")) {
             _ = try open("\(scratch.path)/none", .existing)

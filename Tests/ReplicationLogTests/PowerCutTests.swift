@@ -52,7 +52,7 @@ import Testing
     }
 
     @Test(arguments: seeds)
-    func everyOperationOfAWorkload(seed: UInt64) throws {
+    func survivesAPowerCutAtEveryOperation(seed: UInt64) throws {
         let whole = SimulatedDisk()
         let reference = run(whole, seed: seed)
         #expect(reference.didEnd)
@@ -98,7 +98,7 @@ import Testing
 
     /// Cuts the power a second time, at each disk operation of the recovery.
     @Test(arguments: seeds)
-    func everyOperationOfARecovery(seed: UInt64) throws {
+    func survivesAPowerCutDuringRecovery(seed: UInt64) throws {
         let whole = SimulatedDisk()
         _ = run(whole, seed: seed)
         for first in stride(from: 40, through: whole.operations, by: 97) {
@@ -119,7 +119,7 @@ import Testing
     /// Kills the process after it writes the log's metadata but before it syncs. Then cuts the
     /// power while the next process is recovering from that unsynced metadata.
     @Test(arguments: seeds)
-    func everyOperationOfARecoveryFromThePageCache(seed: UInt64) throws {
+    func survivesAPowerCutWhileRecoveringUnsyncedMetadata(seed: UInt64) throws {
         let whole = SimulatedDisk()
         let checkpoints = run(whole, seed: seed).checkpoints
         #expect(checkpoints.count > 10)

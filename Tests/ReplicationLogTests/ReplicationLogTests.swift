@@ -36,7 +36,7 @@ import Testing
         try log.entries(group, from: LogIndex(from), through: LogIndex(through), bytesMax: .max)
     }
 
-    @Test func whatWasNotSyncedIsNotThere() throws {
+    @Test func unsyncedEntriesAreLostInACrash() throws {
         let disk = SimulatedDisk()
         let (log, _) = try LogFixture.open(disk)
         try log.append([.entries(group, [LogFixture.entry(1)])])
@@ -59,7 +59,7 @@ import Testing
         #expect(receipts.first?.last == SnapshotID(index: LogIndex(3), term: Term(2)))
     }
 
-    @Test func compactionKeepsTheTermBeforeTheFirst() throws {
+    @Test func compactionKeepsTheLastCompactedTerm() throws {
         let (log, _) = try LogFixture.open(SimulatedDisk())
         try log.append([.entries(group, (1...5).map { LogFixture.entry($0, term: $0) })])
         try log.append([.compact(group, through: LogIndex(3))])
@@ -88,7 +88,7 @@ import Testing
         #expect(log.lastIndex(group) == LogIndex(5))
     }
 
-    @Test func readsStopAtTheByteLimitButGiveOne() throws {
+    @Test func readsStopAtTheByteLimitButReturnAtLeastOneEntry() throws {
         let (log, _) = try LogFixture.open(SimulatedDisk())
         try log.append([.entries(group, (1...5).map { LogFixture.entry($0, bytes: 100) })])
         _ = try log.sync()
@@ -105,7 +105,7 @@ import Testing
         )
     }
 
-    @Test func aCallersBugsAreRefused() throws {
+    @Test func invalidWritesAreRefused() throws {
         let (log, _) = try LogFixture.open(SimulatedDisk())
         let committed = HardState(term: Term(2), vote: NodeID(1), commit: LogIndex(2))
         try log.append([
@@ -136,7 +136,7 @@ import Testing
         #expect(try log.sync().count == 1)
     }
 
-    @Test func tooLargeARecordIsRefusedWhole() throws {
+    @Test func oversizedRecordFailsTheWholeAppend() throws {
         let (log, _) = try LogFixture.open(SimulatedDisk())
         let large = LogFixture.entry(2, bytes: 513)
         #expect(throws: LogError.recordTooLarge(group: group, bytes: 513, max: 512)) {
@@ -146,7 +146,7 @@ import Testing
         try log.append([.entries(group, [LogFixture.entry(1, bytes: 512)])])
     }
 
-    @Test func aCallLargerThanABatchIsSplitAndReceiptedOnce() throws {
+    @Test func appendLargerThanABatchIsSplitWithOneReceipt() throws {
         let disk = SimulatedDisk()
         let (log, _) = try LogFixture.open(disk)
         let entries = (1...60).map { LogFixture.entry($0, bytes: 300) }
@@ -169,7 +169,7 @@ import Testing
         }
     }
 
-    @Test func aMissingLogIsNotMadeAgain() throws {
+    @Test func missingLogIsNotRecreated() throws {
         let disk = SimulatedDisk()
         #expect(throws: LogError.missing(directory: "log")) {
             _ = try LogFixture.open(disk, opening: .existing)

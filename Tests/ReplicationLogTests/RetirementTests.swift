@@ -22,7 +22,7 @@ import Testing
         }
     }
 
-    @Test func aQuietGroupIsMovedForward() throws {
+    @Test func idleGroupIsCopiedToANewerSegment() throws {
         let disk = SimulatedDisk()
         let (log, _) = try LogFixture.open(disk)
         let state = HardState(term: Term(4), vote: NodeID(2), commit: LogIndex(12))
@@ -53,7 +53,7 @@ import Testing
     }
 
     /// Erased data remains neither in the active segment nor in retired segments that await reuse.
-    @Test func whatWasErasedIsInNoFile() throws {
+    @Test func erasedDataRemainsInNoFile() throws {
         let disk = SimulatedDisk()
         let (log, _) = try LogFixture.open(disk)
         let secret = Array("oligodendroglioma".utf8)
@@ -88,7 +88,7 @@ import Testing
         )
     }
 
-    @Test func aGroupTooLargeToMoveIsNamed() throws {
+    @Test func groupTooLargeToMoveIsAskedToCompact() throws {
         var limits = LogFixture.configuration
         limits.segmentsMax = 3
         limits.segmentsIdleMax = 2
@@ -149,7 +149,7 @@ import Testing
         #expect(log.compactionWanted(isIdle: true).isEmpty)
     }
 
-    @Test func aRemovedGroupHoldsNothing() throws {
+    @Test func removedGroupPinsNoSegments() throws {
         let disk = SimulatedDisk()
         let (log, _) = try LogFixture.open(disk)
         try log.append([.entries(quiet, (1...10).map { LogFixture.entry($0, bytes: 200) })])
@@ -168,7 +168,7 @@ import Testing
     ///
     /// Here a compaction keeps some entries in an old segment. When that segment is retired, those
     /// entries are copied to the end of the log, after newer entries.
-    @Test func aGroupThatStartsInARetiredSegmentIsPutTogether() throws {
+    @Test func recoveryReassemblesOutOfOrderRecords() throws {
         let disk = SimulatedDisk()
         let (log, _) = try LogFixture.open(disk)
         try log.append([.entries(quiet, (1...12).map { LogFixture.entry($0) })])
