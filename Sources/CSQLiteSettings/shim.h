@@ -21,8 +21,8 @@ static inline int casecluster_open_when_possible(const char *path, int flags, in
     return descriptor;
 }
 
-// Makes SQLite open files with `casecluster_open_when_possible`. This call initializes SQLite, so it must follow the
-// other settings.
+// Makes SQLite open files with `casecluster_open_when_possible`. Call it after all `sqlite3_config` calls. It
+// initializes SQLite, which then rejects further configuration.
 static inline int casecluster_sqlite_waits_for_descriptors(void) {
     sqlite3_vfs *files = sqlite3_vfs_find("unix");
     if (!files || files->iVersion < 3) return SQLITE_NOTFOUND;

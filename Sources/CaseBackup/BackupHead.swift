@@ -14,7 +14,8 @@ extension BackupHead {
         set { groups[Int(group.rawValue)] = newValue }
     }
 
-    /// The earliest and the latest time that all groups reach. Nil before the first copies are complete.
+    /// The range of times to which every Raft group can be restored. Nil until each group's first
+    /// snapshot has been backed up.
     package var restorable: ClosedRange<Timestamp>? {
         guard let first = groups.map(\.oldestCopyAt).max(),
             let last = groups.map(\.mark.time).min(), first < last
@@ -22,7 +23,8 @@ extension BackupHead {
         return first...last
     }
 
-    /// The period that covers each group's last gap. Nil if no gap is among the restorable times.
+    /// A gap is a period whose log entries were lost before they were backed up. This range spans
+    /// the latest gap of every Raft group. Nil if there are no gaps in the retained backup.
     package var gap: (from: Timestamp, until: Timestamp)? {
         let gaps = groups.filter { $0.gapUntil > $0.oldestCopyAt }
         guard let from = gaps.map(\.gapFrom).min(), let until = gaps.map(\.gapUntil).max() else {
@@ -31,8 +33,9 @@ extension BackupHead {
         return (from, until)
     }
 
-    /// Counts the groups that were copied since `time`. The last one counts only when a restore can
-    /// use all these copies.
+    /// Counts the Raft groups that have had a snapshot backed up since `time`. Until a restore can
+    /// use all the snapshots, returns at most the number of groups minus one, so that the backup
+    /// does not look complete.
     package func groupsCopied(since time: Timestamp) -> Int {
         let count = groups.count { $0.copiedAt >= time }
         let isUsable = groups.allSatisfy { $0.copiedAt < restorable?.upperBound ?? .zero }
@@ -50,11 +53,13 @@ extension BackupHead {
 }
 
 extension GroupProgress {
-    /// True if the shipped entries continue a copy without a gap.
+    /// True if the backup has a snapshot of the group, and no log entries are missing between that
+    /// snapshot and the uploaded log.
     var isWhole: Bool { base > .zero && copied >= base }
 
     func needsCopy(_ plan: BackupPlan, at now: Timestamp) -> Bool {
-        // A copy is useless until shipping has begun, because the entries after it could be lost.
+        // Take no snapshot until log uploads have started. Otherwise the log entries that follow
+        // the snapshot could be missing from the backup.
         guard base > .zero else { return false }
         let interval = min(
             BackupLimits.copyInterval,
@@ -82,6 +87,6 @@ extension EntryRun {
 }
 
 extension BackupManifest {
-    /// The system group, then the shards.
+    /// The IDs of all Raft groups: first the system group, then the shards.
     var groups: [GroupID] { (0...shardCount).map(GroupID.init) }
 }

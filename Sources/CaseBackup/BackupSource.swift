@@ -4,7 +4,7 @@ import RaftCore
 import ShardRuntime
 import Synchronization
 
-/// A running replica, as a backup sees it.
+/// The interface through which the backup reads from a running replica.
 package protocol BackupSource: Sendable {
     var group: GroupID { get }
     var storedMachine: any StoredMachine { get }
@@ -32,14 +32,16 @@ extension [any BackupSource] {
                 pending.leave()
             }
         }
-        // A group without a quorum must not hold up the others.
+        // Wait with a timeout, so that a Raft group without a quorum does not block the backup of
+        // the other groups.
         _ = pending.wait(timeout: .now() + BackupLimits.replicaSecondsMax)
         return confirmed.withLock { $0 }
     }
 }
 
 extension BackupSource {
-    /// Returns the first page of a range of entries, or nothing if the log no longer has it.
+    /// Returns the entries after `index` through `last`, limited to `BackupLimits.segmentBytes`.
+    /// Returns an empty array if the log no longer has them.
     func entries(after index: LogIndex, through last: LogIndex) throws -> [Entry] {
         let page = Mutex<[Entry]?>(nil)
         let done = DispatchSemaphore(value: 0)

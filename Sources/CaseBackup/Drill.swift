@@ -3,15 +3,16 @@ import CaseStore
 import ClusterPrimitives
 import CoordinatorCore
 
-/// A rehearsed restore, one shard at a time so that it needs little disk space.
+/// Tests a backup by restoring it. It restores one shard at a time to save disk space.
 package struct Drill: Sendable {
     private let shipper: Shipper
     private var repository: Repository { shipper.repository }
 
     package init(of shipper: Shipper) { self.shipper = shipper }
 
-    /// Restores the latest time and verifies every case, then reads the objects that only earlier
-    /// times need. Calls `verified` with each shard's number of cases. Blocks its thread.
+    /// Restores the latest backed-up state and verifies every case. Then checks that the objects
+    /// needed to restore earlier states are readable. Calls `verified` with each shard's number of
+    /// cases. Blocks its thread.
     package func run(scratch: Scratch, verified: (UInt64) throws -> Void) throws {
         let began = shipper.clock.now()
         let restorer = try Restorer(repository, at: nil, scratch: scratch) { _ in }
@@ -59,7 +60,8 @@ package struct Drill: Sendable {
         return count
     }
 
-    /// Reads a group's copies and their blocks. Returns the oldest copy.
+    /// Checks that a Raft group's backed-up snapshots and their data blocks are readable. Returns
+    /// the oldest snapshot.
     private func checkCopies(of group: GroupID) throws -> BackupCopy? {
         var (oldest, seen): (BackupCopy?, Set<String>) = (nil, [])
         for object in try repository.copies(of: group) {
@@ -75,8 +77,9 @@ package struct Drill: Sendable {
         return oldest
     }
 
-    /// Checks that each group's entries continue its oldest copy, apart from the gaps that a leader
-    /// has recorded.
+    /// Checks that the backup has all log entries since each Raft group's oldest snapshot. Missing
+    /// entries are accepted only if the leader marked them as skipped (`base`) when it uploaded the
+    /// following ones.
     private func checkSegments(from copies: [BackupCopy?]) throws {
         guard let first = copies.compactMap({ $0?.startedAt }).min() else { return }
         var reached = copies.map { $0?.index ?? LogIndex(.max) }
@@ -110,8 +113,9 @@ package struct Drill: Sendable {
         }
     }
 
-    /// Runs a check unless its object has expired, which can happen during the check, or an admin
-    /// has already replaced it after a failed drill.
+    /// Runs `check` unless `object` is obsolete: it has expired, or an admin replaced it after a
+    /// failed test restore. If `check` finds damage but the object has expired meanwhile, the error
+    /// is ignored.
     private func ifKept(_ object: Repository.Dated, _ check: () throws -> Void) throws {
         var isKept: Bool {
             object.time >= max(shipper.plan.trustedFrom, shipper.clock.now() - shipper.plan.keep)

@@ -1,7 +1,7 @@
 import CaseStore
 import Foundation
 
-/// Named objects in folders. Every method blocks its thread, and is safe on any thread.
+/// Stores named objects in folders. Every method is blocking and thread-safe.
 protocol ObjectStore: Sendable {
     /// Stores an object atomically and durably, replacing any of the same name.
     func put(_ bytes: [UInt8], as name: String) throws
@@ -49,7 +49,8 @@ struct DirectoryStore: ObjectStore {
     func remove(_ name: String) throws {
         let path = "\(root)/\(name)"
         try files.remove(path)
-        // As in S3, a folder goes with its last object. Until then this call fails harmlessly.
+        // Remove the folder if it is now empty, as S3 does. If it still has files, `rmdir` fails
+        // harmlessly.
         rmdir((path as NSString).deletingLastPathComponent)
     }
 

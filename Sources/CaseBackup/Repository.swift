@@ -3,16 +3,16 @@ import CoordinatorCore
 import Foundation
 import Synchronization
 
-/// The objects of one backup, each with a checksum or encrypted. `Protocol/backup.md` specifies
-/// them. Every method blocks its thread.
+/// Reads and writes the objects of one backup. Each object is either encrypted or protected by a
+/// checksum. `Protocol/backup.md` specifies the format. Every method blocks its thread.
 package struct Repository: Sendable {
-    /// The first byte of an object.
+    /// The first byte of a stored object, which says whether the object is encrypted.
     private enum Envelope: UInt8 {
         case plain = 1
         case encrypted = 2
     }
 
-    /// An object whose name begins with a time, so that names sort by age.
+    /// A file in the backup whose name begins with a timestamp, so that names sort by age.
     struct Dated: Sendable {
         let time: Timestamp
         let folder: String
@@ -76,12 +76,14 @@ package struct Repository: Sendable {
         }
     }
 
-    /// Separates damage, which a caller may work around, from a target that can't be reached.
+    /// Reads an object like `get`, but returns a failure if the object is missing or damaged,
+    /// because the caller may not need it. Other errors, such as unreachable storage, are thrown.
     func attempt<Message: ProtoMessage>(_ name: String) throws -> Result<Message, Damage> {
         do { return .success(try get(name)) } catch let damage as Damage { return .failure(damage) }
     }
 
-    /// Both envelopes cover the name, so that no object can stand in for another.
+    /// Verifies or decrypts an object. The checksum and the encryption key both depend on the
+    /// object's name, so swapping two objects is detected.
     private func open(_ bytes: [UInt8], _ name: String) -> [UInt8]? {
         switch bytes.first.flatMap(Envelope.init) {
         case .encrypted where !key.isEmpty:
@@ -94,7 +96,9 @@ package struct Repository: Sendable {
         }
     }
 
-    /// Hashes with the backup's key, so that a block's name does not confirm a guess of its content.
+    /// Returns the digest that is used as a block's name. An unencrypted backup uses a plain hash.
+    /// An encrypted backup uses an HMAC, so that an attacker cannot hash guessed content and look
+    /// for that name.
     func digest(_ bytes: [UInt8]) -> [UInt8] {
         (key.isEmpty ? SHA256Digest(hashing: bytes) : SHA256Digest(authenticating: bytes, key: key))
             .bytes
@@ -117,8 +121,9 @@ package struct Repository: Sendable {
         throw BackupError("\(location) \(reason)")
     }
 
-    /// Claims an empty target for a cluster, or checks that the target is that cluster's already.
-    /// - Returns: the time that identifies the backup.
+    /// Marks an empty backup location as belonging to `cluster`. If the location is not empty,
+    /// checks that it already belongs to that cluster.
+    /// - Returns: the time at which the backup was started, which also identifies it.
     package func claim(for cluster: ClusterIdentity, at now: Timestamp) throws -> Timestamp {
         let names = try objects.list("")
         guard names.isEmpty || names.contains("manifest") else {
@@ -137,14 +142,16 @@ package struct Repository: Sendable {
             )
         }
         if found == nil { try put(own, as: "manifest") }
-        // Test the right to delete now. The first expiry is weeks away.
+        // Write and delete a test object. Otherwise a missing delete permission would go unnoticed
+        // for weeks, until old backup data first expires.
         try put(own, as: "probe")
         try objects.remove("probe")
         return own.begunAt
     }
 
-    /// Merges the heads of `nodes`, by default of all nodes that have one. A missing or damaged head
-    /// only makes the result older, and its node overwrites it.
+    /// Reads and merges the backup progress records (heads) of `nodes`, or of all nodes by default.
+    /// A missing or damaged record is skipped. This is harmless: the result only understates the
+    /// progress until that node writes a new record.
     func head(of manifest: BackupManifest, nodes: [NodeID]? = nil) throws -> BackupHead {
         var merged = BackupHead(begunAt: manifest.begunAt, shardCount: Int(manifest.shardCount))
         for node in try nodes?.map(\.description) ?? objects.list("heads") {
@@ -163,7 +170,7 @@ package struct Repository: Sendable {
 
     func erasures() throws -> [Dated] { try list("erased") }
 
-    /// Passes the segments of a period to `body`, a day at a time, until it returns false.
+    /// Calls `body` with each day's log segments within `period`. Stops when `body` returns false.
     func segments(in period: ClosedRange<Timestamp>, _ body: ([Dated]) throws -> Bool) throws {
         for day in try objects.list("entries") where day >= Self.day(period.lowerBound) {
             let all = try list("entries/\(day)")
@@ -192,7 +199,8 @@ package struct Damage: Error, CustomStringConvertible {
 }
 
 extension Collection where Element: Sendable {
-    /// Maps on several threads, which may block. Stops at the first error.
+    /// Applies `transform` to the elements on several threads. `transform` may block. Stops at the
+    /// first error.
     package func map<Value: Sendable>(
         threads: Int,
         _ transform: @escaping @Sendable (Element) throws -> Value

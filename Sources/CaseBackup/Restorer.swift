@@ -4,17 +4,20 @@ import Foundation
 import RaftCore
 import ShardRuntime
 
-/// Rebuilds each group's store at one time: its last copy before that time, then the entries
-/// stamped before it. It never writes to the target. Every method blocks its thread.
+/// Restores each Raft group's store to a point in time. It loads the last snapshot before that
+/// time, and replays the log up to that time. It never modifies the backup. Every method blocks its
+/// thread.
 package struct Restorer: Sendable {
     /// The inputs of one group's restore.
     private struct Plan: Sendable {
         let copy: BackupCopy
-        /// Marks that may prove that no entry is missing.
+        /// Each mark states that the log up to its index contains all entries written before its
+        /// time.
         let marks: [BackupMark]
-        /// The time of the next copy, where the backup resumes after a gap.
+        /// The time of the snapshot after `copy`. If the backed-up log has a gap, restores are
+        /// possible again from this time.
         let nextCopyAt: Timestamp?
-        /// The last entry that was fetched, and the latest time that is known to be complete.
+        /// The index of the last fetched log entry, and the time up to which no entry is missing.
         var reached: BackupMark
 
         mutating func advance(to index: LogIndex, at time: Timestamp) {
@@ -24,19 +27,22 @@ package struct Restorer: Sendable {
     }
 
     package let manifest: BackupManifest
-    /// The restored time. Entries with this stamp or a later one are left out.
+    /// The point in time to restore. Only log entries with an earlier timestamp are applied.
     package let time: Timestamp
     private let repository: Repository
     private let scratch: Scratch
     private var plans: [Plan] = []
-    /// The first damaged segment. It matters only if it leaves a gap.
+    /// The first damaged log segment found in the backup. It is reported only if entries that the
+    /// restore needs turn out to be missing.
     private var damage: Damage?
 
     package var groups: [GroupID] { manifest.groups }
 
-    /// Fetches the entries into `scratch`. A nil `time` means the latest that can be restored.
-    /// `skipsLastCopy` reaches the same state from the copies before, with more entries.
-    /// - Throws: if the backup does not reach `time`. The error names the nearest times that it does.
+    /// Downloads the log entries needed to restore to `time` into `scratch`. A nil `time` means the
+    /// latest restorable time. If `skipsLastCopy` is true, the restore starts from each store's
+    /// previous full copy and replays more entries to reach the same state.
+    /// - Throws: if the backup does not cover `time`. The error names the nearest times that can be
+    ///   restored.
     package init(
         _ repository: Repository,
         at time: Timestamp?,
@@ -113,7 +119,7 @@ package struct Restorer: Sendable {
         return plan
     }
 
-    /// Reads segments in order, until every group has reached `time`.
+    /// Reads log segments in order, until every Raft group has all of its entries up to `time`.
     private mutating func fetchEntries(_ progress: (String) throws -> Void) throws {
         let first = (plans.map(\.copy.startedAt).min() ?? time) - BackupLimits.clockSlack
         let repository = repository
@@ -136,7 +142,8 @@ package struct Restorer: Sendable {
         }
     }
 
-    /// Appends the entries that continue a group to that group's file, as a length and an `EntryRun`.
+    /// Appends the new entries of `run` to their Raft group's temporary file, as a length-prefixed
+    /// `EntryRun`. Does nothing if there is a gap between the entries fetched so far and `run`.
     private mutating func take(_ run: EntryRun) throws {
         let position = Int(run.group)
         guard position < plans.count else { throw BackupError("a segment names an unknown shard") }
@@ -146,7 +153,8 @@ package struct Restorer: Sendable {
         }
         var kept = EntryRun(group: run.group, after: index, base: run.base)
         for entry in run.entries.dropFirst(Int(index.rawValue - run.after.rawValue)) {
-            // The commands of both kinds of group begin with their stamp. A no-op has none.
+            // Field 1 is the timestamp in both shard commands and system commands. A no-op entry
+            // has no timestamp.
             stamp = max(
                 stamp,
                 try ProtoReader.read(entry.command, unknownFields: .skip) {
@@ -222,11 +230,13 @@ package struct Restorer: Sendable {
         guard let shard = group.shard else {
             return try run(SystemMachine(store: SystemStore(at: location)))
         }
-        // Only reads report damage through the closure, and a replay makes none.
+        // The closure is empty because it only reports corruption found by queries, and a replay
+        // runs no queries.
         try run(ShardMachine(store: ShardStore(at: location, shard: shard)) { _ in })
     }
 
-    /// Returns the cases that were erased around or after `time`, ascending.
+    /// Returns the sorted IDs of the cases that were erased after `time`. To allow for clock
+    /// differences, it includes cases erased shortly before `time`.
     package func laterErasures() throws -> [CaseID] {
         let lists: [ErasedCases] = try repository.erasures().filter {
             $0.time + BackupLimits.clockSlack >= time

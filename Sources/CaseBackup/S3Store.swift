@@ -8,17 +8,21 @@ import Synchronization
 /// A folder of an S3 bucket, addressed by path. libcurl signs the requests.
 final class S3Store: ObjectStore {
     static let scheme = "s3://"
-    /// S3 expects clients to repeat a request that fails on its side.
+    /// The maximum number of attempts per request. S3 expects clients to retry after a server
+    /// error.
     private let attemptsMax: Int
     /// The first pause between two attempts. It doubles each time.
     private static let retrySeconds = 0.25
-    /// A request fails if nothing moves for this long.
+    /// A request fails if no data is transferred for this many seconds.
     private static let stalledSecondsMax = 20
-    /// The limit of a whole request. It allows for the largest segment at 0.2 Mbit/s.
+    /// The timeout of a whole request, in seconds. It is long enough to transfer the largest log
+    /// segment at 0.2 Mbit/s.
     private static let secondsMax = 600
 
     /// A libcurl handle, which keeps its connection open between requests.
-    /// `@unchecked Sendable`: a thread takes it out of `idle` before using it.
+    ///
+    /// `@unchecked Sendable` is safe because only one thread uses it at a time, after removing it
+    /// from the `idle` pool.
     private final class Connection: @unchecked Sendable {
         let handle = Curl.handle("", secondsMax: S3Store.secondsMax)
 
@@ -37,7 +41,8 @@ final class S3Store: ObjectStore {
         attemptsMax = isPatient ? 9 : 3
         let parts = target.location.dropFirst(Self.scheme.count).split(separator: "/")
         region = target.region.isEmpty ? "us-east-1" : target.region
-        // Debian's libcurl signs a path as it is written, so allow nothing that needs escaping.
+        // Reject characters that need URL escaping, because Debian's libcurl does not escape the
+        // path when it signs a request.
         guard let bucket = parts.first,
             (parts + [region[...]]).allSatisfy({
                 $0.wholeMatch(of: /[A-Za-z0-9_][A-Za-z0-9._-]*/) != nil
@@ -74,12 +79,14 @@ final class S3Store: ObjectStore {
         let path = prefix + (folder.isEmpty ? "" : folder + "/")
         var (names, last) = (Set<String>(), "")
         while true {
-            // Page by name. A continuation token may contain a plus, which some libcurl versions sign wrongly.
+            // Paginate with `start-after` instead of S3's continuation token. The token may contain
+            // `+`, and some libcurl versions then compute a wrong request signature.
             let query = OAuthTokens.query([
                 "list-type": "2", "prefix": path, "delimiter": "/", "start-after": last,
             ])
             let page = String(decoding: try request("GET", "?" + query) ?? [], as: UTF8.self)
-            // The tilde sorts after all of a subfolder's names.
+            // Append `~` to each subfolder's name, so that the next page starts after everything in
+            // that subfolder. The tilde sorts last.
             let keys =
                 Self.elements("Key", page)
                 + Self.elements("Prefix", page).filter { $0 != path }.map { $0 + "~" }
@@ -94,7 +101,8 @@ final class S3Store: ObjectStore {
         }
     }
 
-    /// Returns the texts of an XML element. A backup's names contain nothing that XML escapes.
+    /// Returns the text of every XML element called `name`. No unescaping is needed, because the
+    /// names of backup objects contain no special XML characters.
     private static func elements(_ name: String, _ xml: String) -> [String] {
         xml.components(separatedBy: "<\(name)>").dropFirst().map { String($0.prefix { $0 != "<" }) }
     }

@@ -2,12 +2,13 @@ import Foundation
 
 /// A private directory for the temporary files of one job.
 package struct Scratch: Sendable {
-    /// The free bytes that a job leaves, so that it can't fill a running node's disk.
+    /// The disk space that a job must leave free, so that it can't fill a running node's disk.
     private static let reserveBytes: UInt64 = 256 << 20
 
     package let path: String
 
-    /// Runs `body` in an empty directory, and removes it afterwards. It holds customers' data.
+    /// Runs `body` in an empty directory. Removes the directory afterwards, because it holds
+    /// customer data.
     package static func with<Value>(
         _ path: String,
         _ body: (Scratch) throws -> Value

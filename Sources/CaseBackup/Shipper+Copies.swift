@@ -4,17 +4,19 @@ import CoordinatorCore
 import Foundation
 import ShardRuntime
 
-// Copies of stores, and the removal of expired objects. They run beside the rounds, because a first
-// copy can take hours.
+// Uploads full copies of the stores to the backup, and removes expired backup objects. This work
+// runs separately from the regular upload of log entries, because a first copy can take hours.
 extension Shipper {
-    /// Returns the replicas that this node should copy now.
+    /// Returns the replicas that this node leads and whose stores are due for a full copy to the
+    /// backup.
     package func copiesDue(_ replicas: [any BackupSource]) -> [any BackupSource] {
         let (head, now) = (progress.withLock { $0 }, clock.now())
         guard self.head != nil, !head.isForked else { return [] }
         return replicas.filter { $0.leads && head[$0.group].needsCopy(plan, at: now) }
     }
 
-    /// Uploads the blocks of a store that the target lacks. Blocks its thread.
+    /// Copies a replica's store to the backup, uploading only the blocks that are not there yet.
+    /// This is a blocking call.
     package func copy(_ replica: any BackupSource, scratch: Scratch, isWanted: () -> Bool) throws {
         let (group, machine, startedAt) = (replica.group, replica.storedMachine, clock.now())
         let before = progress.withLock { $0[group] }
@@ -51,8 +53,12 @@ extension Shipper {
         unexpired.withLock { _ = $0.insert(group) }
     }
 
-    /// Returns block names by digest: those of the newest copy, and those of unfinished later
-    /// copies. A former leader's `expire` can remove neither.
+    /// Returns the names of the uploaded blocks that a new backup copy of the store can reuse,
+    /// keyed by digest.
+    ///
+    /// A block qualifies if the newest complete copy uses it, or if it was uploaded after that
+    /// copy. The rest are unsafe to reuse, because a former leader may still be deleting them in
+    /// `expire`.
     private func reusableBlocks(of group: GroupID) throws -> [String: String] {
         let newest = try repository.copies(of: group).last
         let used = try newest.map(blocks) ?? []
@@ -64,14 +70,16 @@ extension Shipper {
         { $1 }
     }
 
-    /// A damaged copy can't be restored, so it needs no blocks.
+    /// Returns the names of the blocks that `copy` needs. Returns none for a damaged copy, because
+    /// it can't be restored anyway.
     private func blocks(of copy: Repository.Dated) throws -> Set<String> {
         guard case .success(let found) = try repository.attempt(copy.path) as Result<BackupCopy, _>
         else { return [] }
         return Set(found.dump.tables.flatMap(\.blocks))
     }
 
-    /// Returns the copies of the period that is kept, and the last one before it.
+    /// Returns the store copies to keep: all copies within the retention period, and the last copy
+    /// before that period.
     private func keptCopies(of group: GroupID) throws -> ArraySlice<Repository.Dated> {
         let (copies, now) = (try repository.copies(of: group), clock.now())
         return copies[(copies.lastIndex { $0.time + plan.keep <= now } ?? 0)...]
@@ -79,17 +87,19 @@ extension Shipper {
 
     package var isExpiryDue: Bool { unexpired.withLock { !$0.isEmpty } }
 
-    /// Removes the objects that new copies have made obsolete. Blocks its thread.
+    /// Removes the backup data that newer store copies have made obsolete. This is a blocking call.
     package func expire() throws {
-        // The system group goes last, because its turn needs the oldest copy of every shard.
+        // Handle the system group last. That step also removes the log segments that all groups
+        // share, which depends on the oldest copy that each shard keeps.
         for group in unexpired.withLock({ $0 }).sorted().reversed() {
             try expire(group)
             unexpired.withLock { _ = $0.remove(group) }
         }
     }
 
-    /// Removes the objects that no kept copy of a group needs. The system group's leader also removes
-    /// old segments and lists of erasures, which all groups share. Blocks its thread.
+    /// Removes a group's expired store copies and their unused blocks from the backup. For the
+    /// system group, also removes the expired objects that all groups share: log segments and lists
+    /// of erased cases. This is a blocking call.
     private func expire(_ group: GroupID) throws {
         let head = progress.withLock { $0 }
         let (copies, oldest) = (try repository.copies(of: group), head[group].oldestCopyAt)

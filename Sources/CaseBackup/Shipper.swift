@@ -6,23 +6,26 @@ import RaftCore
 import ShardRuntime
 import Synchronization
 
-/// Writes the groups that this node leads to a backup.
+/// Backs up the Raft groups that this node leads.
 ///
-/// Nodes need no lock on the target. They write only committed entries, under names of their own,
-/// and a restore skips entries that two leaders have both shipped.
+/// Nodes can write to the same backup without a lock. Each node uploads only committed entries and
+/// uses its own object names. If two leaders upload the same entry, a restore skips the duplicate.
 ///
-/// Invariant: a head names only objects that are already durable in the target.
+/// Invariant: a node's progress record (`BackupHead`) refers only to objects that are already
+/// stored durably in the backup.
 package final class Shipper: Sendable {
     package let plan: BackupPlan
     package let repository: Repository
     let node: NodeID
     let clock: SystemClock
-    /// The progress so far. `published` follows once the target has it as this node's head.
+    /// The backup's current progress. It is copied to `published` after it has been saved to the
+    /// backup target.
     let progress: Mutex<BackupHead>
     private let published = Mutex<BackupHead?>(nil)
-    /// Lets one round run at a time.
+    /// Prevents concurrent runs of `ship`.
     private let round = Mutex(())
-    /// The groups that have a new copy, and whose expired objects are not removed yet.
+    /// The Raft groups whose expired backup objects must still be deleted. A group is added when a
+    /// new full copy of its store has been uploaded.
     let unexpired = Mutex<Set<GroupID>>([])
 
     package init(
@@ -36,11 +39,11 @@ package final class Shipper: Sendable {
         progress = Mutex(BackupHead(begunAt: plan.begunAt, shardCount: shardCount))
     }
 
-    /// The progress of all nodes as of the last round. Nil before the first one.
+    /// The backup progress of all nodes, as of the last successful call to `ship`. Nil until then.
     package var head: BackupHead? { published.withLock { $0 } }
 
-    /// Tells replicas which entries the target still lacks. Followers keep them too, since they may
-    /// lead before the next round.
+    /// Tells the replicas to keep the log entries that are not backed up yet. This includes
+    /// followers, because a follower may become leader and then has to upload these entries.
     package static func keepUnshipped(
         in replicas: [any BackupSource],
         _ head: BackupHead?,
@@ -56,11 +59,12 @@ package final class Shipper: Sendable {
         }
     }
 
-    /// Runs one round: reads the peers' heads, ships new entries and erasures, and writes this
-    /// node's head. Blocks its thread.
+    /// Runs one backup round. Reads the other nodes' progress, uploads new log entries and the IDs
+    /// of erased cases, then saves this node's progress. This is a blocking call.
     package func ship(_ replicas: [any BackupSource], members: [NodeID]) throws {
         try round.withLock { _ in
-            // An unmounted directory would accept the writes, and lose them with this machine.
+            // Check that the backup's manifest exists. If the backup volume is not mounted, writes
+            // would silently go to the local disk.
             let manifest = try repository.manifest()
             guard manifest.begunAt == plan.begunAt else {
                 throw BackupError("\(repository.location) holds another backup by now")
@@ -92,8 +96,9 @@ package final class Shipper: Sendable {
         }
     }
 
-    /// Ends the backup for good if the cluster has gone back in time, as after a virtual machine was
-    /// reverted to a snapshot. Its new entries would reuse indexes, and a restore would mix both histories.
+    /// Stops the backup permanently if it holds log entries that the cluster has lost, for example
+    /// because a virtual machine was reverted to a snapshot. The cluster would reuse those entries'
+    /// indexes, and a restore would then mix the old and the new entries.
     private func refuseFork(_ leaders: [(any BackupSource, LogIndex)]) throws {
         let head = progress.withLock { head in
             if leaders.contains(where: { $1 < head[$0.group].shipped }) { head.isForked = true }
@@ -115,7 +120,9 @@ package final class Shipper: Sendable {
                     known.base == .zero
                     ? [] : try leader.entries(after: known.shipped, through: last)
                 guard let end = entries.last?.index else {
-                    // The backup is new, or was away for too long. Go on from here, with a new copy.
+                    // Either the backup is new, or it fell so far behind that the log no longer has
+                    // the next entries. Continue from the latest index. A new full copy of the
+                    // store will cover the gap.
                     progress.withLock {
                         $0[leader.group].merge(GroupProgress(base: last, shipped: last))
                     }
@@ -151,8 +158,8 @@ package final class Shipper: Sendable {
         }
     }
 
-    /// Returns a time above that of every known segment, so that names keep the entries' order even
-    /// if a former leader's clock was ahead.
+    /// Returns the timestamp for the next backup object's name. It is later than that of every
+    /// known log segment, so names sort in log order even if a former leader's clock was ahead.
     private func nextName() -> Timestamp {
         progress.withLock { head in
             head.segmentAt = max(clock.now(), head.segmentAt + TimeSpan(milliseconds: 1))
@@ -160,8 +167,9 @@ package final class Shipper: Sendable {
         }
     }
 
-    /// Lists erased cases apart from the entries, so that a restore to an earlier time finds them
-    /// without replaying everything since.
+    /// Uploads the IDs of erased cases as a separate list. Restoring to an earlier time would bring
+    /// these cases back, so the restore must erase them again. With the list, it need not search
+    /// the later log entries for them.
     private func shipErasures(_ leaders: [any BackupSource]) throws {
         var (erased, next) = (ErasedCases(), progress.withLock { $0 })
         for leader in leaders {
@@ -179,7 +187,8 @@ package final class Shipper: Sendable {
                     try reader.erasedCases(in: start...(start + window))
                 }
             }
-            // A shard that has applied no command has no time yet.
+            // A shard's time is zero until it applies its first command. Use the backup's start
+            // time in that case.
             next[leader.group].erasuresBefore = end == .zero ? plan.begunAt : end
         }
         if !erased.ids.isEmpty {

@@ -2,15 +2,17 @@ import CaseProtocol
 
 /// A backup's target, credentials and options.
 public typealias NewBackup = PBCreateBackupRequest
-/// A backup's extent, problems and last drill. Times are milliseconds since 1970.
+/// The state of a backup: the period that it covers, its problems, and its last drill (test
+/// restore). Times are milliseconds since 1970.
 public typealias BackupStatus = PBBackupStatus
-/// The mails and timers that a restored cluster holds back.
+/// The mails and timers that stay paused after a restore from backup, until an admin calls
+/// `openCluster`.
 public typealias ClusterOpening = PBOpenResponse
 
-// All of these need an admin's token, and are safe to repeat.
+// Backup calls. They all need an admin's token and are safe to repeat.
 extension CaseClient {
-    /// Has the cluster back itself up from now on. The backup is usable once `backupStatus` shows
-    /// all groups as copied.
+    /// Starts a continuous backup of the cluster. The backup is usable once `backupStatus` shows
+    /// that all Raft groups have been copied.
     /// - Throws: `invalidArgument` if the target can't be written, or belongs to another cluster.
     public func createBackup(
         _ backup: NewBackup,
@@ -19,14 +21,15 @@ extension CaseClient {
         try await call(BackupsMethods.create, backup, options.slow).value
     }
 
-    /// Returns the state of the backup. `hasTarget` is false if there is none.
+    /// Returns the status of the backup. Its `hasTarget` is false if no backup is configured.
     public func backupStatus(
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> BackupStatus {
         try await read(BackupsMethods.status, .init(), options)
     }
 
-    /// Requests a drill. `backupStatus` shows its result once `isDrilling` is false.
+    /// Requests a drill, which is a test restore of the backup. `backupStatus` shows the result
+    /// once `isDrilling` is false.
     /// - Throws: `notFound` if there is no backup.
     public func verifyBackup(
         options: CaseCallOptions = CaseCallOptions()
@@ -34,15 +37,18 @@ extension CaseClient {
         try await call(BackupsMethods.verify, .init(), options).value
     }
 
-    /// Stops the backup. Its target keeps everything that was written.
+    /// Stops backing up the cluster. Data that is already in the backup is not deleted.
     public func stopBackup(
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> BackupStatus {
         try await call(BackupsMethods.stop, .init(), options).value
     }
 
-    /// Lets a restored cluster read mailboxes, fire timers and send mail. `sendWaiting` includes the
-    /// mails that the former cluster may have sent already. `dryRun` only reports.
+    /// Lets a cluster that was restored from a backup resume reading mailboxes, firing timers and
+    /// sending mail.
+    ///
+    /// With `sendWaiting`, it also sends queued mails that the original cluster may have sent
+    /// already. With `dryRun`, the call only reports what would happen.
     public func openCluster(
         dryRun: Bool = false,
         sendWaiting: Bool = false,
@@ -57,7 +63,7 @@ extension CaseClient {
 }
 
 extension PBBackupStatus {
-    /// True from the request for a drill until its result.
+    /// True if a drill (a test restore of the backup) has been requested or is running.
     public var isDrilling: Bool {
         drillRequestedAt > drill.startedAt || drill.startedAt > 0 && drill.finishedAt == 0
     }

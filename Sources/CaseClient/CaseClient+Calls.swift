@@ -51,8 +51,8 @@ extension CaseClient {
         }
     }
 
-    /// Performs a call with retries. Commands without an idempotency key call this function
-    /// directly, so that their errors can report that the command may have taken effect.
+    /// Performs a call with retries. Use it directly for commands that have no idempotency key.
+    /// Unlike `read`, its errors can report that the call may have taken effect.
     func call<In: Message, Out: Message>(
         _ method: ProtocolMethod<In, Out>,
         _ request: In,
@@ -178,9 +178,9 @@ struct Trial {
     let ends: NIODeadline
     /// The number of attempts started.
     var attempts = 0
-    /// True after a failed attempt. Later attempts are not sent directly to the leader, but
-    /// forwarded by another node. Nodes learn of a new leader sooner than the client, and may reach
-    /// a leader that the client cannot.
+    /// True after a failed attempt. The client then stops contacting the leader directly and lets
+    /// another node forward the call. That node learns of a new leader sooner, and may reach a
+    /// leader that the client cannot.
     var hasLostLeader = false
     var isSlow = false
     /// The deadline for connecting to any node. Nil once a connection has succeeded.
@@ -203,9 +203,8 @@ struct Trial {
         return TimeAmount(first * (1 << min(attempts - 1, Self.doublingsMax)))
     }
 
-    /// Records a failed attempt and determines whether it may have taken effect. If the server sent
-    /// an error detail, that detail gives the answer. If no response arrived, any request that was
-    /// sent may have taken effect.
+    /// Records a failed attempt and determines whether it may have taken effect. An error from the
+    /// server says so itself. If a request was sent but got no response, its outcome is unknown.
     mutating func note(
         _ failure: CaseClientError,
         isNeverSent: Bool = false
@@ -242,8 +241,9 @@ struct Trial {
     /// Returns the call's final error. The outcome is reported as unknown if any attempt may have
     /// taken effect.
     ///
-    /// The exception is a refusal of the last attempt, which proves that no attempt succeeded.
-    /// After a success, the server would have returned the result stored under the idempotency key.
+    /// However, if the server refused the last attempt, the call has definitely failed. If an
+    /// earlier attempt had succeeded, the server would have recognized the idempotency key and
+    /// returned that success again.
     func verdict(_ failure: CaseClientError) -> CaseClientError {
         var failure = failure
         failure.attempts = attempts

@@ -3,9 +3,10 @@ import ClusterPrimitives
 
 /// Cases: commands and reads.
 extension CaseClient {
-    /// Creates a case. Only `message` is required; staff must also name the requester.
+    /// Creates a case. A customer needs to set only `new.message`. Staff must also name the
+    /// requester.
     ///
-    /// Generates an idempotency key unless the options or the message provide one.
+    /// Generates an idempotency key unless `options` or `new` has one.
     @discardableResult
     public func create(
         _ new: CaseDraft,
@@ -49,7 +50,7 @@ extension CaseClient {
     ///   - reason: recorded in each case's history.
     ///   - options: deadline and token of each call.
     ///   - moved: called after each case.
-    /// - Throws: the first error. Completed moves are not rolled back.
+    /// - Throws: as soon as a call fails. Completed moves are not rolled back.
     public func relieve(
         _ agent: String,
         to colleague: String? = nil,
@@ -57,7 +58,7 @@ extension CaseClient {
         options: CaseCallOptions = CaseCallOptions(),
         moved: (CommandReceipt) -> Void
     ) async throws(CaseClientError) {
-        // Each command needs a key of its own.
+        // Clear the idempotency key, so that each command below generates its own.
         var options = options
         options.idempotencyKey = nil
         if try await principal(named: agent, options: options)?.takesCases == true {
@@ -156,7 +157,8 @@ extension CaseClient {
         return (page.mails, page.count)
     }
 
-    /// Returns the mails that intake refused, newest first. For supervisors and admins.
+    /// Returns the incoming mails that the cluster rejected, newest first. For supervisors and
+    /// admins.
     public func refusedMails(
         limit: UInt32 = 0,
         options: CaseCallOptions = CaseCallOptions()

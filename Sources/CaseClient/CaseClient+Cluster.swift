@@ -83,7 +83,8 @@ extension CaseClient {
         return try await command(ClusterMethods.setSetting, request, options).setting
     }
 
-    /// Returns up to 100 past and upcoming nightly runs, newest first.
+    /// Returns up to 100 past and upcoming runs of the nightly job that archives closed cases,
+    /// newest first.
     public func nights(
         count: UInt32 = 10,
         options: CaseCallOptions = CaseCallOptions()
@@ -93,16 +94,17 @@ extension CaseClient {
         return try await read(ClusterMethods.nights, request, options).nights
     }
 
-    /// Submits a contact, which creates a case or adds a message to one.
+    /// Submits an incoming mail, chat or call (a contact). It creates a case or is added to an
+    /// existing one.
     ///
-    /// The contact's own key (Message-ID, chat ID, call ID) makes retries safe, so no idempotency
-    /// key is needed.
+    /// Retries need no idempotency key, because duplicates are recognised by Message-ID, chat ID or
+    /// call ID.
     ///
     /// - Parameters:
     ///   - contact: the raw contact, at most `RawContact.bytesMax` bytes.
     ///   - queue: overrides the queue that the contact's address routes to.
     ///   - options: deadline and token of this call.
-    /// - Returns: the contact's case, and the outcome of its first submission.
+    /// - Returns: the contact's case and the outcome. A duplicate gets the same outcome as before.
     /// - Throws: `invalid-argument` if the contact cannot be parsed. A duplicate is not an error.
     public func submit(
         _ contact: RawContact,

@@ -118,10 +118,10 @@ extension CaseClient {
     /// Sets whether an agent accepts new cases.
     ///
     /// - Parameters:
-    ///   - presence: `available` accepts new cases and `away` does not. `offline` also marks the
-    ///     agent as absent until their next activity.
+    ///   - presence: `available` accepts new cases; `away` and `offline` do not. `offline` also
+    ///     marks the agent as absent until their next activity.
     ///   - name: the agent's name in the directory; nil for the caller.
-    ///   - options: key, deadline and token of this call.
+    ///   - options: the idempotency key, deadline and token of this call.
     /// - Returns: the directory's version after the change.
     /// - Throws: a permission error if a caller who is not a supervisor sets another agent's
     ///   presence.
@@ -234,15 +234,17 @@ extension CaseClient {
         try await command(DirectoryMethods.signIn, PBSignInRequest(), options)
     }
 
-    /// Ends the calling session. Other tokens stay valid.
+    /// Ends the session whose token is used for this call. The user's other sessions and tokens
+    /// stay valid.
     public func signOut(
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) {
         _ = try await command(DirectoryMethods.signOut, PBSignOutRequest(), options)
     }
 
-    /// Returns the directory's current version. For a conditional change, get the version first and
-    /// read the entries afterwards.
+    /// Returns the directory's current version. To make a change that fails if the directory was
+    /// modified meanwhile, call this before reading the entries, and pass the version with the
+    /// change.
     public func directoryVersion(
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> UInt64 {
@@ -267,7 +269,8 @@ extension CaseClient {
     ) async throws(CaseClientError) -> Principal? {
         var request = PBListDirectoryRequest()
         request.pageSize = Self.pageRows
-        // Start the page at a prefix of the name, which always sorts before the name.
+        // The listing starts after `request.after`. Drop the name's last character to get a value
+        // that sorts before the name.
         request.after = String(name.dropLast())
         while true {
             let page = try await read(DirectoryMethods.listPrincipals, request, options)

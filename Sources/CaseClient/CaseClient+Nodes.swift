@@ -57,9 +57,12 @@ extension CaseClient {
         return try await call(ClusterMethods.removeNode, request, options).value.nodes
     }
 
-    /// Drains a node before maintenance, or with `undo` ends its drain. Idempotent.
-    /// - Returns: the number of groups that still need the node. At 0 it can be stopped.
-    /// - Throws: `failedPrecondition` if the others have no quorum, or one of them is drained.
+    /// Drains a node, so that it can be stopped for maintenance. With `undo`, returns it to normal
+    /// service. Idempotent.
+    /// - Returns: the number of Raft groups that still need the node. The node can be stopped when
+    ///   this is 0.
+    /// - Throws: `failedPrecondition` if the other nodes have no quorum, or another node is already
+    ///   drained.
     @discardableResult
     public func drainNode(
         _ id: UInt64,

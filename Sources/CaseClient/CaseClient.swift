@@ -92,7 +92,8 @@ public final class CaseClient: Sendable {
     /// Returns the call metadata for a token. A nil token gives metadata without authorization.
     func identity(_ token: String?) throws(CaseClientError) -> CallIdentity {
         guard let token else { return CallIdentity(plain: [:]) }
-        // Cache only ASCII tokens. Other strings can compare equal although their bytes differ.
+        // Cache only ASCII tokens. Swift can treat two non-ASCII strings with different bytes as
+        // equal, so the cache could confuse them.
         guard token.utf8.allSatisfy({ $0 < 0x80 }) else {
             return CallIdentity(plain: try Self.metadata(token))
         }

@@ -26,7 +26,7 @@ public struct CaseClientError: Error, Sendable, Hashable, CustomStringConvertibl
     /// True if a rule refused the command. The refusal is committed and stored, so every retry gets
     /// it too.
     public var refused: Bool
-    /// The key that the command was sent with. Nil for reads and for requests that were never sent.
+    /// The command's idempotency key. Nil for reads and for requests that were never sent.
     public var idempotencyKey: String?
     /// The number of attempts. 0 if the request was never sent.
     public var attempts: Int
@@ -100,7 +100,7 @@ public struct CaseClientError: Error, Sendable, Hashable, CustomStringConvertibl
         public static let failedPrecondition = Code(rawValue: 9)
         /// Another caller made a conflicting change first. Read the state again before retrying.
         public static let aborted = Code(rawValue: 10)
-        /// A resume token that is too old.
+        /// The resume token of a watch is too old.
         public static let outOfRange = Code(rawValue: 11)
         /// The server does not implement the method.
         public static let unimplemented = Code(rawValue: 12)
@@ -138,7 +138,7 @@ extension CaseClientError {
         )
     }
 
-    /// Converts the status that the server or the transport reported for one attempt.
+    /// Creates a client error from the gRPC status of a failed attempt.
     init(_ status: RPCStatus) {
         let detail = ErrorTrailer.read(status.metadata)
         let pause =

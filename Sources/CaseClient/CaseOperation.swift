@@ -5,7 +5,7 @@ import CaseProtocol
 ///
 /// Texts have at most 262,144 bytes; see `ExecuteRequest` in Protocol/casecluster/v1/cases.proto.
 public struct CaseOperation: Sendable, Hashable {
-    /// The request that holds the action and its CC changes.
+    /// The protobuf request that holds the action, its attachments and any changes to the Cc list.
     let wire: PBExecuteRequest
 
     init(_ wire: PBExecuteRequest.OneOf_Action) { self.wire = .with { $0.action = wire } }
@@ -36,7 +36,7 @@ extension CaseOperation {
     }
 }
 
-// The other actions are generated from the table in cases.proto.
+// The actions not defined here are generated from cases.proto.
 extension CaseOperation {
     /// Takes a case from its queue and starts work on it.
     public static let assignToMe = takeOver(from: "")
@@ -68,9 +68,9 @@ extension CaseOperation {
 
     /// The target of an escalation.
     public enum EscalationTarget: Sendable, Hashable {
-        /// Any human of this queue's team.
+        /// Any human agent in the team that serves this queue.
         case queue(String)
-        /// Any human of this team.
+        /// Any human agent in this team.
         case team(String)
         /// A supervisor.
         case supervisor

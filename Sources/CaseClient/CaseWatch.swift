@@ -31,7 +31,7 @@ public struct CaseWatch: AsyncSequence, Sendable {
         Iterator(self)
     }
 
-    /// Follows the changes.
+    /// Iterates over case changes as they happen.
     public struct Iterator: AsyncIteratorProtocol {
         private let client: CaseClient
         private let patience: Duration
@@ -111,7 +111,8 @@ public struct CaseWatch: AsyncSequence, Sendable {
                 let isSilence = error.code == .unavailable || error.code == .deadlineExceeded
                 guard isSilence, !error.refused else { throw error }
                 if feed.hasOutlived {
-                    // The stream's lifetime ended, which does not count as a node failure.
+                    // The stream reached its maximum lifetime. This is expected, so do not count it
+                    // as a node failure.
                     silentSince = .now()
                 } else {
                     guard NIODeadline.now() < silentSince + TimeAmount(patience) else {

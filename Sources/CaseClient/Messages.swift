@@ -118,7 +118,7 @@ public typealias BoardLine = PBBoardLine
 /// The reason why waiting cases cannot be assigned.
 public typealias BoardObstacle = PBObstacle
 
-/// A node's view of the cluster.
+/// The cluster's status as seen by one node.
 public typealias ClusterStatus = PBStatusResponse
 /// A clock jump in a single-node cluster, which an admin must confirm or reject.
 public typealias ClockStep = PBClockStep
@@ -145,7 +145,8 @@ public typealias NodeGroupProgress = PBGroupProgress
 /// A node's role in a replication group.
 public typealias NodeReplicaRole = PBReplicaRole
 
-// The web UI uses the following enums to provide a display text for every value.
+// The following enums are exposed so that the web UI can define a display text for each of their
+// values.
 
 /// The possible values of `CaseClientError.kind`.
 package typealias CaseErrorKind = ErrorKind

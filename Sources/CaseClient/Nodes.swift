@@ -98,7 +98,8 @@ final class Nodes: Sendable {
         }
     }
 
-    /// Returns the node at an address named in a response, or nil if connecting to it is not safe.
+    /// Returns the node at an address that a server suggested. Returns nil if the address is
+    /// invalid or not allowed, such as a non-loopback address in `.plaintext` mode.
     func hinted(_ address: String) -> Node? {
         let endpoint: CaseEndpoint
         do { endpoint = try CaseEndpoint(address) } catch { return nil }
@@ -130,8 +131,8 @@ final class Nodes: Sendable {
         for rpc in configured + hinted { await rpc.shutdown() }
     }
 
-    /// Checks that the security mode allows this address. This keeps tokens from being sent in
-    /// plaintext to a remote endpoint or redirect target.
+    /// Returns whether the client may connect to `endpoint`. With `.plaintext`, only loopback
+    /// addresses are allowed, so that tokens never cross the network unencrypted.
     static func mayReach(_ endpoint: CaseEndpoint, _ security: CaseClientSecurity) -> Bool {
         switch security {
         case .plaintext: endpoint.isLoopback

@@ -11,7 +11,7 @@ public enum RawContact: Sendable, Hashable {
     /// A call record as JSON (Protocol/intake.md).
     case call([UInt8])
 
-    /// The maximum size of a contact, in bytes.
+    /// The maximum size in bytes. This is the limit for a mail; a chat or call has a lower one.
     public static let bytesMax = 36 << 20
 
     var wire: PBSubmitRequest.OneOf_Contact {

@@ -34,8 +34,8 @@ struct ShardLeaders {
 
     subscript(shard: ShardID) -> CaseEndpoint? { known[shard] }
 
-    /// Records a shard's leader. The cache is bounded by the number of shards that a case ID can
-    /// encode.
+    /// Records a shard's leader. The cache needs no size limit, because the number of possible
+    /// shards is limited.
     mutating func learn(_ shard: ShardID, _ endpoint: CaseEndpoint) { known[shard] = endpoint }
 
     /// Removes the entries of a node that did not respond, because other nodes will take over its

@@ -83,7 +83,8 @@ extension CaseClient {
     }
 }
 
-/// The wire metadata of stale reads. See `Protocol/wire.md`.
+/// The RPC header that requests a stale read, and the trailer that gives the result's age. See
+/// `Protocol/wire.md`.
 enum StaleReads {
     static let request: RPCMetadata = ["casecluster-stale": "1"]
     static let trailer = "casecluster-age-ms"

@@ -47,7 +47,8 @@ struct Asset: Sendable {
         self.bytes = bytes
     }
 
-    /// Drops comment lines, indentation and spaces around punctuation, which keeps the first page under 100 kB.
+    /// Removes comment lines, indentation and spaces around punctuation. This keeps the web UI's
+    /// initial download under 100 kB.
     private static func minified(_ source: [UInt8]) -> [UInt8] {
         let (space, quote, newline) = (UInt8(ascii: " "), UInt8(ascii: "\""), UInt8(ascii: "\n"))
         let (opaque, tight, afterTight) = (
@@ -59,7 +60,8 @@ struct Asset: Sendable {
                 line.starts(with: "//".utf8)
                 || line.starts(with: "/*".utf8) && line.last == UInt8(ascii: "/")
             guard !isComment, let last = line.last else { continue }
-            // A line that may hold a template, a pattern or a comment stays as it is.
+            // Do not minify a line that may contain a template literal, a regular expression or a
+            // comment.
             guard opaque.isDisjoint(with: line) else {
                 output += line + [newline]
                 continue

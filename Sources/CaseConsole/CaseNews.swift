@@ -8,7 +8,7 @@ import CaseClient
 struct CaseNews {
     /// The case version at which typing began.
     let begun: UInt64
-    /// The latest version whose customer messages the user has seen on screen.
+    /// The user has seen all customer messages up to this case version.
     let seen: UInt64
     /// True if the user typed text for this action. An action without text, such as "Take", runs
     /// even if the case has new messages.
@@ -29,13 +29,14 @@ struct CaseNews {
         let isMove = [.status, .assignment].contains(entry.kind) && entry.to != writer
         switch entry.role {
         case .agent, .supervisor, .aiAgent:
-            // If the requester changed, the reply would go to the wrong customer.
+            // The user must see a change of requester before submitting. Otherwise their reply
+            // could go to the wrong customer.
             let isExchange = entry.kind == .field && entry.field == "requester"
             return isMove || isExchange || (isWritten && [.comment, .note].contains(entry.kind))
         case .requester:
             return entry.version > seen && (isMove || (isWritten && entry.kind == .comment))
-        // The user must see new mail from third parties first. Automatic acknowledgements have no
-        // sender and are ignored.
+        // Show new mail from a third party before the user's text is submitted. Skip the help
+        // desk's automatic acknowledgements, whose `from` is empty.
         case .intake:
             return entry.version > seen && isWritten && entry.kind == .comment
                 && !entry.from.isEmpty
@@ -52,10 +53,10 @@ extension Desk {
     /// Executes a form's action. Throws `stale-version` if the case has changes that the user must
     /// see first.
     ///
-    /// If two users press "Send" at the same time, the cluster's version check accepts only one of
-    /// them. The cluster stores a refusal under the request's idempotency key, so each retry needs
-    /// a new key. The new key is derived deterministically, so a form submitted twice still takes
-    /// effect once.
+    /// If two users press "Send" at the same time, the cluster's version check refuses one of them.
+    /// If the user need not see the conflicting change, this method retries. Each retry needs a new
+    /// idempotency key, because the cluster remembers the refusal for the old key. The new key is
+    /// derived deterministically, so a form submitted twice still takes effect once.
     func execute(
         _ action: CaseOperation,
         named name: String,

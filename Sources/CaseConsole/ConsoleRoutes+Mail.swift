@@ -89,8 +89,8 @@ extension ConsoleRoutes {
                 .contentType: type.isEmpty ? "application/octet-stream" : type,
                 .contentDisposition:
                     "\(type.isEmpty ? "attachment" : "inline"); filename*=UTF-8''\(name)",
-                // Browsers' built-in image and PDF viewers need inline styles and do not work in a
-                // sandbox.
+                // Sandbox downloads only. For images and PDFs, allow inline styles and omit the
+                // sandbox, because browsers' built-in viewers do not work otherwise.
                 .contentSecurityPolicy: Self.inert
                     + (type.isEmpty ? "; sandbox allow-downloads" : "; style-src 'unsafe-inline'"),
             ],

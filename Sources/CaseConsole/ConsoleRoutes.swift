@@ -36,7 +36,8 @@ struct ConsoleRoutes: Sendable {
         router.get("case") { request, _ in
             html(SignInPage.html(phrases(request), key: client.makeKey(), isForCustomers: true))
         }
-        // The landing pages of the accept and reject links in a solution mail.
+        // The pages that open when a customer clicks a link in a mail to accept or reject a
+        // solution.
         for answer in SolutionAnswer.allCases {
             router.get("case/\(answer.rawValue)") { request, _ in
                 html(SignInPage.html(phrases(request), key: client.makeKey(), answer))
@@ -130,8 +131,8 @@ struct ConsoleRoutes: Sendable {
         }
         form(router, "people/:what") { session, _, context, form in
             let what = try context.parameters.require("what")
-            // Never use the request's Host header. A forged value could send colleagues to another
-            // site.
+            // Build sign-in links from the configured host name. The request's Host header could be
+            // forged to make the links point to another site.
             let port = HTTP1Connection.current?.localPort ?? 0
             let host = "\(isSecure ? "https" : "http")://\(host):\(port)"
             let desk = PeopleDesk(client: client, session: session)
@@ -260,8 +261,8 @@ struct ConsoleRoutes: Sendable {
         }
     }
 
-    /// Starts a session. Submitting the form twice gives the same session, which matters because
-    /// the token may be single-use.
+    /// Exchanges the sign-in form's token for a session. If the form is submitted twice, both
+    /// requests get the same session. Otherwise the second would fail for a single-use token.
     private func signIn(_ request: Request) async throws -> Response {
         let form = try await values(request, upTo: Self.signInBytesMax)
         let token = form["token"].trimmingCharacters(in: .whitespacesAndNewlines)

@@ -81,7 +81,8 @@ package final class ConsoleServer: Service {
             settings.speaksHTTP2 = false
             return try TLSContext(settings)
         }
-        // If the desk listens on all interfaces, its URLs use the node's host name.
+        // A wildcard address such as 0.0.0.0 cannot be used in links, so use the node's host name
+        // instead.
         let isEverywhere = ["0.0.0.0", "::"].contains(configuration.host)
         let name = isEverywhere ? configuration.cluster.endpoints[0].host : configuration.host
         let host = name.contains(":") ? "[\(name)]" : name
@@ -115,7 +116,8 @@ package final class ConsoleServer: Service {
     /// Serves until a graceful shutdown is asked for.
     package func run() async throws {
         try await gracefulShutdown()
-        // Browsers reconnect to another node, or to this node after its restart.
+        // Stopping closes the browsers' connections. They reconnect to another node, or to this
+        // node after its restart.
         await server.stop()
         await live.shutdown()
         await client.shutdown()

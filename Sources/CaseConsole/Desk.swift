@@ -11,7 +11,8 @@ enum DeskView: Hashable, Sendable {
     case allSolved
     /// Cases with a service-level deadline, earliest first.
     case due
-    /// Cases whose customers may need no further help.
+    /// Cases that may be finished: the customer replied to a solution or to an AI agent, or left a
+    /// question unanswered.
     case over
     /// Cases for which the signed-in supervisor has been alerted to help.
     case help
@@ -78,9 +79,10 @@ enum DeskView: Hashable, Sendable {
         case turn
         /// The earliest deadline first.
         case due
-        /// Grouped by the action that each case needs from its owner.
+        /// Groups the cases by what their owner must do next, such as reply or accept an offer.
         case stage
-        /// Active cases, newest first, followed by ended cases, most recently ended first.
+        /// The order of search results. Active cases come first, newest first. Ended cases follow,
+        /// most recently ended first.
         case found
     }
 
@@ -139,17 +141,18 @@ enum DeskView: Hashable, Sendable {
     }
 }
 
-/// Loads the data for a user's desk. Every call carries that user's token, so the desk cannot
-/// bypass access rules.
+/// Loads the data for the agents' web UI (the desk). Every call carries the signed-in user's token,
+/// so the UI cannot bypass access rules.
 struct Desk: Sendable {
     /// The number of cases per list page.
     static let listRows: UInt32 = 50
-    /// The page size of an owner's list. The desk sorts this list by required action, so it must
-    /// fit on one page.
+    /// The page size of the list of an agent's cases. The list is sorted after it is fetched, so
+    /// all cases must fit on one page.
     static let ownRows: UInt32 = 200
     /// The number of recent conversation entries shown until the user asks for all.
     static let entriesShown: UInt64 = 100
-    /// The maximum number of entries shown, even if the user asks for all.
+    /// The maximum number of conversation entries shown, even if the user asks for the whole
+    /// conversation.
     static let entriesMax: UInt64 = 2_000
     /// The number of the customer's other cases shown beside an open case.
     static let othersShown: UInt32 = 6
@@ -244,7 +247,8 @@ struct Desk: Sendable {
         let list = page.lists.first ?? CaseListPage()
         var cases = page.lists.flatMap(\.cases)
         if view == .over, session.me.role == .agent {
-            // Hide cases owned by human colleagues, because they resolve those cases themselves.
+            // Show only the user's own cases, unowned cases and the cases of AI agents. Colleagues
+            // resolve their cases themselves.
             let machines = page.principals.principals.filter { $0.role == .aiAgent }
             let owners = Set(machines.map(\.name) + ["", session.me.name])
             cases.removeAll { !owners.contains($0.owner) }
@@ -280,9 +284,9 @@ struct Desk: Sendable {
         return [list, unread]
     }
 
-    /// Resolves cases that need no further help, without sending mail. If the customer replied to a
-    /// solution, that solution is restored. Skips cases that have changed since they were displayed
-    /// or now have another owner.
+    /// Resolves cases that need no further help, without sending mail. If a customer's reply had
+    /// reopened the case, the earlier solution applies again. Skips cases that have changed since
+    /// they were displayed or now have another owner.
     func solve(_ cases: [(id: String, version: UInt64)], key: String) async throws {
         for (id, version) in cases.sorted(by: { $0.id < $1.id }) {
             for (name, action) in [

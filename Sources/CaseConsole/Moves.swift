@@ -15,7 +15,7 @@ struct Move: Sendable {
         case sure
     }
 
-    // `Action.Button` in options.proto explains these values.
+    // These properties are documented at `Action.Button` in options.proto.
     let action: String
     let english: String
     let swedish: String
@@ -82,7 +82,8 @@ extension CaseOperation {
         case "escalate":
             let team = form["target"]
             return .escalate(to: team.isEmpty ? .supervisor : .team(team), reason: form["reason"])
-        // Browsers omit unchecked checkboxes from a submitted form.
+        // An empty `silence-solves` means "unchecked", because browsers do not submit unchecked
+        // checkboxes.
         case "request-info" where form["silence-solves"].isEmpty:
             form["keep_open"] = form["may-solve"]
         case "park":

@@ -8,7 +8,7 @@ struct Session: Sendable {
     let token: String
     let me: Principal
     let phrases: Phrases
-    /// The node's time, which may differ from its machine's clock.
+    /// The current cluster time on this node, which may differ from the machine's clock.
     let now: Date
 
     /// Whether the team's queues appear among this user's views.
@@ -16,8 +16,8 @@ struct Session: Sendable {
         me.role == .supervisor || me.teams.contains(team)
     }
 
-    /// Browsers accept a `__Host-` cookie only from a secure page, and only if it is scoped to the
-    /// whole host.
+    /// Returns the session cookie's name. The `__Host-` prefix keeps other subdomains from setting
+    /// the cookie, but browsers accept it only over HTTPS.
     static func cookieName(isSecure: Bool) -> String { isSecure ? "__Host-session" : "session" }
 
     /// Creates the session cookie. `expiresAt` is the token's expiry time in milliseconds, and

@@ -53,8 +53,8 @@ struct AuthenticationResults {
         for result in results where result.method == "dmarc" {
             switch result.value {
             case "pass", "bestguesspass":
-                // The server may have checked a different From address than the one that is
-                // displayed.
+                // Trust the pass only if it is for the sender's domain. The mail server may have
+                // checked a different From address than the one that we display.
                 let isSame =
                     result.properties["header.from"] == nil || isAbout(result, "header.from")
                 return isSame ? .proved : .forged
@@ -73,8 +73,8 @@ struct AuthenticationResults {
 
     // MARK: Reading
 
-    /// Splits the header at semicolons, and each part into lowercase words. Removes comments and
-    /// quotes.
+    /// Splits the header at semicolons, then splits each part into lowercase words. Removes
+    /// comments and quotes.
     private static func parts(of field: [UInt8]) -> [[String]] {
         var parts: [[String]] = [[]]
         var word: [UInt8] = []

@@ -9,7 +9,8 @@ enum AutomaticMail {
         let returnPath = headers.keyword("return-path")
         let isNullPath = returnPath?.filter { $0 != " " } == "<>"
         if case .multipart("report", _, _) = body { return .autoReply }
-        // An auto-forwarded mail was still written by a person.
+        // Do not treat `auto-forwarded` as an automatic reply, because a person wrote the forwarded
+        // mail.
         if let submitted = headers.keyword("auto-submitted"), !submitted.isEmpty,
             !submitted.hasPrefix("no"), !submitted.hasPrefix("auto-forwarded")
         {
@@ -28,8 +29,8 @@ enum AutomaticMail {
         return isNullPath ? .autoReply : .none
     }
 
-    /// Whether a person's mail may get an automatic reply. False if the sender's system opts out,
-    /// or if the mail arrived through a list, whose members would all see the reply.
+    /// Whether we may send an automatic reply to this mail. False if its headers ask for no such
+    /// replies. Also false for mail from a mailing list, because all members would see the reply.
     static func isAnswerable(_ headers: HeaderBlock) -> Bool {
         !isSet(headers, "x-auto-response-suppress") && !isSet(headers, "auto-submitted")
             && !["bulk", "list"].contains(headers.keyword("precedence") ?? "")

@@ -14,7 +14,7 @@ struct BodyText {
 
     /// The attachments' bytes, by digest.
     private(set) var files: [SHA256Digest: [UInt8]] = [:]
-    /// Positions in `attachments`, by Content-ID.
+    /// Maps each Content-ID to an index in `attachments`.
     private var pictures: [String: Int] = [:]
     private var hasSeveralTexts = false
     private var pages: [(source: String, text: String)] = []
@@ -107,7 +107,8 @@ struct BodyText {
             case .other: text = plain + "\n\n" + page
             }
         }
-        // Drop the invitation's description, which repeats the mail's text.
+        // If the mail has a calendar invitation (`other`) as well as text, keep only the
+        // invitation's first paragraph. The rest is its description, which repeats the text.
         let facts =
             text.isEmpty ? nil : other.firstRange(of: "\n\n").map { other[..<$0.lowerBound] }
         return [String(facts ?? other[...]), text].filter { !$0.isEmpty }.joined(separator: "\n\n")
@@ -208,8 +209,8 @@ struct BodyText {
 /// The words and adjacent word pairs of a text. Used to check whether two texts have the same
 /// content, in any language.
 private struct Wording {
-    /// The maximum number of bytes of each text to compare. The limit allows for a mail's HTML
-    /// version being longer than its plain text.
+    /// The number of leading bytes of each text to compare. It is generous, because a mail's HTML
+    /// version may be longer than its plain text.
     private static let bytesMax = 64 * 1_024
 
     private let words: [String]
@@ -217,7 +218,7 @@ private struct Wording {
     init(_ text: String) {
         var words: [String] = []
         var word = ""
-        // Ignore links: a shared link does not show that two texts match.
+        // Ignore URLs, because two different texts can contain the same URL.
         let text = TextHygiene.prefix(of: text, bytesMax: Self.bytesMax)
             .split(whereSeparator: \.isWhitespace)
             .filter { !$0.contains("://") && !$0.contains("www.") }.joined(separator: " ")
@@ -240,8 +241,8 @@ private struct Wording {
 
     private var pairs: [String] { zip(words, words.dropFirst()).map { "\($0) \($1)" } }
 
-    /// Whether `page` contains at least 95% of this text's words. Ignores the markers that mail
-    /// programs add to plain text for lists, images and links.
+    /// Whether the mail's HTML version (`page`) contains at least 95% of this plain text's words.
+    /// Ignores the markers that mail programs add to plain text for lists, images and links.
     func isContained(in page: Wording) -> Bool {
         let known = Set(page.words + ["image", "cid", "mailto", "png", "jpg"])
         return words.count { !known.contains($0) && UInt8($0) == nil } * 20 <= words.count
@@ -250,9 +251,10 @@ private struct Wording {
     enum Relation {
         /// The plain text has the same content as the HTML.
         case same
-        /// The plain text is only a part of the HTML, or only a notice that the mail is in HTML.
+        /// The plain text holds only part of the HTML version's content, or only a notice that the
+        /// mail is in HTML.
         case stub
-        /// Each version has content that the other lacks.
+        /// The plain text and the HTML each have content that the other lacks.
         case other
     }
 
@@ -262,7 +264,8 @@ private struct Wording {
         guard !own.isEmpty, !theirs.isEmpty else { return theirs.isEmpty ? .same : .stub }
         let ownInPage = own.count(where: Set(theirs).contains) * 100 / own.count
         let pageInOwn = theirs.count(where: Set(own).contains) * 100 / theirs.count
-        // The plain text may hold only a gateway's footer, without the message itself.
+        // Treat the plain text as a stub if it is only a part of the HTML version. For example, it
+        // may hold just the footer that a mail gateway added.
         if ownInPage >= 90, pageInOwn < 80 { return .stub }
         if max(ownInPage, pageInOwn) >= 50 { return .same }
         let isNotice = words.contains { $0 == "html" || $0 == "mime" }

@@ -14,7 +14,8 @@ enum CalendarText {
             } else if property.name == "end" {
                 if components.popLast() == "vevent" { break }
             } else if property.name == "method" || components.last == "vevent" {
-                // Nested components are skipped, because an alarm has its own description.
+                // Use only the event's own properties. An alarm nested in the event has a
+                // description too, which must not be taken for the event's.
                 if names.contains(property.name), properties[property.name] == nil {
                     properties[property.name] = property
                 }

@@ -98,12 +98,11 @@ enum CharsetDecoder {
             || name != "us-ascii" && !isWide(name) && !isStateful(name)
     }
 
-    /// Returns how many valid UTF-8 multi-byte sequences prove that a text is UTF-8, although it is
-    /// labelled as charset `name`.
+    /// Returns how many valid UTF-8 multi-byte sequences prove that a text is really UTF-8,
+    /// although it declares the charset `name`.
     ///
-    /// For a single-byte charset, one is enough, because real text has no such sequences.
-    /// Double-byte charsets need more, because some of their short words are also valid UTF-8. One
-    /// known word forms two sequences.
+    /// Real text in a single-byte charset never contains such a sequence, so one is enough. In a
+    /// double-byte charset, a short word can form two by chance, so more are required.
     private static func sequencesThatProve(_ name: String) -> Int {
         let doubleByte = ["gb18030", "cp949", "cp932", "big5-hkscs", "euc-jp", "euc-tw"]
         return doubleByte.contains(name) ? 4 : 1
@@ -116,9 +115,9 @@ enum CharsetDecoder {
         return bytes.reduce(0) { $0 + ($1 >= 0xC0 ? 1 : 0) }
     }
 
-    /// Decodes text without a usable label. Uses UTF-8 if the text is nearly valid (a truncated
-    /// last character, a stray byte). Otherwise guesses the charset, with windows-1252 as the
-    /// default because it accepts any byte.
+    /// Decodes text whose charset is missing or unknown. Uses UTF-8 if the text has only a few
+    /// invalid bytes, such as a truncated last character. Otherwise guesses the charset, with
+    /// windows-1252 as the default because it accepts any byte.
     private static func fallback(_ bytes: [UInt8]) -> String {
         let high = bytes.reduce(0) { $0 + ($1 >= 0x80 ? 1 : 0) }
         let asUTF8 = String(decoding: bytes, as: UTF8.self)
@@ -156,8 +155,8 @@ enum CharsetDecoder {
         )
     }
 
-    /// Converts with iconv, replacing invalid bytes with U+FFFD. Returns nil if iconv does not know
-    /// the charset.
+    /// Decodes `bytes` from the charset `name` with iconv, replacing invalid bytes with U+FFFD.
+    /// Returns nil if iconv does not know the charset.
     static func convert(_ bytes: [UInt8], from name: String) -> String? {
         guard !name.isEmpty else { return nil }
         let converter = g_iconv_open("UTF-8", name)
@@ -217,7 +216,8 @@ private enum JapaneseText {
         (Array("(I".utf8), .katakana), (Array("$@".utf8), .kanji), (Array("$B".utf8), .kanji),
     ]
 
-    /// Returns nil if the text uses the rare supplementary character set, which Shift_JIS lacks.
+    /// Converts ISO-2022-JP or EUC-JP text to Shift_JIS. Returns nil if the text uses the rare
+    /// supplementary kanji, which Shift_JIS lacks.
     static func asShiftJIS(_ bytes: [UInt8], isEUC: Bool) -> [UInt8]? {
         var output: [UInt8] = []
         output.reserveCapacity(bytes.count)
@@ -241,7 +241,7 @@ private enum JapaneseText {
             } else if isEUC, byte == 0x8F {
                 return nil
             } else if isEUC, byte == 0x8E {
-                continue  // Drop the prefix. The katakana byte after it is copied unchanged.
+                continue  // Drop the katakana prefix 0x8E. The byte after it is copied unchanged.
             } else if !isEUC, byte >= 0x80 || set == .katakana {
                 output.append(byte | 0x80)
             } else if set == .kanji || isEUC && byte >= 0x80 && !followsKana(bytes, index) {
@@ -255,7 +255,8 @@ private enum JapaneseText {
         return output
     }
 
-    /// Whether the byte before `index` follows EUC's katakana prefix (0x8E).
+    /// Whether the byte just read, at `index - 1`, is a katakana character. EUC marks these with
+    /// the prefix byte 0x8E.
     private static func followsKana(_ bytes: [UInt8], _ index: Int) -> Bool {
         index >= 2 && bytes[index - 2] == 0x8E
     }

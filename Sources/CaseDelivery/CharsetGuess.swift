@@ -37,14 +37,15 @@ enum CharsetGuess {
 
     /// The sample size, about one page of text.
     private static let bytesMax = 4_096
-    /// The minimum number of non-ASCII letters for a guess. A shorter run, such as ÅÄÖ, can also
-    /// occur in Western text.
+    /// The minimum number of non-ASCII letters needed to guess a non-Latin charset. Fewer, such as
+    /// ÅÄÖ, could just be Western European text.
     private static let lettersMin = 6
-    /// The minimum percentage of a text's letters that must be among a language's most frequent
-    /// letters. In real text, those letters make up more than half.
+    /// A language matches only if its most common letters make up at least this percentage of the
+    /// text's letters. In real text, they make up more than half.
     private static let percentMin = 50
 
-    /// The most frequent letters for each charset that mail programs have used without a label.
+    /// The charsets that mail programs have used without declaring them, each with the most common
+    /// letters of its language.
     private static let alphabets = [
         ("windows-1251", "оеаинтсрвлкмі"), ("koi8-u", "оеаинтсрвлкмі"),
         ("iso-8859-5", "оеаинтсрвлкмі"), ("windows-1253", "αοιετσνηυρκπό"),

@@ -1,8 +1,8 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Parses a JSON web chat transcript (see `Protocol/intake.md`) into a contact. Parsing is pure and
-/// thread-safe.
+/// Parses a JSON web chat transcript (see `Protocol/intake.md`) into an `IncomingContact`. Parsing
+/// is pure and thread-safe.
 package enum ChatParser {
     /// Parses one transcript.
     ///

@@ -1,19 +1,19 @@
-/// Sanitizes a mail's HTML by rebuilding it from an allow list, so that it can be embedded in a
-/// page.
+/// Sanitizes a mail's HTML so that it can be embedded in a page.
 ///
-/// No tag or attribute of the input is copied, and all text is escaped. Styles are dropped, which
-/// also reveals hidden text.
+/// Allowed tags are written anew instead of being copied with their attributes, and all text is
+/// escaped. Styles are dropped, so text that they hid becomes visible.
 ///
-/// The output follows HTML's nesting rules, so a browser never closes an element implicitly.
-/// Otherwise a leftover end tag could close an element of the surrounding page.
+/// The output follows HTML's nesting rules. With invalid nesting, a browser would close an element
+/// early, and that element's end tag could then close part of the surrounding page.
 final class CleanHTML {
     /// The maximum nesting depth. Deeper elements are dropped, but their text is kept.
     private static let depthMax = 60
-    /// The number of letters from the end of the sender's new text to search for in the HTML. The
-    /// quoted history starts after the match.
+    /// The sanitizer takes this many letters from the end of the sender's own text and searches the
+    /// HTML for them. The quoted history starts after the match.
     private static let tailLetters = 20
 
-    /// The output tag for each allowed input tag. Paragraphs become `div`, which browsers never close implicitly.
+    /// Maps each allowed input tag to its output tag. `p` becomes `div`, because a browser may
+    /// close a `p` before its end tag.
     private static let allowed = [
         "b": "b", "strong": "b", "i": "i", "em": "i", "u": "u", "s": "s", "strike": "s", "del": "s",
         "sub": "sub", "sup": "sup", "code": "code", "pre": "pre", "blockquote": "blockquote",
@@ -28,8 +28,8 @@ final class CleanHTML {
     private var open: [(source: String, tag: String)] = []
     private var isFormatted = false
     private var letters: [UInt8] = []
-    /// The letters of the sender's new text. Set to nil once the start of the quoted history is
-    /// found.
+    /// The letters of the text that the sender wrote above the quoted history. They are used to
+    /// find where that history starts in the HTML. Nil once it is found.
     private var newLetters: [UInt8]?
     private var isFolded = false
 
@@ -37,14 +37,16 @@ final class CleanHTML {
     /// as quoted history. If `newText` is nil, nothing is collapsed.
     init(pictures: [String: Int], newText: String?) {
         self.pictures = pictures
-        // Ignore URLs, because the plain text shows link targets that are not visible in the HTML.
+        // Leave out URLs before matching `newText` against the HTML. The plain text spells them
+        // out, but the HTML's visible text does not.
         newLetters = newText?.split(whereSeparator: \.isWhitespace).filter {
             !$0.contains("://") && !$0.contains("cid:")
         }.joined().utf8.filter(Self.isLetter)
     }
 
     /// Returns the sanitized HTML, or nil if the plain text should be shown instead. That happens
-    /// if the mail has no formatting, is too long, or its quoted history was not found.
+    /// if the mail has no formatting or is too long. It also happens if quoted history should be
+    /// collapsed but cannot be located in the HTML.
     func finish() -> String? {
         close(from: 0)
         if isFolded { write("</details>") }
@@ -145,8 +147,9 @@ final class CleanHTML {
 
     private func write(_ markup: String) { output += markup.utf8 }
 
-    /// Whether the byte belongs to a letter or digit. The bytes of a no-break space (0xC2, 0xA0)
-    /// are excluded, because the mail's plain text has an ordinary space there.
+    /// Whether the byte belongs to a letter or digit. All non-ASCII bytes count, except those of a
+    /// no-break space (0xC2, 0xA0). That character must be treated like the ordinary space that
+    /// replaces it in the mail's plain text.
     private static func isLetter(_ byte: UInt8) -> Bool {
         ASCII.isLetter(byte) || ASCII.isDigit(byte) || byte >= 0x80 && byte != 0xC2 && byte != 0xA0
     }

@@ -29,7 +29,8 @@ enum EncodedWords {
         case encoded(charset: String, [UInt8])
     }
 
-    /// Splits a header value into runs. White space between two encoded words is dropped.
+    /// Splits a header value into plain and encoded segments (`Run`). White space between two
+    /// encoded words is dropped.
     static func runs(of value: [UInt8]) -> [Run] {
         let bytes = value.prefix(IntakeLimits.headerFieldBytesMax)
         var runs: [Run] = []
@@ -67,8 +68,8 @@ enum EncodedWords {
         var end: Int
     }
 
-    /// The standard limits an encoded word to 75 characters, but senders exceed that. This bound
-    /// keeps the scan linear.
+    /// How far to search for the end of an encoded word (`=?...?=`). Without a limit, parsing could
+    /// take quadratic time. The standard allows only 75 characters, but senders exceed that.
     private static let wordBytesMax = 2_048
 
     /// Parses the encoded word `=?charset?B?text?=` at `start`. Returns nil if there is none.

@@ -36,7 +36,8 @@ enum HTMLEntities {
     ]
 
     /// Parses the character reference whose `&` is at `start`. Returns its text and the index after
-    /// it, or nil if the `&` is literal. In an attribute, `&copy=2` is treated as part of a URL.
+    /// it, or nil if the `&` is literal. If `isAttribute` is true, text such as `&copy=2` stays
+    /// literal, because it is probably a URL parameter and not `©`.
     static func reference(
         in bytes: [UInt8],
         at start: Int,

@@ -114,9 +114,9 @@ struct HTMLText {
     /// Returns the index of the `>` that closes the tag at `position`. A `>` inside properly closed
     /// quotes is ignored.
     ///
-    /// Scanning all tags takes linear time. A scan normally stops at the next `<`, and runs to the
-    /// end of the input only after an unclosed quote. Only the last `"` and the last `'` of the
-    /// input can be unclosed.
+    /// Hostile input cannot make parsing quadratic. A scan stops at the next `<`, unless an
+    /// unclosed quote takes it to the end of the input. That can happen only twice: for the input's
+    /// last `"` and its last `'`.
     private func endOfTag() -> Int? {
         var quote: UInt8?
         var firstBracket: Int?
@@ -126,7 +126,8 @@ struct HTMLText {
             if let open = quote {
                 if byte == open { quote = nil }
                 if byte == UInt8(ascii: ">"), firstBracket == nil { firstBracket = index }
-                // Treat a quote that extends into another tag as unclosed.
+                // If a quoted attribute value runs into the next tag, assume that its closing quote
+                // is missing.
                 if byte == UInt8(ascii: "<"), firstBracket != nil { return firstBracket }
             } else if byte == UInt8(ascii: ">") {
                 return index
@@ -268,7 +269,7 @@ struct HTMLText {
     private mutating func closeLink() {
         guard let (target, start) = link else { return }
         link = nil
-        // Do not append the URL if the link text is far longer than any allowed URL.
+        // Skip links with very long text, to limit the cost of searching that text for the URL.
         guard output.count - start <= 2 * IntakeLimits.urlBytesMax else { return }
         let shown = TextHygiene.trimmed(String(decoding: output[start...], as: UTF8.self))
         let plain = target.hasPrefix("mailto:") ? String(target.dropFirst(7)) : target

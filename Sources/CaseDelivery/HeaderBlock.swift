@@ -16,8 +16,8 @@ struct HeaderBlock: Equatable, Sendable {
     /// The number of fields dropped because of a limit.
     private(set) var omittedCount = 0
 
-    /// The fields that intake needs. The first of each is kept even beyond the limit on the field
-    /// count.
+    /// The header fields that are needed to import a mail. The first occurrence of each is kept
+    /// even if the mail exceeds the limit on the number of fields.
     private static let essential: Set<String> = [
         "from", "sender", "reply-to", "return-path", "to", "cc", "delivered-to", "x-original-to",
         "subject", "date", "message-id", "in-reply-to", "references", "content-type",
@@ -37,7 +37,8 @@ struct HeaderBlock: Equatable, Sendable {
                 var ahead = lines
                 if let next = ahead.next(), Self.isText(next) { break }
             }
-            // The first field cannot be a continuation line, so drop its indentation.
+            // Indentation normally continues the previous field. The first line has no previous
+            // field, so strip its indentation.
             let line = name == nil ? line.drop(while: ASCII.isBlank) : line
             if Self.isFolded(line) || name != nil && Self.isParameter(line, behind: value) {
                 if value.count + line.count <= IntakeLimits.headerFieldBytesMax {

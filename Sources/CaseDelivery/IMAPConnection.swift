@@ -58,7 +58,8 @@ package final class IMAPConnection: @unchecked Sendable {
     }
 
     deinit {
-        // Without this, libcurl may wait for a silent server's reply to LOGOUT.
+        // Shut down reading first. Otherwise libcurl's cleanup may block while it waits for an
+        // unresponsive server to answer LOGOUT.
         shutdown(ccurl_socket(handle), Int32(SHUT_RD))
         curl_easy_cleanup(handle)
     }
@@ -86,8 +87,8 @@ package final class IMAPConnection: @unchecked Sendable {
         }.sorted()
     }
 
-    /// Returns the messages that arrived since `time`, and up to two days' more: IMAP compares whole
-    /// days, in the server's time zone.
+    /// Returns the messages that arrived since `time`. The result may include messages up to two
+    /// days older, because IMAP compares only dates, in the server's time zone.
     package func search(since time: Timestamp) throws -> [UInt32] {
         guard time > .zero else { return try search() }
         let date = (time - .days(1)).description.prefix(10).split(separator: "-").compactMap {
@@ -159,8 +160,9 @@ package final class IMAPConnection: @unchecked Sendable {
             else { continue }
             buffer.reserveCapacity(min(count, Self.responseBytesMax) + Self.readBytes)
             while buffer.count < count { try receiveMore() }
-            // Reuse the buffer as the IMAP literal (the message data), to avoid copying the whole
-            // mail.
+            // The first `count` bytes of `buffer` are the mail (an IMAP literal). Move the buffer
+            // into `literal` and copy back only the remaining bytes, so that the mail is not
+            // copied.
             (literal, buffer) = (buffer, Array(buffer[count...]))
             literal?.removeSubrange(count...)
         }

@@ -12,7 +12,7 @@ package struct IncomingContact: Equatable, Sendable {
         case call
     }
 
-    /// Whether a machine sent the contact, and if so, what kind of message it is.
+    /// Whether a message was sent automatically, and if so, what kind of message it is.
     package enum AutomaticKind: String, CaseIterable, Sendable {
         /// The message appears to be written by a person.
         case none
@@ -28,7 +28,8 @@ package struct IncomingContact: Equatable, Sendable {
     /// `chat:` or `call:` and their ID. At most `IntakeLimits.keyBytesMax` bytes.
     package var externalKey: String
     /// The person who contacted the help desk. For mail from a web form, this is the person named
-    /// in the form. Being named there does not permit writing to an existing case. See `origin`.
+    /// in the form. Anyone can type that name, so it does not authorize writing to the person's
+    /// existing cases. `origin` has the mail's actual sender.
     package var sender: ContactSender
     /// For mail only: the actual sender and how well they are authenticated.
     package var origin: MailOrigin?
@@ -44,14 +45,14 @@ package struct IncomingContact: Equatable, Sendable {
     package var text: String
     /// The complete text, including quoted history. May be empty.
     package var fullText: String
-    /// The send time claimed by the contact, or nil if it cannot be parsed.
+    /// The send time that the message itself states, or nil if it cannot be parsed.
     package var sentAt: Timestamp?
     /// The IDs of earlier messages in the thread, oldest first, in the format of `externalKey`.
     package var references: [String]
-    /// The case ID found in the subject or record, with a valid check character. It is only a hint
-    /// and grants no access.
+    /// The case ID found in the mail's subject or in the chat or call record. Its check character
+    /// is valid. The ID is only a hint and grants no access to the case.
     package var caseIDHint: CaseID?
-    /// Whether a machine wrote the contact. A person's reply through a mailing list does not count
+    /// Whether a program wrote the message. A person's reply through a mailing list does not count
     /// as automatic.
     package var automatic: AutomaticKind
     /// A delivery report's content; nil for anything else.
@@ -72,8 +73,8 @@ package struct IncomingContact: Equatable, Sendable {
     package var rawDigest: SHA256Digest
     /// A mail's sanitized HTML body. Empty if the plain `text` is sufficient.
     package var html = ""
-    /// The contents of the attachments, keyed by digest. `parse(_:centre:keptBytesMax:)` includes
-    /// only the attachments that it removed from the stored raw mail.
+    /// The contents of the attachments, keyed by digest. After `parse(_:centre:keptBytesMax:)`,
+    /// this holds only the attachments that were cut out of the raw mail to make it smaller.
     package var files: [SHA256Digest: [UInt8]] = [:]
 
     /// The title without reply prefixes such as "Re:" and without our case ID tag.
@@ -82,8 +83,9 @@ package struct IncomingContact: Equatable, Sendable {
         return topic.isEmpty ? title : topic
     }
 
-    /// Whether `text`, which is all or part of this contact's text, contains a message from the
-    /// customer. Automatic mail, the staff's side of a chat and outbound calls do not count.
+    /// Whether `text` contains anything that the customer wrote or said. `text` is all or part of
+    /// this mail, chat or call. Automatic mail, chat lines written by staff and outbound calls do
+    /// not count.
     package func hasCustomersWord(in text: String) -> Bool {
         switch channel {
         case .email: automatic == .none
@@ -99,7 +101,8 @@ package struct IncomingContact: Equatable, Sendable {
         return titles.first { !$0.isEmpty } ?? defaultText
     }
 
-    /// The placeholder for a contact without text, because a case's message must not be blank.
+    /// The placeholder for a mail, chat or call without text, because a case's message must not be
+    /// blank.
     package static let defaultText = "(no text)"
 }
 

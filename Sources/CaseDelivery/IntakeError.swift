@@ -1,5 +1,5 @@
-/// The reason that raw input could not be parsed into a contact. All errors are permanent: the same
-/// bytes fail again on any node.
+/// The reason why an incoming mail, chat or call could not be parsed. All errors are permanent: the
+/// same bytes fail again on any node.
 package enum IntakeError: Error, Equatable, Sendable, CustomStringConvertible {
     /// The input exceeds its size limit, so the sender must reduce it. Both values are in bytes.
     case tooLarge(bytes: Int, limit: Int)
@@ -12,7 +12,7 @@ package enum IntakeError: Error, Equatable, Sendable, CustomStringConvertible {
     /// A field of a chat or call record is invalid. `reason` describes the expected value.
     case invalidField(path: String, reason: String)
 
-    /// A short, stable code for logs, counters and the record of rejected contacts.
+    /// A short, stable error code for logs, counters and the list of rejected messages.
     package var code: String {
         switch self {
         case .tooLarge: "too-large"

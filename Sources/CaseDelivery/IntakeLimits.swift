@@ -1,7 +1,7 @@
-/// All limits on incoming contacts, each with its unit and reason.
+/// The limits on incoming mails, chats and calls.
 ///
 /// The limits on text, title, name, key and attachments equal those of a case, so an accepted
-/// contact always fits into a case.
+/// message can always be stored in a case.
 package enum IntakeLimits {
     /// The maximum size of a raw mail in bytes. It allows 25 MiB of attachments, which take 34.3
     /// MiB in base64.
@@ -22,8 +22,8 @@ package enum IntakeLimits {
     package static let mimeDepthMax = 32
     /// The maximum nesting depth of signed messages. Each level needs another parsing pass.
     static let signedDepthMax = 4
-    /// The maximum number of MIME parts. Extra parts are counted in the contact's details and
-    /// remain in the raw mail.
+    /// The maximum number of MIME parts to parse. Further parts remain in the raw mail, and their
+    /// number is recorded in `IncomingContact.details`.
     package static let partsMax = 256
     /// The maximum number of lines that look like MIME boundaries. A body with more is not parsed.
     /// The MIME library uses about 1 KiB per part, so 4 MiB of boundaries would use a gigabyte.
@@ -35,13 +35,14 @@ package enum IntakeLimits {
     /// The maximum size of a stored message, in UTF-8 bytes. Longer text is truncated with a
     /// notice.
     package static let textBytesMax = 256 * 1_024
-    /// The maximum number of plain text bytes to read. It exceeds `textBytesMax` because blank
-    /// lines and wide charsets shrink during conversion.
+    /// The maximum number of plain text bytes to read. It exceeds `textBytesMax` because the text
+    /// can shrink when blank lines are removed or a charset such as UTF-16 is converted to UTF-8.
     static let plainBytesMax = 4 * textBytesMax
     /// The maximum number of HTML bytes to read across all parts of a mail. It is large because
     /// some senders embed images.
     static let markupBytesMax = 8 * 1_024 * 1_024
-    /// Pictures that an HTML body shows inline. Showing each one costs a node a parse of the mail.
+    /// The maximum number of inline images in an HTML body. To serve each image, a node must parse
+    /// the whole mail again.
     static let inlinePicturesMax = 20
     /// The maximum number of HTML tags to read per mail. Long newsletters have about 10,000.
     static let tagsMax = 200_000
@@ -49,7 +50,8 @@ package enum IntakeLimits {
     package static let titleBytesMax = 1_024
     /// The maximum size of a name, address or file name, in UTF-8 bytes.
     package static let nameBytesMax = 320
-    /// The maximum size of an external key. A header line is limited to 998 bytes.
+    /// The maximum size in bytes of a Message-ID or other external key. It must fit on a mail
+    /// header line, which is limited to 998 bytes.
     package static let keyBytesMax = 900
     /// The maximum number of IDs kept from References and In-Reply-To. The first ID and the newest
     /// IDs are kept.
@@ -67,10 +69,11 @@ package enum IntakeLimits {
     /// The maximum total size of the part headers that the MIME library parses. The library needs a
     /// few hundred bytes of memory per header parameter.
     static let partFieldsBytesMax = 512 * 1_024
-    /// The maximum number of colons in one header of a MIME part or attached mail. If a header has
-    /// more, the mail's body is not parsed. Real address lists have only a few colons.
+    /// The maximum number of colons in one header of a MIME part or attached mail. Each colon can
+    /// start an address group (`name: a, b;`), and real mail has only a few. If a header exceeds
+    /// the limit, the mail's body is not parsed.
     static let partFieldColonsMax = 200
-    /// The maximum number of attachments listed on a contact.
+    /// The maximum number of attachments listed for one incoming message.
     package static let attachmentsMax = 256
 
     package static let chatMessagesMax = 2_000
@@ -81,11 +84,11 @@ package enum IntakeLimits {
     /// The longest accepted call duration: one week.
     package static let callSecondsMax: Int64 = 604_800
 
-    /// The maximum number of quote marks before a line of converted HTML. Deeper quotes are shown
-    /// at this depth.
+    /// The maximum number of `>` marks before a quoted line when HTML is converted to text. Deeper
+    /// quotes are shown at this depth.
     static let quoteDepthMax = 16
-    /// The maximum number of lines for which quoted history is detected. A longer text, such as a
-    /// log, is kept whole.
+    /// Quoted earlier mails are removed only from texts with at most this many lines. A longer
+    /// text, such as a log, is kept whole.
     static let replyLinesMax = 20_000
     /// The maximum number of lines that an attribution ("On ... wrote:") may span.
     static let attributionLinesMax = 4

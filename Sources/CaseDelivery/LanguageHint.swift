@@ -1,4 +1,4 @@
-/// Guesses a contact's language from its language tag or from common words in its text.
+/// Guesses a message's language from its language tag or from common words in its text.
 enum LanguageHint {
     /// Returns the two-letter language code of a tag such as `sv-SE`.
     static func code(ofTag tag: String) -> String? {

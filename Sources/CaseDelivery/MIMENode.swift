@@ -35,7 +35,7 @@ struct MIMELeaf {
     var fileName: String?
     /// The human-readable description from Content-Description.
     var title: String?
-    /// The part's original location, from Content-Location.
+    /// The URL in the part's Content-Location header.
     var location: String?
     /// The Content-ID, by which an HTML body shows this part inline.
     var contentID: String?
@@ -71,8 +71,8 @@ struct MIMELeaf {
     /// Whether the part is an invitation or another calendar entry (RFC 5545).
     var isCalendar: Bool { mediaType == "text/calendar" || mediaType == "application/ics" }
 
-    /// Whether the part is a signed or encrypted S/MIME message (RFC 8551). Only the content shows
-    /// which.
+    /// Whether the part is an S/MIME message (RFC 8551). The content must be parsed to tell whether
+    /// it is signed or encrypted.
     var isCryptographic: Bool {
         mediaType.hasSuffix("pkcs7-mime")
             || mediaType == "application/octet-stream"

@@ -12,9 +12,9 @@ enum MIMEReader {
 
     /// Parses the MIME entity that consists of `headers` and `body`.
     ///
-    /// Only MIME-related headers are passed to GMime, so other malformed headers cannot hide the
-    /// body, and a huge number of them cannot exhaust memory. `charset` applies to unlabelled
-    /// names; pass nil if it is unknown.
+    /// Only MIME-related headers are passed to GMime. Other headers could hide the body if they are
+    /// malformed, or exhaust memory if there are very many. `charset` is used for names that
+    /// declare no charset; pass nil if it is unknown.
     static func read(
         headers: HeaderBlock,
         body: ArraySlice<UInt8>,
@@ -29,8 +29,8 @@ enum MIMEReader {
         }
         var entity: [UInt8] = []
         if let boundary, boundary != Boundary.declared(headers) {
-            // Replace the declared boundary with the actual one. If several are declared, only the
-            // first is used.
+            // Write a Content-Type header with the boundary that the body actually uses, which may
+            // differ from the declared boundary.
             let type = headers.first("content-type") ?? []
             entity.append(contentsOf: "content-type: ".utf8)
             entity.append(contentsOf: type.prefix { $0 != UInt8(ascii: ";") })
@@ -51,7 +51,7 @@ enum MIMEReader {
                 g_byte_array_append(array, $0.baseAddress, UInt32($0.count))
             }
         }
-        // Free this copy of the mail before the parts are decoded.
+        // `array` now holds the mail, so free `repaired` to save memory during parsing.
         repaired = []
         return parse(g_mime_stream_mem_new_with_byte_array(array), charset: charset)
             ?? MIMEStructure(root: .leaf(.plain(Array(body))), isOpaque: true)
@@ -116,7 +116,8 @@ private struct MIMEWalk {
                 children.append(node)
             }
             if children.isEmpty, let prologue = g_mime_multipart_get_prologue(multipart) {
-                // No boundary was found, so treat the prologue as the message text.
+                // The multipart body has no boundary line, so GMime puts all of it in the prologue
+                // (the text before the first part). Use that as the message text.
                 let bytes = UnsafeBufferPointer(start: prologue, count: strlen(prologue))
                 return .leaf(.plain(bytes.map { UInt8(bitPattern: $0) }))
             }
@@ -233,7 +234,8 @@ private struct MIMEWalk {
         while let last = line.last, ASCII.isBlank(last) { line.removeLast() }
         switch encoding {
         case GMIME_CONTENT_ENCODING_BASE64:
-            // A long line may be wrapped anywhere, so its length need not be a multiple of 4.
+            // Base64 comes in groups of 4 characters. Require whole groups only on a short line,
+            // because a long one may be wrapped in the middle of a group.
             return (line.count % 4 == 0 || line.count >= 60)
                 && line.allSatisfy {
                     ASCII.isLetter($0) || ASCII.isDigit($0) || "+/=-_".utf8.contains($0)
@@ -300,8 +302,8 @@ enum Boundary {
 /// `filename="=?UTF-8?B?...?="`, possibly folded. No standard allows this, but most mail programs
 /// send it.
 enum EncodedParameter {
-    /// Returns nil if the parameter is missing or plain ASCII. The MIME library handles those
-    /// cases.
+    /// Returns the raw value of the parameter `name` if it uses encoded words or 8-bit bytes.
+    /// Otherwise returns nil, and the MIME library handles the parameter.
     static func value(of name: String, in field: [UInt8]) -> [UInt8]? {
         guard let value = written(name, in: field),
             value.starts(with: Array("=?".utf8)) || value.contains(where: { $0 >= 0x80 })

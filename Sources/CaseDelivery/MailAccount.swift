@@ -50,7 +50,7 @@ package struct MailAccount: Sendable {
 }
 
 package enum Curl {
-    /// Runs once per process, before any connection.
+    /// Initialises libcurl once per process. Access this before opening any connection.
     private static let initialize: Void = { _ = curl_global_init(Int(CURL_GLOBAL_SSL)) }()
 
     /// Creates a libcurl handle, which the caller must free. If `SSL_CERT_FILE` is set, that file
@@ -66,7 +66,8 @@ package enum Curl {
         return handle
     }
 
-    /// Performs a request and returns the response's body. It fails beyond `bytesMax`.
+    /// Performs a request and returns the response's body. The request fails if the body exceeds
+    /// `bytesMax`.
     package static func perform(
         _ handle: UnsafeMutableRawPointer,
         bytesMax: Int

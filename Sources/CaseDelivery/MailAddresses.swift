@@ -17,8 +17,8 @@ enum MailAddresses {
         return scan(prepared) ?? parsed
     }
 
-    /// Restores the full form of an invalid address such as `ann@home@example.com`. The MIME
-    /// library shortens it to `ann@home`, so a reply would go to the wrong person.
+    /// Restores an invalid address with two `@` signs, such as `ann@home@example.com`. The MIME
+    /// library shortens it to `ann@home`, which would send a reply to the wrong person.
     private static func withSecondDomain(_ mailbox: Mailbox, in text: String) -> Mailbox {
         guard mailbox.address.contains("@"),
             let range = text.firstRange(of: mailbox.address + "@")
@@ -110,7 +110,8 @@ enum MailAddresses {
         depth: Int,
         into found: inout [Mailbox]
     ) {
-        // The standard forbids nested groups, but some senders use them, so limit the depth.
+        // Limit the recursion into nested address groups. The mail standard forbids nesting, but
+        // some senders do it.
         guard depth < 4 else { return }
         for index in 0..<max(0, internet_address_list_length(list)) {
             guard found.count < IntakeLimits.recipientsMax,

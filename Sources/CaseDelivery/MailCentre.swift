@@ -9,7 +9,8 @@ package struct MailCentre: Equatable, Sendable {
     /// people.
     let forms: Set<String>
 
-    /// All values must be lowercase. They are empty if nothing is configured.
+    /// All names and addresses must be lowercase. Pass an empty array for a setting that is not
+    /// configured.
     package init(servers: [String] = [], domains: [String] = [], forms: [String] = []) {
         self.servers = Set(servers)
         self.domains = Set(domains)
@@ -25,9 +26,9 @@ package struct MailCentre: Equatable, Sendable {
 
 /// A mail's claimed sender, and how well that claim is authenticated.
 package struct MailOrigin: Equatable, Sendable {
-    /// The verdict of the help desk's own mail server on the From address.
+    /// Whether the From address is genuine, according to the help desk's own mail server.
     package enum Proof: String, CaseIterable, Sendable {
-        /// The mail was sent by the address's own domain.
+        /// The server verified that the mail came from the domain of the From address.
         case proved
         /// The server gave no verdict.
         case unknown

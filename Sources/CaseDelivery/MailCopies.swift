@@ -1,4 +1,5 @@
-/// Finds a mail's other recipients, who also receive the help desk's replies.
+/// Finds the To and Cc recipients of an incoming mail who should get copies of the help desk's
+/// replies.
 enum MailCopies {
     /// Returns the To and Cc addresses in order. Omits the sender, mailing lists, and the help
     /// desk's own web form and group addresses.
@@ -25,7 +26,8 @@ enum MailCopies {
     }
 
     private static func address(_ mailbox: MailAddresses.Mailbox) -> String? {
-        // Lists give their posting address in the form `<mailto:club@example.org?subject=x>`.
+        // Strip the `mailto:` prefix and the query. Mailing lists write their address as
+        // `<mailto:club@example.org?subject=x>`.
         let text = mailbox.address.drop { $0 == "<" }
         let bare = text.lowercased().hasPrefix("mailto:") ? text.dropFirst(7) : text
         return MailAddresses.normalised(String(bare.prefix { $0 != "?" }), needsDomain: true)

@@ -1,7 +1,7 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Parses a raw mail (RFC 5322, including nonconforming mail) into a contact.
+/// Parses a raw mail (RFC 5322, including nonconforming mail) into an `IncomingContact`.
 ///
 /// Any mail with a readable sender is accepted, and malformed content is parsed as far as possible.
 /// Parsing is pure and thread-safe.
@@ -34,7 +34,7 @@ package enum MailParser {
             body: content,
             returned: returned
         )
-        // A delivery report may have no sender address.
+        // Require a sender, except for delivery reports, which sometimes have none.
         let sender = SenderReader(headers, charset: charset, centre: centre)
         guard let from = sender ?? report.map({ _ in .mailSystem }) else { throw .noSender }
         let automatic =
@@ -140,7 +140,7 @@ package enum MailParser {
     }
 
     /// Returns the first ASCII-compatible charset that the body declares. It is the best guess for
-    /// unlabelled header text.
+    /// headers that declare no charset.
     private static func charset(_ headers: HeaderBlock, _ body: ArraySlice<UInt8>) -> String? {
         let named =
             HTMLText.declaredCharsets(in: headers.first("content-type") ?? [])

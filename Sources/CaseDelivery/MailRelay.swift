@@ -20,11 +20,12 @@ package struct MailRelay: Sendable {
         case unavailable(String)
     }
 
-    /// The total timeout for sending one mail, and the timeout for connecting.
+    /// The timeouts for sending one mail and for connecting, in seconds.
     ///
-    /// A relay that scans mail may respond slowly, and timing out too early sends the mail twice.
-    /// RFC 5321, 4.5.3.2.6, suggests ten minutes. We wait less, because a mail is delayed by this
-    /// timeout if the sending node crashes.
+    /// The send timeout is a trade-off. If it is too short, a slow relay may accept the mail after
+    /// we give up, and our retry sends a duplicate. RFC 5321, 4.5.3.2.6, therefore suggests ten
+    /// minutes. But if the sending node crashes, the retry is delayed by the whole timeout, so we
+    /// use less.
     package static let secondsMax = 120
     static let connectSecondsMax = 10
     /// The maximum number of bytes kept from the relay's response.
@@ -138,7 +139,8 @@ package struct MailRelay: Sendable {
             if exchange.words.hasPrefix("4"), !exchange.words.hasPrefix("421") {
                 return .postponed(exchange.words)
             }
-        // Servers reject an oversized mail as early as MAIL FROM.
+        // Code 552 in response to MAIL FROM means that this mail is too large, so retrying would
+        // not help.
         case "MAIL" where exchange.words.hasPrefix("552"): return .refused(exchange.words)
         default: break
         }
@@ -183,7 +185,8 @@ private final class Exchange {
             String(decoding: line, as: UTF8.self),
             bytesMax: MailRelay.wordsBytesMax
         )
-        // Keep only the first error, so that the later response to QUIT cannot overwrite it.
+        // Remember the relay's first 4xx or 5xx response. A later one, such as the response to
+        // QUIT, must not overwrite it.
         if words.isEmpty, text.hasPrefix("4") || text.hasPrefix("5") { words = text }
     }
 }

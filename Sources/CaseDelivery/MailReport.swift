@@ -6,29 +6,30 @@ package struct MailReport: Equatable, Sendable {
         case failed
         /// Delivery is delayed.
         case delayed
-        /// The mail was delivered, or its recipient complained.
+        /// The report says that the mail was delivered, or that its recipient marked it as spam.
         case other
     }
 
-    /// The delivery status of the original mail.
+    /// The delivery status of the mail that this report is about.
     package let outcome: Outcome
-    /// The original mail's Message-IDs, without angle brackets. There can be several, because
-    /// relays assign their own.
+    /// The Message-IDs of the mail that this report is about, without angle brackets. There can be
+    /// several, because relays assign their own.
     package let mails: [String]
-    /// The Message-IDs that the original mail refers to.
+    /// The Message-IDs of the earlier mails in the thread of the mail that this report is about.
     package let thread: [String]
-    /// The original mail's recipients in lowercase, most reliable first.
+    /// The lowercase addresses that this report may be about, the most likely one first.
     package let recipients: [String]
     /// The reason given by the remote system, as one line. May be empty.
     package let reason: String
 
-    /// Parses a report. Returns nil if the mail is not a report.
+    /// Parses a delivery report. Returns nil if the mail is not one.
     /// - Parameters:
     ///   - headers: the mail's headers.
     ///   - root: the mail's MIME tree.
     ///   - text: the mail's human-readable text.
     ///   - body: the mail's raw body.
-    ///   - returned: the Message-IDs of our mails whose return addresses received this mail.
+    ///   - returned: the Message-IDs encoded in this mail's recipient addresses. An outgoing mail's
+    ///     return address can carry its Message-ID, so that a bounce identifies that mail.
     init?(
         _ headers: HeaderBlock,
         _ root: MIMENode,
@@ -48,7 +49,8 @@ package struct MailReport: Equatable, Sendable {
         case .mailSystem: break
         case .nobody: guard content.hasEvidence || content.saysFailed else { return nil }
         case .office: guard content.hasEvidence else { return nil }
-        // The oldest complaint format contains only the offending mail, without any text.
+        // The mail seems to be from a person, but has no text. If it encloses one of our mails, it
+        // is an old-style spam complaint, which counts as a report.
         case .person: guard content.returnsMailOfOurs else { return nil }
         }
         outcome = content.outcome
@@ -77,8 +79,8 @@ package struct MailReport: Equatable, Sendable {
     /// The maximum length of each list of IDs or addresses. It is small because a report concerns
     /// one mail.
     private static let namesMax = 8
-    /// The headers that can identify the original mail. Message-ID alone is not enough, because
-    /// relays may replace it.
+    /// The headers that can identify the mail that this delivery report is about. Message-ID alone
+    /// is not enough, because relays may replace it.
     private static let namesOfIDs = [
         ASCII.lowercased(OutgoingMail.nameField), "original-message-id", "x-original-message-id",
         "message-id",

@@ -2,8 +2,8 @@ import ClusterPrimitives
 
 /// Extracts the message IDs that link a thread, and the case ID in a subject.
 enum MailThreading {
-    /// The prefix of the hash-based key that identifies a mail without a Message-ID. An incoming
-    /// Message-ID with this prefix is ignored.
+    /// A mail without a Message-ID is identified by this prefix plus the hash of its bytes. An
+    /// incoming Message-ID with this prefix is ignored, so that it cannot pose as such a mail.
     static let digestPrefix = "sha256:"
 
     /// Returns the IDs in angle brackets, in order. If the field has no brackets, returns the words

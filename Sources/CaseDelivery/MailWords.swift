@@ -214,7 +214,8 @@ enum MailWords {
 
     // MARK: Answers further down
 
-    /// Word stems for "answer" and "see".
+    /// Word stems for "answer" and "see" in many languages, used to detect phrases such as "see my
+    /// answers below".
     private static let answers = all(
         """
         answer|repl|response|respond|comment|see|svar|se|antwort|siehe|antwoord|zie|répon|commentaire
@@ -223,7 +224,8 @@ enum MailWords {
         απαντ|cevap|yanıt|jawab|إجاب|رد|תשוב|עונה
         """
     )
-    /// Word stems that say where to find an answer: "below", "inline" or a colour.
+    /// Word stems that say where the sender wrote their answers, as in "see my answers below",
+    /// "inline" or "in red".
     private static let places = all(
         """
         below|inline|text|red|blue|green|nedan|nedenfor|herunder|röd|rött|rødt|blå|grön|unten
@@ -234,7 +236,8 @@ enum MailWords {
         להלן|אדום
         """
     )
-    /// The equivalents of `answers` and `places` for languages without spaces between words.
+    /// Words such as "answer" and "below" in languages without spaces between words. They
+    /// supplement the `answers` and `places` lists.
     private static let answersUnspaced = all("답|答|回复|回覆|返信|ตอบ|ดู")
     private static let placesUnspaced = all("아래|빨간|下|赤字|红|紅|青字|ด้านล่าง|สีแดง")
     private static let wordsLookedAt = 200

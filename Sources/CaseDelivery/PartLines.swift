@@ -63,8 +63,7 @@ struct PartLines: Sequence, IteratorProtocol {
         return line.first.map(ASCII.isBlank) == true ? .folded : .field
     }
 
-    /// If the completed field is Content-Type, records it and any boundary that it declares for
-    /// nested parts.
+    /// Finishes a header field. For Content-Type, records the value and its MIME boundary, if any.
     private mutating func endField() {
         let field = body[fieldStart..<position]
         guard field.count <= IntakeLimits.headerFieldBytesMax,

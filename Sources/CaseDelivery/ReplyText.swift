@@ -42,7 +42,8 @@ enum ReplyText {
             let end =
                 lines[index...].firstIndex { !isQuoted($0) && !TextHygiene.isBlank($0) }
                 ?? lines.count
-            // Apple Mail formats a forwarded mail as a quote.
+            // Keep the quote if it is really a forwarded mail. Apple Mail formats forwarded mail as
+            // a quote.
             let firstWords = lines[index..<end].lazy.map { $0.drop { $0 == ">" || $0 == " " } }
                 .first { !TextHygiene.isBlank($0) }
             if let firstWords, History.isForwarded(firstWords) {
@@ -74,14 +75,15 @@ enum ReplyText {
             kept.removeLast()
         }
         let reply = TextHygiene.multiline(kept.joined(separator: "\n"))
-        // Phone users often type inside the quote, which leaves only "Sent from my phone" outside
-        // it.
+        // Do not remove the quoted mail if the text outside it is blank, refers to the quote, or is
+        // only a signature such as "Sent from my phone". The sender probably typed their answer
+        // inside the quote.
         let isRest = TextHygiene.isBlank(reply) || MailWords.isDevice(reply)
         return isRest || MailWords.pointsBelow(reply) ? text : reply
     }
 
-    /// Whether the line at `index` is quoted. A leading `>` that closes an address from the
-    /// previous line does not count.
+    /// Whether the line at `index` is quoted with `>`. A `>` is not a quote mark if it is the
+    /// closing bracket of an `<address>` that began on the previous line.
     private static func isQuoted(at index: Int, in lines: [Substring]) -> Bool {
         guard isQuoted(lines[index]) else { return false }
         guard index > 0, !isQuoted(lines[index - 1]), MailWords.endsWithColon(lines[index]),
@@ -145,7 +147,8 @@ enum History {
         }
     }
 
-    /// The words of a separator, without its dashes and colon, in lower case.
+    /// Returns the lowercase words of a separator line such as `-----Original Message-----`,
+    /// without dashes or a colon.
     private static func label(of line: Substring) -> String {
         let line = TextHygiene.trimmed(line)
         // A line such as `* First item` is a list item, not a separator.
@@ -160,9 +163,11 @@ enum History {
         "-_=*: ：\u{A0}\u{2010}\u{2013}\u{2014}".contains(character)
     }
 
-    /// Whether the headers of a quoted mail start at `index`: From, plus at least two of Date, To
-    /// and Subject, in any order. A travel itinerary also has From, To and Date, so a subject, a
-    /// mail address or a horizontal rule above the block is required too.
+    /// Whether the headers of a quoted mail start at `index`. They must include From, and at least
+    /// two of Date, To and Subject, in any order.
+    ///
+    /// A travel itinerary also has From, To and Date. To exclude it, the block must also have a
+    /// subject, a mail address, or a horizontal rule above it.
     private static func isHeaderBlock(at index: Int, in lines: [Substring]) -> Bool {
         guard MailWords.field(of: lines[index]) != nil else { return false }
         let block = lines[index...].prefix(9)
@@ -221,8 +226,8 @@ enum Attribution {
                 MailWords.saysWrote(joined) || hasTime(joined[...])
             else { return false }
             let following = lines[(index + offset + 1)...].first { !TextHygiene.isBlank($0) }
-            // Return false if lines with `>` follow, because the sender may have replied below
-            // them. `length(atEndOf:)` handles such quotes.
+            // Return false if the quote is marked with `>`, because the sender may have written a
+            // reply below it. `length(atEndOf:)` handles such quotes.
             return following?.first != ">" && following?.hasPrefix(" >") != true
         }
         return false

@@ -16,8 +16,8 @@ struct ReportContent {
     /// The number of bytes searched in each part. The start is enough, because a returned mail
     /// begins with its headers.
     private static let partBytesMax = 128 * 1_024
-    /// The maximum number of header blocks to read. Some systems include every copy of the mail
-    /// that they had.
+    /// The maximum number of header blocks to read. Some mail servers put several copies of the
+    /// bounced mail into one report.
     private static let headersMax = 16
 
     init(_ root: MIMENode, text: String, subject: String, body: ArraySlice<UInt8>) {
@@ -52,7 +52,8 @@ struct ReportContent {
     private mutating func returns(_ mail: [UInt8]) {
         returnsMail = true
         keep(Array(mail.prefix(Self.partBytesMax)))
-        // The returned mail may itself be a report that contains the original mail.
+        // Scan the attached mail's body too. That mail may be another delivery report, which in
+        // turn contains the mail that bounced.
         if let header = headers.last { read(mail[min(header.bodyStart, mail.count)...]) }
     }
 
@@ -64,8 +65,8 @@ struct ReportContent {
     /// per-recipient blocks.
     private mutating func keepAll(_ fields: [UInt8]) {
         var rest = fields.prefix(Self.partBytesMax)
-        // Count empty blocks toward the limit too, so that the loop ends early on a part that has
-        // only empty blocks.
+        // Limit the iterations as well as `headers.count`. Empty blocks are not added to `headers`,
+        // so a long run of them would otherwise keep the loop going.
         for _ in 0..<Self.headersMax where !rest.isEmpty && headers.count < Self.headersMax {
             let header = HeaderBlock(parsing: Array(rest))
             rest = rest.dropFirst(max(1, header.bodyStart))
@@ -102,14 +103,15 @@ struct ReportContent {
                 continue
             }
             if let name, Self.mailFields.contains(name) { (returnsMail, isBelow) = (true, true) }
-            // Indent continuation lines, because some systems wrap long fields without indentation.
+            // A line without a field name continues the previous field. Indent it with a space,
+            // because some mail systems omit the required indentation.
             header += (name == nil ? [32] : []) + bare + [10]
         }
         if !header.isEmpty { keep(header) }
     }
 
-    /// Headers that indicate a bounced mail. A bounce includes them, but a mail that a person
-    /// quotes does not.
+    /// Header fields whose presence in a mail's text indicates a bounce. A mail server includes
+    /// them when it returns a mail, but a person who quotes a mail does not.
     private static let mailFields: Set<String> = [
         "received", "return-path", "message-id", "delivered-to", "dkim-signature", "mime-version",
     ]
@@ -135,8 +137,8 @@ struct ReportContent {
             || words.contains { Self.hasStatus($0) && Self.hasReplyCode($0) }
     }
 
-    /// Whether the text contains a typical bounce phrase. This is weak evidence, because customers
-    /// use such phrases about parcels and their own mail.
+    /// Whether the text contains a typical bounce phrase, such as "unable to deliver". This is weak
+    /// evidence, because a customer could write the same about a parcel.
     var saysFailed: Bool { Self.failures.contains { lowered.contains($0) } }
 
     var returnsMailOfOurs: Bool {
@@ -162,8 +164,8 @@ struct ReportContent {
         return Self.warnings.contains { lowered.contains($0) } ? .delayed : .failed
     }
 
-    /// Candidate recipient addresses, taken in order from the status fields, the text and the
-    /// returned mail.
+    /// The addresses that this delivery report may be about. Addresses in the status fields come
+    /// first, then addresses in the text, then the recipients of the bounced mail.
     var recipients: [String] {
         // These fields have the form `rfc822; ann@example.com`.
         let named = (texts("final-recipient") + texts("original-recipient"))
@@ -214,14 +216,14 @@ struct ReportContent {
         }
     }
 
-    /// Whether `line` contains an SMTP error code, such as 550. An enhanced status code such as
-    /// 5.1.1 does not prove a bounce by itself, because it could be a date.
+    /// Whether `line` contains a three-digit SMTP error code, such as 550. Used to confirm that a
+    /// number like 5.1.1 on the same line is a status code and not a date.
     private static func hasReplyCode(_ line: Substring) -> Bool {
         line.split { !$0.isNumber }.contains { $0.count == 3 && "45".contains($0.prefix(1)) }
     }
 
-    /// Phrases that identify a bounce without a status code or returned mail. "Can not be reached"
-    /// is omitted because out-of-office replies use it.
+    /// Phrases that identify a bounce even if it has no status code and no copy of the failed mail.
+    /// "Can not be reached" is omitted because out-of-office replies use it.
     private static let failures = [
         "undeliverable", "not be delivered", "unable to deliver", "did not reach", "delivery fail",
         "delivery error", "failure notice", "returned mail", "rejected by", "user unknown",

@@ -3,16 +3,16 @@
 enum ReportSender {
     /// The address or format is used only by mail systems.
     case mailSystem
-    /// The sender is a machine, but not necessarily a mail system. The content decides whether the
-    /// mail is a report.
+    /// The sender is a program, but not necessarily a mail server. The mail's content decides
+    /// whether it is a delivery report.
     case nobody
-    /// The sender may be a person, such as a postmaster. The mail is a report only if it contains
-    /// technical evidence.
+    /// The sender, such as a postmaster, could be a person or a mail system. The mail counts as a
+    /// delivery report only if it contains evidence such as status codes or a returned mail.
     case office
     case person
 
-    /// `comesBack` is true if the mail was sent to the bounce address (Return-Path) of one of our
-    /// mails. That address is used nowhere else.
+    /// Classifies the sender. `comesBack` is true if the mail was sent to the Return-Path address
+    /// of one of our mails, which is used only for bounces.
     init(_ headers: HeaderBlock, _ root: MIMENode, comesBack: Bool) {
         if case .multipart("report", let type, _) = root {
             // Read receipts also use `multipart/report`, but they are not delivery reports.
@@ -35,8 +35,8 @@ enum ReportSender {
         } else if comesBack || !from.contains("@") || headers.first(Self.event) != nil {
             self = .nobody
         } else {
-            // An empty return path is inconclusive, because out-of-office replies have one too. A
-            // Reply-To header suggests a web form sending for a person.
+            // An empty Return-Path does not prove a bounce, because out-of-office replies have one
+            // too. If there is a Reply-To header, a web form probably sent the mail for a person.
             let isUnsure = isNullPath || isOffice
             self = isUnsure && headers.first("reply-to") == nil ? .office : .person
         }

@@ -5,7 +5,7 @@ struct SenderReader {
     /// The From address and its authentication result.
     let origin: MailOrigin
 
-    /// True if a web form or a group sent the mail on behalf of `sender`.
+    /// True if a web form or a mailing list sent the mail on behalf of `sender`.
     var isOnBehalf: Bool { !origin.from.isEmpty && origin.from != sender.address.value }
 
     /// The placeholder for a delivery report without a sender.
@@ -16,7 +16,8 @@ struct SenderReader {
         origin = MailOrigin(from: "")
     }
 
-    /// Returns nil if no header contains a sender. `charset` applies to unlabelled display names.
+    /// Reads the sender from a mail's headers. Returns nil if they name none. `charset` is used to
+    /// decode display names that declare no charset.
     init?(_ headers: HeaderBlock, charset: String?, centre: MailCentre) {
         func mailboxes(_ names: [String]) -> [MailAddresses.Mailbox] {
             MailAddresses.mailboxes(of: names, in: headers, charset: charset)
@@ -39,8 +40,8 @@ struct SenderReader {
             return
         }
         let proof = AuthenticationResults.proof(of: address, in: headers, by: centre.servers)
-        // Exclude the addresses that the mail was delivered to: they belong to the help desk or a
-        // mailing list, not to the author. Cc is not excluded, because it may name the author.
+        // When looking for the author's address, skip the addresses that the mail was delivered to.
+        // They belong to the help desk or a mailing list. Cc addresses stay candidates.
         let there = mailboxes(["x-original-to", "delivered-to", "envelope-to", "to"])
             .compactMap { Self.normalised($0, needsDomain: true) }
         func other(of people: [MailAddresses.Mailbox]) -> MailAddresses.Mailbox? {
@@ -58,7 +59,7 @@ struct SenderReader {
         }
         origin = MailOrigin(from: address, proof: proof)
         let nameBeforeVia = Self.nameBeforeVia(writer.name)
-        // Some lists name the original author only in Cc.
+        // Some mailing lists name the original author only in Cc.
         let copied = mailboxes(["cc"]).filter { !nameBeforeVia.isEmpty && $0.name == nameBeforeVia }
         guard let person = answered ?? other(of: mailboxes(["x-original-from"]) + copied),
             let found = Self.normalised(person, needsDomain: true)
@@ -86,8 +87,8 @@ struct SenderReader {
         MailAddresses.normalised(mailbox.address, needsDomain: needsDomain)
     }
 
-    /// Extracts `Karin Ek` from `Karin Ek via Support`, the form that lists use when they rewrite
-    /// From. Returns an empty string for other names.
+    /// Extracts `Karin Ek` from `Karin Ek via Support`, the form that mailing lists use when they
+    /// rewrite the From header. Returns an empty string for other names.
     private static func nameBeforeVia(_ name: String) -> String {
         guard let range = name.firstRange(of: " via ") else { return "" }
         return String(TextHygiene.trimmed(name[..<range.lowerBound].filter { $0 != "'" }))

@@ -3,7 +3,7 @@
 /// Each boundary costs a few KiB, each part header a few hundred bytes, and each nested address
 /// group a stack frame. A body that exceeds the limits is still accepted, but is shown unparsed.
 struct StructureGuard {
-    /// Whether `body` can be given to the MIME library.
+    /// Whether the MIME library can parse `body` without using too much memory.
     static func isAffordable(_ body: ArraySlice<UInt8>) -> Bool {
         var guardian = StructureGuard()
         var position = body.startIndex
@@ -20,7 +20,7 @@ struct StructureGuard {
     private var headerLikeLines = 0
     private var interpretedBytes = 0
     /// The numbers of bytes and colons in the current header field, including its continuation
-    /// lines. Nil if the field is not in `interpreted`.
+    /// lines. Nil for a field that the MIME library does not parse (see `interpreted`).
     private var field: (bytes: Int, colons: Int)?
 
     /// The fields that the MIME library parses instead of only storing.
@@ -67,8 +67,9 @@ struct StructureGuard {
         return (field.bytes + line.count, field.colons + colons)
     }
 
-    /// Returns the lowercase field name, or nil if `line` is not a field. Returns an empty string
-    /// if the name is too long to be in `interpreted`.
+    /// Returns the lowercase name of a header field, or nil if `line` is not a field. Returns an
+    /// empty string for a name over 40 bytes, because no field listed in `interpreted` is that
+    /// long.
     private static func fieldName(of line: ArraySlice<UInt8>) -> String? {
         var end = line.startIndex
         while end < line.endIndex, line[end] != UInt8(ascii: ":") {

@@ -33,7 +33,7 @@ package final class Features: Sendable {
 
     /// - Parameters:
     ///   - context: gives access to the node's Raft groups.
-    ///   - coordinator: reserves slots with agents.
+    ///   - coordinator: reserves room within an agent's case limit before a case is assigned.
     ///   - cluster: serves the cluster RPCs.
     ///   - mailSecretPath: the file with the mail relay's password or token. Empty if there is
     ///     none.
@@ -90,7 +90,8 @@ package final class Features: Sendable {
     /// The number of open watch streams.
     package var watchCount: Int { watch.count }
 
-    /// Registers all client RPCs. Afterwards, the router's message size limit is `contactBytesMax`.
+    /// Registers all client RPCs. As a side effect, leaves `router.messageBytesMax` set to
+    /// `contactBytesMax`.
     package func register(in router: inout RPCRouter) {
         router.gate = { [context] call in context.admit(call) }
         router.messageBytesMax = Self.requestBytesMax

@@ -80,7 +80,7 @@ extension CaseRecord {
     }
 
     /// The case's status. For a deleted case that can still be restored, this is the status before
-    /// deletion, because the other fields still have their values from that time.
+    /// the deletion, which the record's other fields still reflect.
     var standing: CaseStatus { deletion?.from ?? status }
 
     /// True if the customer has received a reply, in writing or by phone.
@@ -90,8 +90,9 @@ extension CaseRecord {
     /// not just rejected a solution.
     package var needsNoMessage: Bool { isAnswered && !isRejected }
 
-    /// True if the customer may need nothing more: they replied to a solution, got a reply from an
-    /// AI agent, or did not answer a question. A person must decide.
+    /// True if a person should check whether the case is finished. That applies when the customer
+    /// replied to a solution (perhaps just with thanks), got a reply from an AI agent, or did not
+    /// answer a question.
     package var mayBeOver: Bool {
         let isAnsweredByMachine = ownerRole == .aiAgent && firstResponseAt != nil
         let isFollowUp = firstResponseAt == nil && links.contains { $0.kind == .followUpOf }
@@ -112,7 +113,7 @@ extension CaseRecord {
         Self.turn(status, returnedFrom: returnedFrom, needsHelp: needsHelpSince != nil)
     }
 
-    /// Computes `turn` from individual fields, for callers that have no `CaseRecord`.
+    /// Computes a case's rank in its queue (`turn`), for callers that have no `CaseRecord`.
     package static func turn(
         _ status: CaseStatus,
         returnedFrom: Role?,
@@ -121,18 +122,18 @@ extension CaseRecord {
         needsHelp ? needsHelpTurn : returnedFrom != nil ? 3 : status == .escalated ? 2 : 1
     }
 
-    /// The rank in the queue (`turn`) of a case that needs a supervisor's help, regardless of its
-    /// status.
+    /// The `turn` of a case that needs a supervisor's help. It is the highest value, so the case is
+    /// served before other cases of the same priority.
     package static let needsHelpTurn: UInt8 = 4
 
     /// True if people outside the case's team may read it.
     package var isShared: Bool { !alsoFor.isEmpty || moved != nil }
 
-    /// True for a call or chat that has not been picked up yet. The assigned agent must accept it
-    /// in time.
+    /// True for a call or chat that no agent has picked up yet. The assigned agent has a deadline
+    /// to accept it.
     var waitsForPickUp: Bool { (channel == .call || channel == .chat) && firstWorker == nil }
 
-    /// True while the case is offered to its owner, with a deadline to accept.
+    /// True while the case is offered to an agent who must accept it before a deadline.
     package var isRinging: Bool { status == .assigned && dueAt != nil }
 
     /// The time at which a deleted case is erased permanently.

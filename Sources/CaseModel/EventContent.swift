@@ -1,5 +1,5 @@
-// A raw message can be several megabytes and is read far less often than its entry, so the store
-// keeps it separately. Search reads only the text.
+// The store keeps a raw message separately from its history entry, because it can be several
+// megabytes and is rarely read. Search reads only the entry's text.
 
 extension CaseEvent {
     /// The mail, chat or call attached to the event, if any.
@@ -41,7 +41,8 @@ extension CaseCommand {
     /// Attaches the command's files to the last event that has text. For a solution, this is the
     /// message to the customer, not the internal note.
     func attachingFiles(to events: [CaseEvent]) throws(CaseRefusal) -> [CaseEvent] {
-        // Skip an incoming mail, because its event already lists the attachments.
+        // Leave the events unchanged if one already lists attachments, as the event of an incoming
+        // mail does.
         guard !files.isEmpty, events.allSatisfy({ $0.interaction?.attachments.isEmpty ?? true })
         else { return events }
         let last = events.lastIndex {

@@ -1,7 +1,7 @@
 import ClusterPrimitives
 
 extension CaseRecord {
-    /// The case before its creation is applied, at version 0.
+    /// Returns the initial record (version 0), to which the case's `created` event is then applied.
     package static func beginning(_ new: NewCase, id: CaseID, at: Timestamp) -> CaseRecord {
         CaseRecord(
             id: id,
@@ -62,8 +62,8 @@ extension CaseRecord {
             // An agent who creates a case as its owner is already talking to the customer, so the
             // customer is not waiting.
             waitsSince = new.asOwner ? nil : at
-            // The first message always counts as a message from the customer. If staff typed it,
-            // its author is left empty.
+            // The first message counts as the customer's, even if staff typed it on their behalf.
+            // Its author is then left empty.
             let from = actor.role.isStaff ? PrincipalID("") : new.requester.principal
             note(new.firstMessage, from: from, isCustomers: true, at)
         case .statusChanged(let from, let to, _, _):
@@ -173,7 +173,8 @@ extension CaseRecord {
             undelivered -= 1
             if report.failure.isEmpty, report.entry > solutionAfter { lastWordAt = at }
         case .drafted:
-            // A draft is the only event of its command, so it gets the next entry number.
+            // The draft is this command's only event, so it becomes the next entry in the case's
+            // history.
             draftEntry = entryCount + 1
         case .interactionAttached(let contact, _):
             hasSpoken = hasSpoken || contact.isConversation && actor.role.isPerson
@@ -228,8 +229,9 @@ extension CaseRecord {
         lastMessage = LastMessage(text, from: from, isCustomers: isCustomers, at: at)
     }
 
-    /// Sets when a resolved case closes. The reopen window starts when the last message reaches the
-    /// customer, so there is no close time while a mail is undelivered.
+    /// Sets when a resolved case closes automatically. The customer's time to reopen the case
+    /// starts when the last message reaches them, so the case has no close time while a mail is
+    /// undelivered.
     private mutating func setCloseTime() {
         guard standing == .resolved, let resolvedAt, let reopenWindow else { return }
         let end = max(resolvedAt, lastWordAt ?? resolvedAt) + reopenWindow
@@ -287,15 +289,14 @@ extension CaseRecord {
         if to != .new { alsoFor = [] }
         if to != .new && to != .assigned { returnedFrom = nil }
         let move = moved
-        // A move to another queue can be undone until an agent starts work on the case. Offering
-        // the case to an agent does not start work, because the agent can still decline.
+        // Forget the last move to another queue once work on the case starts or the move is undone.
+        // While the case is only waiting or offered to an agent, the move can still be undone.
         if to != .new && to != .assigned || action == .takeBack { moved = nil }
         // Keep the escalation while the case is only offered to an agent, who may decline. Clear it
         // when work starts.
         if to != .escalated && to != .assigned { escalation = nil }
-        // When a case loses its owner, its position in the queue depends on when the customer began
-        // waiting for a reply. The case keeps its old position if an agent only declined it, or if
-        // it had no owner before.
+        // A case that loses its owner rejoins the queue, ordered by when the customer began waiting
+        // for a reply. A case that an agent merely declined keeps its old position.
         if !to.hasOwner && to.isLive && from.hasOwner && action != .decline {
             queuedAt = waitsSince ?? at
         }

@@ -2,7 +2,7 @@
 /// called "title" cannot clash with the built-in title.
 package enum FieldName {
     package static let title = "title"
-    /// The requester's principal, which may read the case and reply.
+    /// The ID of the customer who may read the case and reply.
     package static let requester = "requester"
     /// The requester's name, as they give it.
     package static let requesterName = "requester.name"

@@ -144,10 +144,10 @@ extension FigureKey {
 }
 
 extension CaseStep {
-    /// Returns this step's contribution to the statistics. `before` is the case before the step.
+    /// Returns how this command changes the statistics. `before` is the case before the command.
     package func figures(after before: CaseRecord?, by actor: Actor) -> [FigureKey: CaseFigures] {
-        // Fast path: most commands only add a comment to an already answered case that has no
-        // running deadline.
+        // Fast path for the most common command, which changes no statistics: a plain comment on an
+        // already answered case with no running deadline.
         if audit.action == .comment, audit.before == nil, events.count == 1, record.answers != 1,
             before?.hasClocks == false
         {
@@ -169,8 +169,8 @@ extension CaseStep {
         // closed again.
         let status = before?.standing
         let isEnd = record.status == .resolved || record.status == .closed
-        // A customer's reply reopens a resolved case. Resolving it again counts as a new solution
-        // only if staff answered that reply.
+        // Avoid counting a solution twice. If a customer's reply reopened the case and staff
+        // resolve it again without answering, it is still the same solution.
         let isSameSolution =
             before?.answeredSolution != nil && record.reopenCount == before?.reopenCount
         let isSolution = isEnd && !isThanks && !isSameSolution && status?.isLive == true
@@ -181,7 +181,8 @@ extension CaseStep {
             }
         }
         if isThanks, record.status == .closed {
-            // A follow-up that was only a thank-you does not count as a created case.
+            // This follow-up case was only a customer's thank-you, so subtract it from the number
+            // of created cases.
             let began = FigureKey(record, agent: nil, at: record.createdAt)
             found[began, default: CaseFigures()].created -= 1
         } else if record.status == .closed, status != .closed {
@@ -242,8 +243,8 @@ extension CaseRecord {
             && team == other?.team
     }
 
-    /// True if the case was solved on first contact. This requires either exactly one written
-    /// reply, or a conversation and no written reply.
+    /// True if the case was solved on first contact. Staff must have sent exactly one written
+    /// reply, or have spoken with the customer and sent none.
     fileprivate var wasSolvedAtOnce: Bool {
         reopenCount == 0 && !wasHandedOn && !hasAskedTwice
             && (answers == 1 || answers == 0 && hasSpoken)

@@ -34,8 +34,8 @@ extension CaseRecord {
     mutating func dropHelpCalls(under rules: ClusterVersion) {
         guard !helpCalls.isEmpty, status != .deleted else { return }
         // When an urgent case is resolved, mark its supervisor alert as ended instead of removing
-        // it. This prevents a second alert if the customer reopens the case just to say thanks.
-        // Rejecting the solution does raise a new alert.
+        // it. The ended alert prevents a second alert if the customer reopens the case just to say
+        // thanks. Rejecting the solution still causes a new alert.
         let remembers = rules >= 2 && status == .resolved && priority == .urgent
         if remembers { endHelpCalls(.urgent) }
         helpCalls.removeAll { call in

@@ -20,7 +20,7 @@ extension MailFacts {
 }
 
 /// The Message-ID of an outgoing mail. It consists of the case ID, the history entry's number, the
-/// cluster's incarnation and an unguessable signature (`mark`).
+/// cluster's incarnation number and an unguessable signature (`mark`).
 ///
 /// The signature is an HMAC with the cluster's secret, so verifying it needs no stored state. The
 /// case history stores the ID without the signature, so that users who read the history cannot
@@ -30,15 +30,17 @@ package struct SentMail: Hashable, Sendable {
     private static let markDigits = 20
 
     package let caseID: CaseID
-    /// The history entry's number. 0 is used for the thread ID, which all of the case's mails refer
-    /// to.
+    /// The number of the history entry that was mailed. A Message-ID with entry 0 stands for the
+    /// case's whole mail thread, and every mail of the case references it.
     package let entry: UInt64
     /// 0 for the mail to the customer, otherwise the 1-based index of the Cc recipient. If the mail
     /// bounces, this number shows which recipient did not get it.
     package var copy: UInt32
-    /// The cluster's incarnation when the entry was written.
+    /// The cluster's incarnation number when the history entry was written. The number changes when
+    /// the cluster is restored from a backup.
     package let incarnation: UInt64
-    /// The signature. Empty for an ID taken from a history entry.
+    /// The signature that proves that we created this Message-ID. Empty if the ID was read from the
+    /// case history, which stores no signatures.
     private let mark: String
 
     package init(caseID: CaseID, entry: UInt64, incarnation: UInt64) {
@@ -108,7 +110,8 @@ package struct SentMail: Hashable, Sendable {
     }
 
     private static func mark(of name: String, _ secret: [UInt8]) -> String {
-        // The same secret also encrypts tokens, so the prefix separates the two uses.
+        // The same secret is also used to encrypt tokens. The "message-id" prefix keeps this HMAC
+        // from being valid for any other purpose.
         let message = Array("message-id \(name)".utf8)
         let digest = SHA256Digest(authenticating: message, key: secret)
         return Hex.encode(digest.bytes.prefix(markDigits / 2))
@@ -132,8 +135,8 @@ extension CaseEvent {
 }
 
 extension CaseRecord {
-    /// The address for replies to the customer, or nil if none is known. It applies to cases from
-    /// every channel, because replies are sent only by mail.
+    /// The mail address for replies to the customer, or nil if none is known. Replies are sent by
+    /// mail even if the case began as a call or chat.
     package var mailAddress: String? {
         let wanted = channelInfo.first { $0.name == Self.answersTo }?.value
         let address = wanted ?? requester.address
@@ -155,8 +158,8 @@ extension CaseRecord {
     /// sender's.
     package static let answersTo = "answers-to"
 
-    /// Whether a failed delivery leaves the customer without a reply. False for automatic mail,
-    /// mail to an outdated address, and mail sent before the solution.
+    /// Whether the undelivered mail was a reply that the customer still needs. False for automatic
+    /// mail, mail to an outdated address, and mail sent before the case's solution was proposed.
     func misses(_ report: DeliveryReport) -> Bool {
         let isCurrent = report.isAwaited || report.recipient == mailAddress
         return report.isAnswer && isCurrent && report.entry > solutionAfter

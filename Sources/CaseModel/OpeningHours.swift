@@ -29,8 +29,9 @@ extension OpeningHours {
         return .distantFuture
     }
 
-    /// Adds the whole days of `span` as working days, and the remainder as opening hours. The
-    /// result is always within opening hours.
+    /// Returns `start` plus `span`, skipping closed times. Each 24 hours of `span` advances one
+    /// working day. The remainder elapses only during opening hours. The result is always within
+    /// opening hours.
     package func addingDays(of span: TimeSpan, to start: Timestamp) -> Timestamp {
         guard !week.isEmpty else { return start + span }
         let local = start.rawValue + ahead(at: start.rawValue)
@@ -44,7 +45,8 @@ extension OpeningHours {
             if !openings(on: number).isEmpty { left -= 1 }
         }
         let end = number * Self.day + local - Self.dayNumber(of: local) * Self.day
-        // Convert to UTC with the offset that applies on the end date.
+        // Convert the local time `end` to UTC. Use the UTC offset on the end date, which may differ
+        // from the offset at `start`.
         let instant = end - ahead(at: end - ahead(at: start.rawValue))
         let rest = TimeSpan(milliseconds: span.milliseconds % Self.day)
         return adding(rest, to: Timestamp(rawValue: instant))
@@ -79,8 +81,8 @@ extension OpeningHours {
         return TimeSpan(milliseconds: sum)
     }
 
-    /// Returns the next opening interval, truncated at any UTC offset change. Returns nil if
-    /// `steps` runs out.
+    /// Returns the next period in which the help desk is open. The period is cut short if the UTC
+    /// offset changes during it. `steps` limits the search; returns nil when it reaches zero.
     private func next(after start: Int64, _ steps: inout Int) -> Range<Int64>? {
         var time = start
         while steps > 0 {

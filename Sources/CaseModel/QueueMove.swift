@@ -20,12 +20,12 @@ extension QueueMove {
         wasHandedOn = record.wasHandedOn
     }
 
-    /// The time after which the move can no longer be undone.
+    /// The deadline for undoing the case's move to another queue.
     package var standsAt: Timestamp { at + CaseLimits.takeBackTime }
 
-    /// Records that the reply that the case was waiting for may have arrived after the case moved
-    /// to another queue. If the move is undone, the case then becomes open instead of pending or
-    /// parked.
+    /// Changes the status that undoing the queue move would restore, from pending or parked to
+    /// open. Called when a reply may have arrived since the move, so that the case does not wait
+    /// for that reply again.
     mutating func endWait() {
         guard status == .pending || status == .parked else { return }
         status = .open
@@ -37,19 +37,22 @@ extension QueueMove {
 }
 
 extension CaseRecord {
-    /// Returns the case with its `moved` record cleared if the undo period has ended.
+    /// Returns the case with `moved` cleared if the deadline for undoing its move to another queue
+    /// has passed at `instant`.
     package func settled(at instant: Timestamp) -> CaseRecord {
         var record = self
         if let moved, moved.standsAt <= instant { record.moved = nil }
         return record
     }
 
-    /// Restores the fields saved before the move. Separate events restore the owner and the queue.
+    /// Restores the fields that were saved before the case moved to another queue. Separate events
+    /// restore the owner and the queue.
     mutating func undo(_ move: QueueMove) {
         wasHandedOn = move.wasHandedOn
         queuedAt = move.queuedAt
-        // If the former owner is gone, the case does not regain its old status. It waits unassigned
-        // in its former queue, so the remaining fields are not restored.
+        // Stop if the case did not get its old status back. This happens if its former owner was
+        // removed from the directory. The case then waits for a new owner, and the fields below do
+        // not apply.
         guard status == move.status else { return }
         returnedFrom = move.returnedFrom
         alsoFor = move.alsoFor

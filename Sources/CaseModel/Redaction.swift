@@ -26,8 +26,8 @@ extension CaseEvent {
         case .waiting(.external, _):
             return .waiting(.external(party: "", reason: ""))
         case .fieldChanged(let name, _, _):
-            // Hide requester changes, so that the current requester cannot see the previous
-            // requester's details.
+            // Hide changes to internal fields. Also hide changes to the requester fields, because
+            // the old values may be another customer's details.
             let isInside =
                 name.hasPrefix(FieldName.customPrefix) || name.hasPrefix(FieldName.requester)
                 || name == FieldName.unread
@@ -57,7 +57,8 @@ extension NewCase {
 }
 
 extension CaseMessage {
-    /// Removes a call's text and internal details, because they are the staff's notes.
+    /// Removes the text and internal details of a phone call. They are notes by staff, which the
+    /// customer must not see.
     fileprivate func redactedForRequester() -> CaseMessage {
         guard let interaction, interaction.channel == .call else { return self }
         var shown = self
@@ -75,8 +76,8 @@ extension CaseMessage {
 }
 
 extension [NamedValue] {
-    /// The call details that the caller already knows. This is an allowlist, so new details are
-    /// hidden by default.
+    /// The details of a phone call that the customer may see, because they already know them. This
+    /// is an allowlist, so new details are hidden by default.
     fileprivate var ofCallForRequester: [NamedValue] {
         let known: Set<String> = [
             "from", "to", "direction", "startedAt", "endedAt", "durationSeconds",
@@ -91,7 +92,8 @@ extension CaseRecord {
         var shown = customerFields
         shown.links.removeAll { $0.kind == .relatedTo }
         if channel == .call { shown.channelInfo = channelInfo.ofCallForRequester }
-        // The only due time that the customer sees is the end of the reopen window.
+        // Customers see `dueAt` only on a resolved case, where it is the deadline for reopening the
+        // case.
         if status != .resolved { shown.dueAt = nil }
         return shown
     }

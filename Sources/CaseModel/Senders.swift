@@ -1,6 +1,6 @@
 import ClusterPrimitives
 
-/// Manages the senders on a case other than its customer.
+/// Manages the mail addresses, other than the customer's, that write to a case.
 extension CaseRecord {
     /// Returns how staff have classified `address` on this case.
     package func kind(ofSender address: String) -> SenderKind {
@@ -34,7 +34,8 @@ extension CaseRecord {
         setCopies(copies, byStaff: false)
     }
 
-    /// Clears all sender classifications, because they referred to the case's previous customer.
+    /// Clears the roles that staff gave to sender addresses. Called when the case's customer
+    /// changes, because the roles related to the previous customer.
     mutating func forgetSenders() {
         for sender in senders { mark(Sender(address: sender.address, kind: .other)) }
     }
@@ -77,22 +78,22 @@ extension CaseRecord {
 }
 
 extension CaseCommand {
-    /// Builds the second step of a split: the command that creates a case from a message. The title
-    /// is the message's first line, because its subject belongs to the old case.
+    /// Builds the command that creates a new case from a message that is split off an existing
+    /// case. The title is the message's first line, because its subject describes the old case.
     /// - Parameters:
     ///   - message: an incoming message with its raw bytes. `from` is empty if the customer wrote
     ///     it.
     ///   - record: the case that contains the message.
     ///   - queue: the queue for the new case.
-    /// - Returns: a create command whose actor is the message's channel. The new case refers to the
-    ///   old one only through a staff-only link.
+    /// - Returns: a create command whose actor is the intake channel that delivered the message.
+    ///   The new case links to the old one, but only staff can see the link.
     package func creation(
         from message: CaseMessage,
         of record: CaseRecord,
         in queue: QueueFacts
     ) -> CaseCommand {
         var first = CaseMessage(text: message.text, interaction: message.interaction)
-        // The Cc recipients belong to the old case.
+        // Remove the message's Cc recipients, so that the new case does not inherit them.
         first.interaction?.info.removeAll {
             [Interaction.copy, Interaction.answersOurs].contains($0.name)
         }
@@ -111,8 +112,8 @@ extension CaseCommand {
                 origin: "split by \(actor.id)"
             ),
             action: .create(new),
-            // Give the new case a different salt. Erasing the old case must leave no copy of its
-            // salt behind.
+            // Give the split-off case its own salt. If the two cases shared one, erasing the source
+            // case would not destroy its salt.
             salt: Array(SHA256Digest(hashing: salt).bytes.prefix(CaseLimits.saltBytes))
         )
     }

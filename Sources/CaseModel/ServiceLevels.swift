@@ -11,10 +11,12 @@ extension QueueService {
 }
 
 extension ServiceClock {
-    /// The stage that the clock advances to next.
+    /// The stage that this service-level clock enters next: `near` (deadline approaching) or `late`
+    /// (deadline missed).
     var nextStage: Stage { stage == .running && nearAt < dueAt ? .near : .late }
 
-    /// The time at which the clock advances to `nextStage`. Nil if it is paused or already late.
+    /// The time at which this service-level clock reaches `nextStage`. Nil if the clock is paused
+    /// or its deadline is already missed.
     package var nextAt: Timestamp? {
         let at = nextStage == .near ? nearAt : dueAt
         return stage == .late || at == .distantFuture ? nil : at
@@ -36,7 +38,8 @@ extension CaseRecord {
         }
     }
 
-    /// Returns the deadline for `goal`. Nil while its clock is paused or the case is in the bin.
+    /// Returns the service-level deadline for `goal`. Nil while the countdown is paused or the case
+    /// is deleted.
     package func promisedAt(_ goal: ServiceGoal) -> Timestamp? {
         guard status != .deleted else { return nil }
         return clock(goal).flatMap { $0.dueAt == .distantFuture ? nil : $0.dueAt }
@@ -48,7 +51,7 @@ extension CaseRecord {
         return min(answer, promisedAt(.solution) ?? answer)
     }
 
-    /// Advances the clock for `goal` to its next stage.
+    /// Advances the service-level deadline for `goal` by one stage: first to near, then to missed.
     mutating func mark(_ goal: ServiceGoal) {
         guard let stage = clock(goal)?.nextStage else { return }
         switch goal {
@@ -68,7 +71,7 @@ extension CaseRecord {
     /// Recomputes the service-level clocks. New service levels and opening hours take effect at a
     /// case's next change.
     mutating func setClocks(_ service: QueueService?, at: Timestamp) {
-        // The clocks are frozen while the case is in the bin.
+        // Service-level deadlines are not updated while the case is deleted.
         guard status != .deleted else { return }
         if !status.isLive { waitsSince = nil }
         let isWorkedOn = status.isLive && status != .parked && status != .pending
@@ -118,8 +121,9 @@ extension CaseRecord {
         return ServiceClock(
             nearAt: end(of: near),
             dueAt: end(of: within.milliseconds),
-            // A missed deadline stays `.late`, because the miss was already counted. The stage
-            // `.near` is kept as long as the deadline is still near, even if the clock was paused.
+            // The stage never advances here. It can go back from `.near` to `.running` if the
+            // deadline has moved. `.late` never goes back, because the missed deadline has already
+            // been counted.
             stage: before?.stage == .late ? .late : min(before?.stage ?? .running, reached)
         )
     }

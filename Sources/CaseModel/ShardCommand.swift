@@ -11,12 +11,13 @@ extension IdempotencyScope {
     /// The prefix of channel principals, as in `channel:email`.
     package static let channelPrefix = "channel:"
 
-    /// True if the principal is an intake channel. The key is then the ID of an incoming mail, chat
-    /// or call.
+    /// True if the principal is an intake channel, such as `channel:email`. The idempotency key is
+    /// then the ID of an incoming mail, chat or call.
     package var isContact: Bool { principal.rawValue.hasPrefix(Self.channelPrefix) }
 
-    /// The key in the idempotency table: SHA-256 over the length-prefixed principal, method and
-    /// key. Its first 8 bytes select the shard for a new case.
+    /// The SHA-256 hash of `principal`, `method` and `key`, each prefixed with its length. It
+    /// identifies the request in the idempotency table. Its first 8 bytes also select the shard for
+    /// a new case.
     package var digest: SHA256Digest {
         var writer = ByteWriter(reserving: 256)
         writer.write(principal.rawValue)
@@ -37,13 +38,14 @@ extension QueueServices {
 }
 
 extension ShardCommand {
-    /// The cluster version that the command carries to its shard, if any.
+    /// The version that the cluster must have reached for this command to be sent. The shard learns
+    /// of upgrades this way. Nil if the command implies no version.
     package var clusterVersion: ClusterVersion? {
         switch self {
         case .onCase(let command, _): command.clusterVersion
         case .raiseVersion(let version): version
-        // Nodes propose these commands only after the cluster has reached the version that the
-        // commands need.
+        // Nodes propose these commands only after the cluster has reached `versionNeeded`.
+        // Receiving one therefore proves that the cluster has that version.
         case .putChunk, .sweepBeforeMail, .erasePage, .sweepAfterRestore: versionNeeded
         default: nil
         }

@@ -3,9 +3,9 @@ import ClusterPrimitives
 extension CaseRecord {
     /// Sets when to send a reminder and when to stop waiting for a reply.
     ///
-    /// Both times are measured from the delivery of the last staff message or, without one, from
-    /// the start of the wait. They are recomputed whenever the case changes, so new settings take
-    /// effect at its next change.
+    /// Both times are measured from the delivery of the last staff message. If there is no such
+    /// message, they are measured from the start of the wait. They are recomputed whenever the case
+    /// changes, so new settings take effect at its next change.
     mutating func setSilenceTimes(_ service: QueueService?) {
         guard let silence, status != .deleted else { return }
         let isAsked = pendingReason == .requester

@@ -8,7 +8,7 @@ package struct CaseTimer: Hashable, Sendable {
         case close = 1
         /// Resumes a parked case.
         case resume = 2
-        /// Withdraws an offer that was not accepted in time.
+        /// Withdraws the case from an agent who was offered it and did not accept in time.
         case decline = 3
         /// Marks the reply deadline as near or missed.
         case answer = 4
@@ -22,7 +22,7 @@ package struct CaseTimer: Hashable, Sendable {
         case forget = 8
         /// Reminds a customer who has not replied.
         case remind = 9
-        /// Stops waiting for a reply that never arrived.
+        /// Stops waiting for a customer who has not replied.
         case silence = 10
         /// Ends the period in which a move to another queue can be undone.
         case settle = 11
@@ -46,7 +46,7 @@ package struct CaseTimer: Hashable, Sendable {
         self.kind = kind
     }
 
-    /// The action that a sweep performs when this timer is due. Nil for timers that only do
+    /// Returns the action to perform on the case when this timer fires. Nil for timers that only do
     /// internal cleanup.
     package func action(on record: CaseRecord, asOf sweep: Timestamp) -> CaseAction? {
         switch kind {
@@ -65,7 +65,7 @@ package struct CaseTimer: Hashable, Sendable {
 }
 
 extension CaseRecord {
-    /// All timers of the case. This is the only source of due times.
+    /// All timers of the case, computed from its fields. No other code decides when a timer is due.
     package var timers: [CaseTimer] {
         if status == .deleted {
             // An erased case never changes again, so `updatedAt` is the time of the erasure.

@@ -79,14 +79,14 @@ package enum CaseLimits {
     package static let fieldsMax = 64
     /// The maximum size of a custom field's value.
     package static let fieldValueBytesMax = 4_096
-    /// The maximum number of additional queues in which a new case is shown.
+    /// The maximum number of queues that can show a new case besides its own queue.
     package static let alsoForMax = 8
     /// The maximum number of links per case. Links to follow-ups are counted separately.
     package static let linksMax = 256
     /// The maximum number of Cc recipients. More would amount to a mass mailing.
     package static let copiesMax = 20
-    /// The maximum number of senders that staff can classify on one case. It allows a full Cc list
-    /// and the same number of other senders.
+    /// The maximum number of mail addresses that staff can classify on one case, for example as
+    /// participants. It is twice the Cc limit, to leave room for senders who are not on Cc.
     package static let sendersMax = 2 * copiesMax
     /// The maximum number of attachments listed for one message.
     package static let attachmentsMax = 256
@@ -109,8 +109,9 @@ package enum CaseLimits {
 }
 
 extension PrincipalID {
-    /// Returns the principal for an unverified name. Truncates by Unicode scalars, so all replicas
-    /// get the same result.
+    /// Returns the principal `unverified:NAME`, for a requester whose identity is not confirmed. A
+    /// long name is truncated by Unicode scalars, because `Character` boundaries could differ
+    /// between replicas.
     package static func unverified(_ name: String) -> PrincipalID {
         let prefix = "unverified:"
         var kept = name

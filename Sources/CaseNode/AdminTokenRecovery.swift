@@ -9,15 +9,16 @@ import ShardRuntime
 /// Issues a new admin token when the last one is lost. Access to a node's disk counts as proof of
 /// owning the cluster.
 ///
-/// Recovery has two steps, because no admin can make a call. First, the command writes a token to
-/// the data directory of a stopped node. Then, at start-up, the node proposes the token as a normal
-/// directory change. The file has a temporary name until then, so an interrupted start retries.
+/// No admin can call the API, so recovery has two steps. First, `prepare` writes a token file to
+/// the data directory of a stopped node. Second, the node registers that token with the cluster at
+/// start-up. The file keeps a temporary name until the token is registered, so the node retries
+/// after an interrupted start.
 package enum AdminTokenRecovery {
     /// The delay between attempts to propose the token.
     private static let pauseMilliseconds: Int64 = 500
 
-    /// Writes a new token to a node's data directory.
-    /// - Returns: the path at which the token will be once the node has started.
+    /// Writes a new admin token to a temporary file in a node's data directory.
+    /// - Returns: the token's final path. The node moves the file there at its next start.
     /// - Throws: if `path` is not a node's data directory, or is in use.
     package static func prepare(dataDirectory path: String) throws -> String {
         let directory = try DataDirectory.existing(at: path)
@@ -25,7 +26,8 @@ package enum AdminTokenRecovery {
         let secret = TokenSecret.make()
         let prepared = directory.newAdminTokenPath
         try DataDirectory.writeDurably(Array((secret.text + "\n").utf8), to: prepared, mode: 0o600)
-        // If root runs this command, the node's user must still be able to read the file.
+        // Give the token file the same owner as the identity file, so that the node can read it
+        // even if root ran this command.
         var owner = stat()
         guard stat(path + "/identity", &owner) == 0,
             chown(prepared, owner.st_uid, owner.st_gid) == 0
@@ -53,7 +55,7 @@ package enum AdminTokenRecovery {
                 metadata: ["file": "\(directory.adminTokenPath)", "admin": "\(admin)"]
             )
         } catch is CancellationError {
-            // The node is stopping. The next start retries.
+            // The node is stopping. It will try to register the token again at its next start.
         } catch {
             parts.logger.error(
                 "the new admin token can't be taken",
@@ -62,8 +64,9 @@ package enum AdminTokenRecovery {
         }
     }
 
-    /// - Returns: the admin who owns the token. The directory's audit log records that admin, with
-    ///   the node's disk as the origin.
+    /// Registers the token for an existing admin. The directory's audit log attributes the change
+    /// to that admin, with the origin "the disk of node N".
+    /// - Returns: the admin who owns the token.
     private static func issue(
         _ secret: TokenSecret,
         to system: GroupRoute<SystemMachine>,

@@ -36,9 +36,9 @@ struct ClusterBootstrap {
                 metadata: ["nodes": "\(others.map { "\($0.id)" }.joined(separator: " "))"]
             )
         }
-        // On a single node, the log may hold a bootstrap entry that is not applied yet, so wait for
-        // it with a linearizable read. A node with peers only checks its store, because the peers
-        // send it any missing entries.
+        // On a single node, enter the loop even if `isFounded` is true. Its log may hold a
+        // bootstrap entry that is not applied yet, and `leads()` waits for that entry. A node with
+        // peers need not wait, because they send it any missing entries.
         while !isFounded || others.isEmpty && parts.knownMembers.count <= 1 {
             guard try await leads() else {
                 try await Task.sleep(for: .milliseconds(Self.pauseMilliseconds))
@@ -112,8 +112,8 @@ struct ClusterBootstrap {
             )
         case .success(.refused(.alreadyInitialized)): break
         case .success(.refused(let refusal)): throw refusal
-        // Leadership changed. The new leader either has the bootstrap entry in its log or proposes
-        // its own.
+        // Ignore the loss of leadership. The new leader either already has the bootstrap command in
+        // its log or proposes one itself.
         case .failure(.notLeader), .failure(.outcomeUnknown): break
         case .failure(let failure): throw failure
         }
@@ -160,8 +160,8 @@ struct ClusterBootstrap {
         return secret
     }
 
-    /// Deletes this node's admin token if it is invalid because another node bootstrapped the
-    /// cluster.
+    /// Deletes the admin token that this node generated if another node bootstrapped the cluster
+    /// first. The token was then never registered.
     private func dropUnusedToken() throws {
         let path = parts.directory.adminTokenPath
         guard parts.configuration.adminTokenPath.isEmpty, access(path, F_OK) == 0 else { return }

@@ -4,8 +4,8 @@ import Logging
 import ShardRuntime
 
 extension ServiceContext {
-    /// Starts to transfer leadership of all groups that this node leads. Called when the node's
-    /// clock is wrong, and while it is drained.
+    /// Starts to transfer leadership of all Raft groups that this node leads. Called when the
+    /// node's clock is wrong, and while the node is being drained (taken out of service).
     @Sendable
     func handOver() {
         for shard in shards where shard.leader == node { shard.local?.handOver() }
@@ -17,10 +17,12 @@ extension ServiceContext {
 /// group (and so the coordinator), to other nodes and waits for the transfers. The node keeps
 /// serving calls meanwhile.
 struct LeadershipDrain {
-    /// The timeout in milliseconds. It allows several attempts of one election timeout each. Groups
-    /// that are not transferred by then hold an election, as they would after a crash.
+    /// The timeout for transferring leadership, in milliseconds. It allows several attempts of one
+    /// election timeout each. Groups that are not transferred by then hold an election, as they
+    /// would after a crash.
     static let millisecondsMax: Int64 = 3_000
-    /// The polling interval in milliseconds, a fraction of a transfer's duration.
+    /// The interval for checking whether leadership has been transferred, in milliseconds. It is
+    /// much shorter than a transfer.
     static let lookMilliseconds: Int64 = 5
 
     let context: ServiceContext

@@ -23,8 +23,8 @@ import ShardRuntime
 package final class Node: Service, Sendable {
     /// How long calls may continue after a shutdown is requested, in seconds.
     static let drainSeconds: Int64 = 10
-    /// The size limit in bytes for requests that need no token. They contain only a service name or
-    /// a message name.
+    /// The size limit in bytes for health and reflection requests, which need no token. They
+    /// contain only the name of a service or protobuf type.
     static let openRequestBytesMax = 4 << 10
     /// The memory limit in bytes for all client connections together; see `MemoryBudget`. It is
     /// enough to receive several mails of the maximum size concurrently.
@@ -82,7 +82,8 @@ package final class Node: Service, Sendable {
         // Check the port before creating files or bootstrapping a cluster.
         try await requireFree(configuration.listenHost, configuration.listenPort)
         let directory = try openDirectory(configuration)
-        // A new, empty cluster in the place of a failed restore would look like lost data.
+        // Refuse to start after an unfinished restore. Otherwise the node would bootstrap an empty
+        // cluster, and the data would appear to be lost.
         guard directory.hasData || access(directory.restoringPath, F_OK) != 0 else {
             throw DataDirectoryError.damaged(
                 path: directory.path,
@@ -90,7 +91,8 @@ package final class Node: Service, Sendable {
             )
         }
         if directory.origin == .alone, configuration.expectedCluster != directory.clusterID {
-            // The options still name the members of the former cluster.
+            // A restore made this node the only member of a new cluster. Ignore the old cluster's
+            // members, which are still listed in the options.
             (configuration.initialMembers, configuration.join) = (
                 configuration.ownMember.map { [$0] } ?? [], []
             )
@@ -138,8 +140,8 @@ package final class Node: Service, Sendable {
                 .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
                 .bind(host: host, port: port).get().close()
         } catch {
-            // This is not a configuration error, because the process that holds the port may be
-            // about to exit.
+            // Report a temporary failure instead of a configuration error, because the process that
+            // holds the port may be about to exit.
             throw RPCStatus(
                 .unavailable,
                 "can't listen on \(host):\(port): \(TransportError.systemWords(error))"
@@ -224,7 +226,8 @@ package final class Node: Service, Sendable {
         replicaManager.start()
         var router = RPCRouter()
         features.register(in: &router)
-        // Health probes and reflection clients have no token.
+        // Register the health and reflection services without authentication, because their clients
+        // have no token.
         router.gate = nil
         router.messageBytesMax = Self.openRequestBytesMax
         health = HealthService()
@@ -304,8 +307,8 @@ package final class Node: Service, Sendable {
             != nil
     }
 
-    /// Watches the certificates of additional TLS contexts: reloads them when they are renewed, and
-    /// warns before they expire.
+    /// Watches the certificates of TLS contexts created outside the node, such as the web UI's.
+    /// Reloads them when they are renewed, and warns before they expire.
     package func watchCertificates(_ contexts: [TLSContext]) {
         for context in contexts { parts.certificates.add(context) }
     }

@@ -20,9 +20,10 @@ package enum Replay {
     /// Bytes of entries that are read at a time.
     private static let pageBytes = 4 << 20
 
-    /// Replays the log. The starting state is `olderStore` if given. Otherwise it is an empty store
-    /// if the log was never compacted, or the node's store if it was. Returns the initial applied
-    /// index and the last committed index.
+    /// Replays a shard's log on top of `olderStore`. If that is nil, the replay starts from an
+    /// empty store, or from the node's store if the log has been compacted.
+    ///
+    /// Returns the applied index before the replay, and the last committed index.
     package static func run(
         _ configuration: NodeConfiguration,
         shard number: Int,
@@ -45,7 +46,7 @@ package enum Replay {
             withIntermediateDirectories: false,
             attributes: [.posixPermissions: 0o700]
         )
-        // A copy that stays behind is private to this user, and no reason to fail the replay.
+        // Ignore a failure to delete the temporary copy. Only the current user can read it.
         defer { try? files.removeItem(atPath: copy) }
         func store(_ name: String, copying path: String?) throws -> ShardStore {
             let location = StoreLocation(directory: copy, name: name)
@@ -75,7 +76,8 @@ package enum Replay {
             name: directory.shardStoreName(shard)
         )
         let current = try store("current", copying: location.path)
-        // The commit index in the log may be lower than the store's applied index.
+        // The commit index saved in the log may be outdated. Any entry that the store has applied
+        // is committed too.
         let committed = max(group.hardState.commit, current.appliedIndex)
         let replica =
             olderStore != nil || group.base.index == .zero

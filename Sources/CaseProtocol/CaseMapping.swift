@@ -2,8 +2,8 @@ import CaseModel
 import ClusterPrimitives
 
 extension PBCase {
-    /// Converts a case for a reader. Unless `forStaff` is true, `redactedForRequester` is applied
-    /// first.
+    /// Converts a case record to its protobuf message. Removes staff-only fields unless `forStaff`
+    /// is true.
     package init(_ record: CaseRecord, forStaff: Bool) {
         // Remove staff-only fields here too, in case the caller has not done so.
         self.init(forStaff ? record : record.redactedForRequester())
@@ -12,7 +12,7 @@ extension PBCase {
             return
         }
         if record.status == .deleted { dueAt = record.eraseAt?.rawValue ?? 0 }
-        // Only the response to `Get` includes `copies`.
+        // Omit the CC recipients. Only the response to `Get` includes them.
         copies = []
         noAnswer = record.isUnanswered
         silenceSolves = record.silence?.solvedFor != nil
@@ -34,8 +34,8 @@ extension PBCase {
 }
 
 extension PBCase {
-    /// Creates a reduced view of a case. An agent of another team may see these fields when serving
-    /// the same customer.
+    /// Creates a summary of a case with only a few fields. It is shown to agents of other teams who
+    /// handle another case of the same customer.
     package init(outline record: CaseRecord) {
         self.init()
         isOutline = true

@@ -63,8 +63,8 @@ extension PBCreateRequest {
         }
     }
 
-    /// Determines the case's requester. A caller with the requester role is the requester; other
-    /// callers must name one.
+    /// Determines the case's requester (the customer). A customer who creates a case becomes its
+    /// requester. Any other caller must specify the requester in the request.
     private func requesterModel(
         by actor: Actor,
         directory: some DirectoryLookup
@@ -113,7 +113,8 @@ extension PBCreateRequest {
     }
 }
 
-// Generated/Actions.swift calls `resolve` where a request's field and the action's value have different types.
+// Each `resolve` converts a request field to the type that the case action needs, such as a queue
+// name to `QueueFacts`. Generated/Actions.swift calls them.
 extension DirectoryLookup {
     func resolve(_ text: String, _ field: String) -> CaseMessage { CaseMessage(text: text) }
 
@@ -152,7 +153,8 @@ extension DirectoryLookup {
 }
 
 extension PBTakeAction {
-    /// Returns `.assignToMe`. The previous owner is passed separately, in `CaseCommand.assignment`.
+    /// Converts a request to take a case into `.assignToMe`. The case's previous owner is not part
+    /// of the action, but is passed in `CaseCommand.assignment`.
     func action(_ directory: some DirectoryLookup) throws(RequestFault) -> CaseAction {
         .assignToMe
     }

@@ -5,7 +5,8 @@ import SwiftProtobuf
 package protocol SharedEnumeration: SwiftProtobuf.Enum {}
 
 extension SharedEnumeration {
-    /// Returns the model's value, or nil if the field is unset. Throws on an unknown number.
+    /// Converts this protobuf enum to the matching model enum. Returns nil if the field is unset,
+    /// and throws on an unknown number.
     package func optional<Value: RawRepresentable<UInt8>>(
         _ field: String
     ) throws(RequestFault) -> Value? {
@@ -16,7 +17,8 @@ extension SharedEnumeration {
         return value
     }
 
-    /// Returns the model's value. Throws if the field is unset or has an unknown number.
+    /// Converts this protobuf enum to the matching model enum. Throws if the field is unset or has
+    /// an unknown number.
     package func required<Value: RawRepresentable<UInt8>>(
         _ field: String
     ) throws(RequestFault) -> Value {

@@ -1,7 +1,7 @@
 /// Stable, machine-readable error identifiers. The compiler enforces that each has a message for
 /// the web UI in `Phrases.words`.
 package enum ErrorKind: String, CaseIterable, Sendable {
-    // Refusals by a business rule.
+    // Errors for commands that violate a business rule.
     case alreadyDone = "already-done"
     case draftsOnly = "drafts-only"
     case needsSupervisor = "needs-supervisor"

@@ -33,7 +33,8 @@ extension DatabaseFile {
         let frameBytes = 4_096 + 24
         return try onCheckpointer { db throws(StoreError) in
             guard let passive = try Self.checkpoint(db, SQLITE_CHECKPOINT_PASSIVE) else {
-                // Another connection is running a checkpoint, so the progress is unknown.
+                // This checkpoint could not start because another connection is running one. Report
+                // it as incomplete.
                 return CheckpointOutcome(
                     isComplete: false,
                     leavesErased: wantsEmptyLog.withLock { $0 },
@@ -55,8 +56,8 @@ extension DatabaseFile {
         }
     }
 
-    /// Copies the remaining frames and truncates the WAL. Returns false if readers or the writer
-    /// did not finish in time.
+    /// Copies the rest of SQLite's WAL into the database file and truncates the WAL. Returns false
+    /// if readers or the writer did not finish in time.
     private func emptyLog(_ db: Database) throws(StoreError) -> Bool {
         // Clear the flag first, so that a concurrent erasure can set it again.
         let wasWanted = wantsEmptyLog.withLock { wanted in
@@ -72,7 +73,8 @@ extension DatabaseFile {
         return wasEmptied
     }
 
-    /// Runs one SQLite checkpoint. Returns nil if another connection holds the lock.
+    /// Runs one SQLite checkpoint. Returns nil if it could not start because another connection
+    /// holds a conflicting lock.
     private static func checkpoint(
         _ db: Database,
         _ mode: Int32
@@ -88,8 +90,8 @@ extension DatabaseFile {
         )
         switch code & 0xFF {
         case SQLITE_OK, SQLITE_BUSY:
-            // BUSY with frame counts means that readers allowed only a partial copy. BUSY without
-            // counts means that the lock was not acquired.
+            // On SQLITE_BUSY, counts of -1 mean that the checkpoint could not get its lock. Valid
+            // counts mean that it ran, but readers kept it from copying all frames.
             guard walFrames >= 0, copiedFrames >= 0 else { return nil }
             return (Int(walFrames), Int(copiedFrames))
         default:

@@ -306,8 +306,8 @@ final class DatabaseFile: Sendable {
         settings.foreignKeysEnabled = false
         settings.label = "CaseStore.checkpoint"
         settings.prepareDatabase { db in
-            // With NORMAL, a checkpoint syncs the WAL before copying and the database file
-            // afterwards.
+            // With `synchronous = NORMAL`, a checkpoint first syncs the WAL, then copies its pages
+            // to the database file, and then syncs that file.
             try db.execute(
                 sql: """
                     PRAGMA synchronous = NORMAL; PRAGMA mmap_size = 0;
@@ -348,8 +348,8 @@ final class DatabaseFile: Sendable {
         let uri = destination.uri
         return try using {
             let target = try DatabaseQueue(path: uri, configuration: settings)
-            // The target uses SQLite's default `synchronous = FULL`, so the copy is durable when
-            // the backup returns.
+            // No explicit sync is needed after `backup(to:)`, because `target` uses SQLite's
+            // default `synchronous = FULL`.
             try pool.backup(to: target)
             // Leave WAL mode so that the copy is a single file.
             let value = try target.writeWithoutTransaction { db in
@@ -403,13 +403,14 @@ extension PreparedStatement {
 /// WAL fill the disk.
 private final class ReadDeadline: Sendable {
     private let end: ContinuousClock.Instant
-    /// The number of SQLite VM steps between clock checks (about 10 µs). It is low so that a loop
-    /// of small reads is checked too.
+    /// The number of SQLite VM steps between deadline checks (about 10 µs). With a higher value,
+    /// short queries could finish without any check, so a loop of them might never time out.
     private static let stepsPerLook: Int32 = 200
 
     init(after age: Duration) { end = ContinuousClock.now + age }
 
-    /// Installs the progress handler. The caller must keep this object alive until `release`.
+    /// Installs the SQLite progress handler that enforces this deadline on `db`. Keep this object
+    /// alive until `release(_:)` is called.
     func watch(_ db: Database) {
         sqlite3_progress_handler(
             db.sqliteConnection,

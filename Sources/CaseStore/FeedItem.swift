@@ -53,7 +53,7 @@ extension FeedItem {
     }
 }
 
-/// The way a feed item appears to an actor.
+/// Says whether a user sees a feed item as a change, as a removal, or not at all.
 package enum FeedView: Hashable, Sendable {
     /// The case changed and is visible to the actor.
     case changed

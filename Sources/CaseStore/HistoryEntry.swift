@@ -16,7 +16,7 @@ package struct HistoryEntry: Hashable, Sendable {
     package var isByLink: Bool
     /// True if the entry is hidden from the customer.
     package var isStaffOnly: Bool
-    /// The event without its raw message.
+    /// The event, without the raw bytes of the mail, chat or call that it came from.
     package var event: CaseEvent
     /// The digest of the raw message. Nil if there is none or the reader may not see it.
     var rawDigest: SHA256Digest?

@@ -7,7 +7,7 @@ import ClusterPrimitives
 /// case's latest state, even if that is still waiting in `UnwrittenCases` to be written. A failed
 /// transaction clears the cache.
 struct RecordCache {
-    /// The maximum number of cases per generation (about 500 KB).
+    /// The maximum number of cases in each of `young` and `old` (about 500 KB each).
     static let generationMax = 256
     private var young: [CaseID: StoredCase] = [:]
     private var old: [CaseID: StoredCase] = [:]

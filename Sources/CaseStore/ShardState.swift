@@ -17,8 +17,8 @@ package struct ShardState: Hashable, Sendable {
     package internal(set) var lastCaseID: CaseID?
     /// The highest coordinator epoch that the shard has seen.
     package internal(set) var epoch = Epoch(incarnation: 0, term: .zero)
-    /// The current coordinator's reservations of agent capacity are invalid if their number is at
-    /// or below this value.
+    /// The coordinator reserves an agent's capacity before it assigns a case. The current
+    /// coordinator's reservations up to and including this number are cancelled.
     package internal(set) var reservationsEnded: UInt64 = 0
     /// The number of the most recently started nightly run, or 0 if none has started.
     package internal(set) var night: UInt64 = 0

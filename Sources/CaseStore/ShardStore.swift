@@ -189,8 +189,8 @@ package final class ShardStore: Sendable {
     /// compacted. Does not block `apply`.
     /// - Throws: errors after which the node must stop. A failed sync is never retried.
     package func checkpoint() throws(StoreError) -> CheckpointOutcome {
-        // Read the index first: only transactions committed before the checkpoint are certain to be
-        // copied.
+        // Read `appliedIndex` before the checkpoint starts, because entries applied during the
+        // checkpoint may not become durable.
         try file.checkpoint(durableIndex: appliedIndex)
     }
 
@@ -201,9 +201,11 @@ package final class ShardStore: Sendable {
         }
     }
 
-    /// Closes a restored store. First lowers the counters that the shard copies from the system
-    /// group, which may have been restored to an earlier point. The shard would otherwise refuse
-    /// the next nightly run, and ignore changes of queues.
+    /// Closes a store that was restored from a backup. First lowers its nightly run number and
+    /// directory version to the system group's values, if they are higher.
+    ///
+    /// The system group may have been restored to an earlier point. A shard with higher numbers
+    /// would ignore that group's next nightly run and queue changes as outdated.
     package func close(lastNight: UInt64, directoryVersion: UInt64) throws(StoreError) {
         try file.write { db throws(StoreError) in
             try translating {
@@ -222,17 +224,18 @@ package final class ShardStore: Sendable {
         do {
             try commit()
         } catch {
-            // The transaction was rolled back. Its entries are replayed from the log when the file
-            // is next opened.
+            // Ignore the failed commit. The rolled-back entries are replayed from the Raft log when
+            // the file is next opened.
         }
         try file.onWriter { _ throws(StoreError) in writer.writer = nil }
         try file.close()
     }
 }
 
-/// Holds the writer, whose statements belong to the writer connection.
+/// Holds the `ShardWriter`, whose prepared statements work only on the database's write connection.
 ///
-/// `@unchecked Sendable` is safe because only the apply thread uses it, followed by `close`.
+/// `@unchecked Sendable` is safe: the apply thread is the only user until `close`, which runs after
+/// the last apply.
 private final class WriterBox: @unchecked Sendable {
     var writer: ShardWriter?
     /// The writer's in-memory state at the start of the open transaction. Nil if no transaction is

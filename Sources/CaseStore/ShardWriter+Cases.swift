@@ -12,8 +12,9 @@ extension ShardWriter {
         _ index: LogIndex,
         _ changes: inout [FeedItem]
     ) throws(StoreError) -> AppliedResult.Outcome {
-        // An incoming message may be delivered again weeks later, so its idempotency key never
-        // expires. This also holds if the command runs as the requester.
+        // An incoming mail, chat or call may be delivered again weeks later, so its idempotency key
+        // goes in `contactKeys`, where it never expires. `scope.isContact` detects such a message
+        // when the actor is the customer instead of the intake channel.
         let isContact = command.actor.role == .intake || scope.isContact
         let table = isContact ? contactKeys : keys
         let digest = scope.digest
@@ -78,8 +79,8 @@ extension ShardWriter {
         let stored = try command.target.flatMap { id throws(StoreError) in try load(id) }
         let time = memory.state.shardTime
         let newID = CaseID.next(after: memory.state.lastCaseID, at: time, in: shard)
-        // If the case was moved to another queue, check its previous owner, who gets the case back
-        // if the move is undone.
+        // A case that was just moved to another queue has no owner. Check its previous owner
+        // instead, who gets the case back if the move is undone.
         let owner = stored?.record.owner ?? stored?.record.moved?.owner
         let isOwnerGone = owner.map { memory.gone.contains($0) } ?? false
         let step = CaseMachine.step(
@@ -102,8 +103,8 @@ extension ShardWriter {
             return .failure(.queueClosed(step.record.queue))
         case .success(let step):
             if case .split(let entry, let queue) = command.action {
-                // Create the new case before updating the original, so that nothing is written if
-                // the creation is refused.
+                // Create the new case before updating the case being split, so that nothing is
+                // written if the creation is refused.
                 let made = try split(entry, of: step.record, command, defaultQueue: queue, &changes)
                 if case .success = made { try write(step, command, over: stored, &changes) }
                 return made
@@ -157,7 +158,8 @@ extension ShardWriter {
         )
     }
 
-    // Avoid local copies of the record and the step: each copy retains about twenty references.
+    // Avoid copying `step` or its record into local variables. Each copy costs about twenty
+    // reference count increments.
     private func write(
         _ step: CaseStep,
         _ command: CaseCommand,
@@ -175,8 +177,8 @@ extension ShardWriter {
         memory.state.feedPosition += 1
         try history.append(step, at: memory.state.feedPosition)
         if memory.oldestFeedItem == nil { memory.oldestFeedItem = step.audit.at }
-        // Check new cases even if the command lists no files. A case split from another one
-        // inherits the attachments of the copied message.
+        // Record which files the case uses. A new case may have attachments even if the command
+        // lists no files: a split copies them from another case.
         if !command.files.isEmpty || stored == nil {
             for file in step.events.flatMap({ $0.interaction?.attachments ?? [] }) {
                 try files?.use(file, in: step.record.id, at: step.audit.at)
@@ -218,9 +220,10 @@ extension ShardWriter {
     }
 
     func save(_ stored: StoredCase, over old: StoredCase?) throws(StoreError) {
-        // Write timers immediately, although case rows are deferred until commit. A sweep also
-        // changes timers, so merging two deferred updates could give a different result. Each
-        // replica commits at different points, so the replicas would diverge.
+        // Write timers immediately, although case rows are buffered until the commit. Firing a
+        // timer also changes the timer table, so with buffering the order of the writes would
+        // depend on when the commit happens. Replicas commit at different times, so they would
+        // diverge.
         try timers.replace(
             old?.record.timers ?? [],
             with: stored.record.timers,
@@ -266,8 +269,8 @@ extension ShardWriter {
         return outcome
     }
 
-    /// Registers an incoming message's key, to detect duplicates. For a duplicate, returns the
-    /// original's case if one has been recorded.
+    /// Registers an incoming message's key, such as its Message-ID, to detect duplicates. If the
+    /// key is already registered, returns the case recorded for it, if any.
     func claim(
         _ key: String,
         _ channel: PrincipalID,

@@ -2,10 +2,10 @@ import CaseModel
 import ClusterPrimitives
 
 /// Applies the coordinator's commands. Each command processes a limited batch of cases. Commands
-/// from an outdated coordinator are rejected by their epoch.
+/// with an outdated coordinator epoch are rejected.
 ///
-/// The shard checks each case again, because the coordinator's information may be stale. For
-/// example, a case answered in the meantime is no longer due. `decide` makes the final decision.
+/// The coordinator's information may be stale, so the shard checks each case again with
+/// `CaseMachine.decide`. For example, a case answered in the meantime is no longer due.
 extension ShardWriter {
     func coordinate(
         _ command: ShardCommand,
@@ -74,7 +74,8 @@ extension ShardWriter {
         }
     }
 
-    /// Records the highest epoch seen. Returns false if `epoch` is older.
+    /// Returns false if `epoch` belongs to an outdated coordinator. Otherwise stores it as the
+    /// newest epoch seen.
     private func admit(_ epoch: Epoch) -> Bool {
         #if CASECLUSTER_FAULTS
         if DeliberateFault.forgetsEpoch.isOn { return true }
@@ -117,7 +118,8 @@ extension ShardWriter {
                 count += 1
                 try callForHelp(id, for: timer.kind, &changes)
             } else if isClosed(record.queue) {
-                // The case's queue accepts no cases while it is being removed. Retry later.
+                // The timer's action was refused while the case's queue is closed for removal. Fire
+                // the timer again later.
                 let later = memory.state.shardTime + StoreLimits.timerPause
                 try timers.add(CaseTimer(at: later, kind: timer.kind), of: id)
             }
@@ -180,9 +182,9 @@ extension ShardWriter {
         _ = try carryOutBySystem(.callForHelp(HelpReason(late: goal)), on: id, &changes)
     }
 
-    /// Adopts the queue settings from the directory. If a queue has moved to another team, its
-    /// cases are moved first, one page per command. Until all are moved, the shard keeps the old
-    /// settings and returns `more: true`.
+    /// Stores new queue settings from the directory. If a queue now belongs to another team, its
+    /// cases must first be transferred to that team, one batch per command. Until all are
+    /// transferred, the shard keeps the old settings and returns `more: true`.
     private func setService(
         _ queues: [QueueID: QueueService],
         version: UInt64,
@@ -225,7 +227,8 @@ extension ShardWriter {
             let oldest = boundary.rawValue - StoreLimits.figuresLifetime.milliseconds
             try figures.remove(before: oldest / FigureKey.quarterMilliseconds)
         }
-        // If the run has already begun, keep its original cutoff time and respond in the same way.
+        // A repeated command for a nightly run leaves the stored cutoff time unchanged. New or
+        // repeated, the response says whether cases remain to be archived.
         let more = try !cases.closed(before: memory.state.nightBoundary, limit: 1).isEmpty
         return try answer(count: 0, more: night == memory.state.night && more)
     }
@@ -239,8 +242,9 @@ extension ShardWriter {
     ) throws(StoreError) -> ShardResult {
         guard let limit = pageLimit(limit) else { return Self.badLimit }
         guard night == memory.state.night, boundary == memory.state.nightBoundary else {
-            // Report an earlier run as finished, because the current run archives its cases too.
-            // Refuse a run that has not begun on this shard.
+            // The command is not for this shard's current nightly run. If it is for an earlier run,
+            // report that nothing is left, because the current run archives those cases too.
+            // Otherwise refuse it, because its run has not begun here.
             return night < memory.state.night
                 ? try answer(count: 0, more: false)
                 : .refused(.invalid(field: "night", reason: "it has not begun with this boundary"))
@@ -316,7 +320,8 @@ extension ShardWriter {
 
     private static let releaseNote = "The owner was removed from the directory."
 
-    /// Executes an action as the system. Pass a random `salt` if the action contains personal data.
+    /// Executes an action with the system as the actor. `salt` is for the audit hash. The default
+    /// salt is predictable, so pass a random one if the action contains personal data.
     func carryOutBySystem(
         _ action: CaseAction,
         on id: CaseID,
@@ -336,8 +341,8 @@ extension ShardWriter {
             assignment: assignment
         )
         guard case .success = try carryOut(command, &changes) else { return false }
-        // Write the case rows now, because the caller queries the tables after this batch. This
-        // costs no extra writes, because a batch changes each case only once.
+        // Write the buffered case rows now, because the caller will query the tables. Buffering
+        // longer would save no writes, because the caller changes each case only once.
         try writeCases()
         return true
     }

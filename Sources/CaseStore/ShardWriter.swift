@@ -8,8 +8,8 @@ package struct AppliedResult: Hashable, Sendable {
     package enum Outcome: Hashable, Sendable {
         /// A leader's no-op, or a change of membership.
         case noOperation
-        /// The entry was skipped because it had already been applied. Its result is stored under
-        /// its idempotency key.
+        /// The entry was skipped because it had already been applied. Its result can be looked up
+        /// by its idempotency key.
         case alreadyApplied
         /// A command's result. `remembered` is true if the command was a duplicate and got the
         /// stored result.
@@ -23,7 +23,7 @@ package struct AppliedResult: Hashable, Sendable {
     package var changes: [FeedItem]
 
     /// The due time of the earliest timer that this entry set. The coordinator must be notified if
-    /// this is earlier than all due times that it knows.
+    /// this timer is due before every timer that it already knows about.
     package var dueAt: Timestamp? { changes.compactMap(\.dueAt).min() }
 }
 
@@ -115,8 +115,8 @@ final class ShardWriter {
     func apply(_ batch: [Entry]) throws(StoreError) -> [AppliedResult] {
         var results: [AppliedResult] = []
         results.reserveCapacity(batch.count)
-        // Prepare the statements again if the version differs, as happens when a version upgrade is
-        // rolled back.
+        // Rebuild the SQL statements if they were prepared for another cluster version. This
+        // happens when a transaction that raised the version is rolled back.
         if cases.version != memory.state.version {
             cases = try CaseTable(db, version: memory.state.version)
         }
@@ -184,8 +184,8 @@ final class ShardWriter {
         return result
     }
 
-    /// Raises the shard's version from this entry on, and runs the migrations in the entry's
-    /// transaction.
+    /// Raises the shard's cluster version and runs the schema migrations, in the same transaction
+    /// as the current log entry.
     private func raise(to version: ClusterVersion) throws(StoreError) {
         guard version > memory.state.version else { return }
         try StoreError.require(version, known: versionKnown)
@@ -247,8 +247,8 @@ final class ShardWriter {
         }
     }
 
-    /// Removes a page of expired keys. Runs per log entry and depends only on the log, so every
-    /// replica removes the same rows regardless of batching.
+    /// Removes up to `keyPageMax` expired idempotency keys. It runs once per log entry and uses the
+    /// log's timestamps, so all replicas remove the same keys however they batch the entries.
     private func expireKeys() throws(StoreError) {
         guard let oldest = memory.oldestKey else { return }
         let time = memory.state.shardTime

@@ -32,7 +32,8 @@ package enum StoreError: Error, Equatable, Sendable {
     case busy
     /// The read exceeded its timeout. Request a smaller page.
     case readerTooOld
-    /// An earlier failure stopped this store. Stop the node; its first error says why.
+    /// The store has stopped because of an earlier error. Stop the node, and see that error for the
+    /// cause.
     case stopped
     /// SQLite returned an unexpected error, which indicates a bug in this program.
     case sqlite(code: Int32, message: String)

@@ -11,37 +11,39 @@ package enum StoreLimits {
     package static let readPageMax = 1_000
     /// How long statistics are kept. It is over a year, to allow year-on-year comparisons.
     package static let figuresLifetime = TimeSpan.days(400)
-    /// The size limit of one history page in bytes. Two texts of maximum length fit.
+    /// The size limit of one page of case history, in bytes. It is enough for two texts of the
+    /// maximum length.
     package static let readPageBytesMax = 8 * 1_024 * 1_024
     /// How long an idempotency key's result is kept. Clients are guaranteed at least 24 h, measured
     /// by the timestamps in the replicated log.
     package static let keyLifetime = TimeSpan.days(1)
-    /// The extra time that an expired key may stay, so that keys are removed in batches and not on
-    /// every command.
+    /// The extra time for which an expired idempotency key may be kept, so that keys are removed in
+    /// batches and not on every command.
     package static let keySlack = TimeSpan.seconds(60)
-    /// The maximum number of expired keys removed per log entry (about 0.5 ms).
+    /// The maximum number of expired idempotency keys deleted while applying one log entry.
+    /// Deleting this many takes about 0.5 ms.
     package static let keyPageMax = 256
     /// How long feed items are kept. A consumer can resume after being offline for a weekend.
     package static let feedLifetime = TimeSpan.days(7)
     /// The extra time that expired feed rows may stay, so that they are trimmed in batches and not
     /// on every command.
     package static let feedSlack = TimeSpan.seconds(60)
-    /// The maximum number of queues that can be closed for removal at the same time.
+    /// The maximum number of queues whose removal can be in progress at the same time.
     package static let closedQueuesMax = 64
-    /// The maximum number of change feed rows that a watching client may lag behind, regardless of
-    /// their age. For a client that lags further, reloading its case lists is cheaper than catching
-    /// up.
+    /// The maximum number of rows in the change feed. Beyond it, the oldest rows are dropped even
+    /// if they have not expired. A client that lags this far reloads its case lists, which is
+    /// cheaper than catching up.
     package static let feedRowsMax: UInt64 = 200_000
     /// The maximum number of rows trimmed from the feed per log entry (about 1 ms).
     package static let feedPageMax: UInt64 = 1_000
     /// How far the nightly job's cutoff time may be ahead of the shard's clock. Without a limit, a
     /// wrong cutoff could permanently move that clock into the far future.
     package static let nightAheadMax = TimeSpan.days(1)
-    /// The maximum size in bytes of the key that identifies an incoming contact. It fits the
-    /// longest legal Message-ID line (998 bytes, RFC 5322).
+    /// The maximum size in bytes of the key that identifies an incoming mail, chat or call. It fits
+    /// the longest legal Message-ID line (998 bytes, RFC 5322).
     package static let claimKeyBytesMax = 1_000
-    /// The maximum number of abandoned uploads that a shard removes each night. In addition, the
-    /// shard removes up to one whenever it stores a chunk.
+    /// The maximum number of abandoned uploads that a shard removes each night. The shard also
+    /// removes one abandoned upload, if there is any, whenever it stores a file chunk.
     static let uploadsExpiredMax: Int64 = 64
     /// How long a case's timer is postponed while the case's queue is being removed. Removing a
     /// queue takes at most this long.
@@ -55,15 +57,16 @@ package enum StoreLimits {
     /// After a case is erased, the database file is vacuumed only if it has at most this many
     /// bytes. At this size, VACUUM blocks the shard for half a second.
     static let rewriteBytesMax: Int64 = 32 * 1_024 * 1_024
-    /// The shortest retention period. A shard refuses the coordinator's order to erase younger cases.
+    /// The minimum time for which cases are kept. A shard refuses the coordinator's request to
+    /// erase cases that are younger than this.
     static let caseRetentionMin = TimeSpan.days(365)
     /// The actor name shown for the coordinator's commands in histories and audit entries.
     package static let systemName = "system"
 }
 
 /// Retention periods and cleanup batch sizes for idempotency keys and the change feed. The periods
-/// are initial values: the cluster's settings replace them once they arrive with a case command.
-/// Only tests override the defaults.
+/// apply only until the shard receives the cluster's settings, which are sent along with case
+/// commands. Only tests override the defaults.
 struct StoreRetention: Sendable {
     var keyLifetime = StoreLimits.keyLifetime
     var keySlack = StoreLimits.keySlack

@@ -10,9 +10,10 @@ public struct CaseID: RawRepresentable, Hashable, Comparable, Sendable, CustomSt
 
     /// The origin of the time field, 2025-01-01T00:00:00Z.
     public static let epoch = Timestamp(millisecondsSince1970: 1_735_689_600_000)
-    /// One tick of the time field, in milliseconds.
+    /// The resolution of the timestamp in a case id, in milliseconds.
     public static let tickMilliseconds: Int64 = 10
-    /// The maximum number of ids per shard and tick. Further ids use the next tick.
+    /// The maximum number of ids that a shard can create per 10 ms tick. Further ids use the next
+    /// tick.
     public static let sequenceCount: UInt64 = 1 << 10
 
     /// Returns nil if the number needs more than 60 bits.

@@ -6,7 +6,8 @@
 /// it.
 public enum DeliberateFault: String, CaseIterable, Sendable {
     // Bugs in the Raft core.
-    /// A leader commits an older term's entry because a quorum holds it.
+    /// A leader commits an entry from an older term just because a quorum has stored it, which Raft
+    /// forbids.
     case commitsOldTermByCount
     /// A leader commits an entry with one acknowledgement fewer than a quorum.
     case commitsOneVoterShort
@@ -23,7 +24,7 @@ public enum DeliberateFault: String, CaseIterable, Sendable {
     case acknowledgesBeforeDurable
     /// Entries are applied before they are locally durable.
     case appliesBeforeDurable
-    /// A read is granted without asking a quorum.
+    /// A leader serves a read without confirming its leadership with a quorum.
     case readsBeforeRound
     /// A follower keeps entries that conflict with the leader's log.
     case ignoresConflict
@@ -31,10 +32,10 @@ public enum DeliberateFault: String, CaseIterable, Sendable {
     case countsOneHalfOfJoint
 
     // Bugs in the replica driver.
-    /// A proposal keeps waiting after leadership is lost, and gets the result of another entry at
-    /// its index.
+    /// A proposal keeps waiting after its leader is deposed. It then gets the result of a different
+    /// command that was committed at the same log index.
     case answersOtherTerm
-    /// A read joins a read-index round that started before the read arrived.
+    /// A read relies on a leadership check (read-index round) that started before the read arrived.
     case readsJoinRunningRound
     /// A granted read does not wait until the store has applied the read index.
     case readsBeforeApplied
@@ -42,18 +43,19 @@ public enum DeliberateFault: String, CaseIterable, Sendable {
     case compactsAheadOfCheckpoint
 
     // Bugs in the runtime.
-    /// A replica reports entries as readable while their store transaction is still open.
+    /// A replica tells readers that entries are applied before it has committed the SQLite
+    /// transaction that holds them.
     case reportsUncommitted
     /// A node whose clock is wrong remains leader.
     case ignoresWrongClock
     /// After a pause, a process treats old queued messages as proof that its stores are up to date.
     case believesOldWords
-    /// A node deletes its replica of a moving shard while it is still a member of the shard's
-    /// group.
+    /// While a shard moves to another node, the old node deletes its replica before it has left the
+    /// shard's Raft group.
     case letsGoBeforeItsGroup
 
     // Bugs in the replication log.
-    /// A batch is not synced.
+    /// A batch of log writes is not synced to disk.
     case skipsLogSync
     /// A small batch, such as a vote, is not synced.
     case skipsVoteSync
@@ -61,15 +63,15 @@ public enum DeliberateFault: String, CaseIterable, Sendable {
     case dropsVoteFromLog
     /// A segment's directory entry is not synced.
     case skipsDirectorySync
-    /// A segment is retired while it still holds live records.
+    /// A log segment is discarded while it still holds records that are needed.
     case retiresWithoutMoving
     /// A batch's checksum is not verified.
     case acceptsDamagedBatches
 
     // Bugs in the store.
-    /// The store saves the applied index from before the batch.
+    /// After applying a batch, the store saves the old applied index instead of the new one.
     case storesAppliedIndexLate
-    /// A shard obeys coordinators of any epoch.
+    /// A shard accepts commands from a deposed coordinator, because it does not check the epoch.
     case forgetsEpoch
     /// An idempotency key returns its stored result even for a different request.
     case ignoresRequestHash
@@ -88,18 +90,19 @@ public enum DeliberateFault: String, CaseIterable, Sendable {
 
     /// A mail that the relay temporarily rejects is not retried.
     case forgetsPostponedMail
-    /// A replica uses its program's newest rules before the log has raised the shard's version.
+    /// A replica uses the rules of a newer cluster version before its shard has been upgraded to
+    /// that version.
     case followsNewRuleEarly
 
     // Bugs in the coordinator.
-    /// The coordinator forgets the next due time that a shard reports.
+    /// A shard reports when its next timer is due, but the coordinator forgets that time.
     case forgetsDueTimes
     /// A shard's nightly run counts as finished as soon as it has begun.
     case skipsArchiving
     /// An assignment in flight does not count toward the agent's load.
     case forgetsPlaces
-    /// The slot reserved with an agent is freed too early: when the assignment completes, but
-    /// before the case counts toward the agent's load.
+    /// The capacity reserved for assigning a case to an agent is freed too early, before the case
+    /// counts toward the agent's load.
     case freesPlacesEarly
     /// A new coordinator assigns cases before it has read all shards.
     case givesBeforeItKnows

@@ -1,5 +1,6 @@
-/// The version of all programs and packages. Formats and rules have their own: `ClusterVersion`.
+/// The release version of all programs and packages. Data formats and rules are versioned
+/// separately, by `ClusterVersion`.
 package enum ProgramVersion {
-    /// The semantic version. `Deploy/CHANGELOG.md` begins with its section.
+    /// The semantic version. The first section of `Deploy/CHANGELOG.md` describes this version.
     package static let text = "1.0.0"
 }

@@ -1,29 +1,32 @@
-/// Combines wall clock and monotonic clock readings into a time that does not go backwards. The
-/// caller reads the clocks.
+/// Derives a node's time from wall clock and monotonic clock readings, and protects it from clock
+/// jumps. The caller reads the clocks.
 ///
-/// The time follows the wall clock while both clocks advance together. If the wall clock jumps
-/// back, the time advances at the monotonic rate until the wall clock catches up, and `alarm`
-/// reports the difference. A forward jump of more than `jumpMaxMilliseconds` is accepted only after
-/// `jumpConfirmations` readings over `jumpConfirmMilliseconds` confirm it, because closing a case
-/// early can't be undone.
+/// The time normally follows the wall clock. If the wall clock jumps back, the time does not. It
+/// advances at the monotonic rate until the wall clock catches up, and `alarm` reports the
+/// difference.
+///
+/// A wrong forward jump would close cases early, which can't be undone. A jump of more than
+/// `jumpMaxMilliseconds` must therefore persist for `jumpConfirmations` readings and
+/// `jumpConfirmMilliseconds` before it is accepted.
 ///
 /// If there are no other clocks to compare with, a very large forward jump needs an admin's
 /// decision. Until then the jump is ignored and reported in `step`. The threshold is
 /// `stepMaxMilliseconds` while the node runs, and `absenceMaxMilliseconds` at startup, because a
 /// node may have been off for weeks.
 ///
-/// A node with peers passes the median of their clocks instead of its own wall clock. The time does
-/// go back to the median, because otherwise one wrong reading would make cases close early forever.
-/// Existing timestamps are not changed: each log keeps its own time, which pauses until the median
-/// catches up.
+/// A node with peers passes the median of their clocks instead of its own wall clock. The time
+/// follows a median even backwards, so that one wrong reading does not leave it ahead forever.
+/// Timestamps in a Raft log still never decrease: each log repeats its latest timestamp until the
+/// median catches up.
 public struct TimeKeeper: Sendable {
-    /// The largest forward jump that is accepted immediately, in milliseconds. It allows for a
-    /// brief suspension or an NTP step.
+    /// The largest forward clock jump that is accepted immediately, in milliseconds. It allows for
+    /// a brief suspension of the machine or an NTP correction.
     public static let jumpMaxMilliseconds: Int64 = 60_000
-    /// The number of consecutive readings needed to confirm a jump above `jumpMaxMilliseconds`.
+    /// A clock jump above `jumpMaxMilliseconds` is accepted only after this many consecutive clock
+    /// readings show it.
     public static let jumpConfirmations = 3
-    /// The minimum time that the confirming readings must span, in milliseconds. A busy node reads
-    /// its clock thousands of times per second, so a count alone would accept a brief glitch.
+    /// How long a clock jump must persist before it is accepted, in milliseconds. Counting readings
+    /// is not enough, because a busy node can read its clock many times during a brief glitch.
     public static let jumpConfirmMilliseconds: Int64 = 2_000
     /// The largest forward clock jump that a running node accepts without an admin's confirmation,
     /// in milliseconds. It is one day, because a jump of several days could close cases and expire
@@ -32,13 +35,15 @@ public struct TimeKeeper: Sendable {
     /// How far the clock may advance while a node is off before an admin must confirm the new time,
     /// in milliseconds. It is 30 days, so that a node can be off during a holiday.
     public static let absenceMaxMilliseconds: Int64 = 30 * 86_400_000
-    /// The window of monotonic time in which forward jumps are added up, in milliseconds (one
-    /// hour). This keeps many small jumps, or a very fast clock, from bypassing the limit.
+    /// Forward clock jumps within this many milliseconds of monotonic time (one hour) are added up.
+    /// Otherwise many small jumps, or a very fast clock, could bypass `stepMaxMilliseconds`.
     public static let gainWindowMilliseconds: Int64 = 3_600_000
-    /// The maximum difference between readings that count as the same jump, in milliseconds.
+    /// Two readings count as the same clock jump if the jump sizes that they show differ by at most
+    /// this many milliseconds.
     public static let jumpToleranceMilliseconds: Int64 = 1_000
-    /// How far the wall clock may lag before that counts as a backward jump, in milliseconds. The
-    /// two clocks are truncated to milliseconds and are not read simultaneously.
+    /// How far the wall clock may fall behind the monotonic clock before that counts as a backward
+    /// jump, in milliseconds. Small differences are normal, because the clocks are truncated to
+    /// milliseconds and are not read simultaneously.
     public static let jitterMilliseconds: Int64 = 10
 
     /// A forward jump of the machine's clock that an admin must accept or refuse.
@@ -68,14 +73,14 @@ public struct TimeKeeper: Sendable {
     private var lastMonotonic: Int64
     private var lastSuspended: Int64
     private var jump: Jump?
-    /// The reference point for measuring forward jumps: a time and its monotonic reading. It is
-    /// renewed every `gainWindowMilliseconds`.
+    /// A time and the monotonic clock's reading at that time. Forward jumps of the wall clock are
+    /// measured against this pair, which is renewed every `gainWindowMilliseconds`.
     private var course: (time: Timestamp, monotonic: Int64)
     /// The clock jump that has not been accepted, or nil while the clock is trusted.
     public private(set) var step: Step?
-    /// How far the wall clock is behind the time that `now` returns. When the median of several
-    /// clocks is used, how far that median is behind the latest timestamp in a log. Zero if the
-    /// clock is not behind.
+    /// How far the wall clock is behind `now`, or zero if it is not behind. If the node follows the
+    /// median of several clocks, this is instead how far the median is behind the newest log
+    /// timestamp.
     public private(set) var alarm = TimeSpan(milliseconds: 0)
 
     /// Starts at the wall clock's time. Starts at `floor` (the latest timestamp in a log) instead
@@ -98,7 +103,8 @@ public struct TimeKeeper: Sendable {
         if floor > wall { alarm = floor - wall }
     }
 
-    /// Advances the time to at least `floor`, a timestamp found in another of the node's logs.
+    /// Advances the time to at least `floor`, a timestamp that is already stored in one of the
+    /// node's Raft logs.
     public mutating func raise(to floor: Timestamp) {
         if floor > lastTime {
             lastTime = floor
@@ -139,8 +145,9 @@ public struct TimeKeeper: Sendable {
         if !isMedian,
             asleep > Self.absenceMaxMilliseconds || elapsed - asleep > Self.stepMaxMilliseconds
         {
-            // A node reads its clocks every second, so this much time between two readings is
-            // suspicious. Ignore the elapsed time until an admin confirms it.
+            // A node reads its clocks every second, so a gap of a day or more between two readings
+            // suggests a faulty clock. Do not advance the time by that gap until an admin confirms
+            // it.
             elapsed = 0
             course = (lastTime, lastMonotonic)
         }
@@ -148,8 +155,8 @@ public struct TimeKeeper: Sendable {
         defer { renewCourse() }
         let ahead = wall - expected
         if !isMedian, ahead.milliseconds > 0, gain(at: wall) > Self.stepMaxMilliseconds {
-            // Count the readings even if their offsets differ, because a clock that runs too fast
-            // is further ahead at each reading.
+            // Treat the jump as real once several readings show it, even if they disagree on its
+            // size. A clock that runs too fast is further ahead at each reading.
             if isConfirmed(ahead, mayDiffer: true) || step != nil {
                 step = Step(ahead: ahead, isRefused: step?.isRefused ?? false)
             }
@@ -173,8 +180,8 @@ public struct TimeKeeper: Sendable {
         return lastTime
     }
 
-    /// Returns how much further the wall clock has advanced than the monotonic clock since
-    /// `course`, in milliseconds.
+    /// Returns how many milliseconds the wall clock has gained on the monotonic clock since the
+    /// reference point `course`.
     private func gain(at wall: Timestamp) -> Int64 {
         (wall - course.time).milliseconds - (lastMonotonic - course.monotonic)
     }
@@ -189,8 +196,8 @@ public struct TimeKeeper: Sendable {
         course = (lastTime, lastMonotonic)
     }
 
-    /// Counts readings of the same jump and returns true once it is confirmed. Until then the time
-    /// advances at the monotonic rate, so the jump's offset stays constant.
+    /// Counts the readings in which the wall clock is ahead by about the same `offset`. Returns
+    /// true once the jump has persisted long enough to be accepted.
     private mutating func isConfirmed(_ offset: TimeSpan, mayDiffer: Bool = false) -> Bool {
         guard var found = jump,
             mayDiffer

@@ -24,18 +24,21 @@ package enum SystemLimits {
     package static let systemVotersMax = 5
     /// The maximum number of principals (about 400 bytes each, 40 MB in total).
     package static let principalsMax = 100_000
-    /// The maximum number of names of removed principals (about 100 bytes each, 100 MB in total).
+    /// The maximum number of removed principals whose names are remembered (about 100 bytes each,
+    /// 100 MB in total).
     package static let formerNamesMax = 1_000_000
-    /// The maximum number of current and former staff who may own cases. Former staff keep a row,
-    /// so that shards can be notified if they are restored.
+    /// The maximum number of staff who have ever been allowed to own cases. Removed staff count
+    /// too: their records are kept so that the shards can be notified if they are added back.
     package static let ownersEverMax = 20_000
     /// The maximum number of teams. The list must stay manageable for users.
     package static let teamsMax = 1_000
     /// The maximum number of queues. The list must stay manageable for users.
     package static let queuesMax = 1_000
-    /// The maximum number of teams per agent. Every read checks them for access.
+    /// The maximum number of teams per agent. The list is kept short because the permission check
+    /// of every read uses it.
     package static let teamsPerPrincipalMax = 64
-    /// The maximum number of queues per AI agent. Every read checks them for access.
+    /// The maximum number of queues per AI agent. The list is kept short because the permission
+    /// check of every read uses it.
     package static let queuesPerPrincipalMax = 64
     /// The maximum number of skills that an agent has or a queue requires.
     package static let skillsMax = 32
@@ -65,7 +68,8 @@ package enum SystemLimits {
     /// The maximum size in bytes of the text sent to customers who don't reply. Every shard stores
     /// these texts for all queues.
     package static let silenceWordsBytesMax = 1_024
-    /// The default time for which an absent owner keeps a case whose customer is waiting.
+    /// The default time for which a case stays assigned to an absent agent while the customer waits
+    /// for a reply.
     package static let absentTimeDefault = TimeSpan.seconds(1_800)
     /// The maximum number of service levels per queue: three kinds of target, each with one value
     /// per priority and one default.
@@ -98,24 +102,25 @@ package enum SystemLimits {
     /// The maximum number of browser sessions per principal. A further sign-in ends the oldest
     /// session.
     package static let sessionsPerPrincipalMax = 16
-    /// The maximum total number of sessions. They use as much memory as `tokensMax` tokens.
+    /// The maximum total number of sessions (about 20 MB of memory).
     package static let sessionsMax = 100_000
     /// The lifetime of a session. A user who signed in with a one-time link needs a new link
     /// afterwards.
     package static let sessionLife = TimeSpan.days(30)
-    /// An admin token can be invalidated only if another one stays valid for at least this long, so
-    /// that admins are not locked out overnight.
+    /// An admin token can be invalidated only if another admin token stays valid for at least this
+    /// long. Otherwise all admins could soon be locked out.
     package static let adminTokenLifeMin = TimeSpan.days(1)
     /// The maximum size of an idempotency key in bytes. It fits the longest legal Message-ID line
     /// (998 bytes, RFC 5322).
     package static let keyBytesMax = 1_000
     /// The maximum size of an RPC method name in bytes.
     package static let methodBytesMax = 128
-    /// The maximum number of results stored under idempotency keys, enough for one per second for a
-    /// day. New keys are refused until old ones expire.
+    /// The maximum number of results stored under idempotency keys, enough for one command per
+    /// second for a day. At the limit, commands with new keys are refused until old results expire.
     package static let resultsMax = 100_000
-    /// The maximum number of expired results removed per command. It is above one so that a backlog
-    /// shrinks, and small so that applying stays fast.
+    /// The maximum number of expired idempotency results that each command removes. A command adds
+    /// at most one result, so removing several shrinks a backlog. The number is small so that
+    /// applying stays fast.
     package static let resultsDroppedPerCommandMax = 16
     /// The number of nightly runs kept on record (two months of daily runs).
     package static let nightsKept = 64

@@ -16,7 +16,7 @@ final class FirstBytes: ChannelDuplexHandler {
 
     private enum Phase {
         case silent
-        /// The connection is waiting for its turn, and reading is paused.
+        /// The connection is throttled. Reading is paused until `StrangersTurns` lets it continue.
         case waiting
         case begun
     }
@@ -50,9 +50,9 @@ final class FirstBytes: ChannelDuplexHandler {
         }
         if phase == .silent {
             if showsSession(bytes) {
-                // Keep a flood of unauthenticated connections from evicting this one before its
-                // session is checked. Do so only if the request is complete, so that a slow client
-                // can't hold a connection slot.
+                // The request has a known session cookie, so protect the connection from eviction
+                // until the session is verified. Do this only if the request is complete. Otherwise
+                // a slow client could keep a protected connection open.
                 let isWhole = bytes.readableBytesView.suffix(4).elementsEqual("\r\n\r\n".utf8)
                 if isWhole { connections.keepsPlace(context.channel, true) }
                 begin(context.channel)
@@ -64,7 +64,8 @@ final class FirstBytes: ChannelDuplexHandler {
         }
         if phase == .begun { return context.fireChannelRead(wrapInboundOut(bytes)) }
         held.append(bytes)
-        // Reading is paused, so more data arrives only when the connection is closing.
+        // Limit the buffered data. Reading is paused while the connection waits, but a closing
+        // socket still delivers its remaining data.
         if held.count > Self.heldMax { context.close(promise: nil) }
     }
 

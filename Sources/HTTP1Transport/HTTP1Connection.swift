@@ -39,10 +39,10 @@ package struct HTTP1Connection: Sendable {
         self.memory = memory
     }
 
-    /// Authenticates the current request. The connection can't be evicted meanwhile, and is
-    /// attributed to the caller afterwards.
+    /// Authenticates the current request, and records the kind of caller on the connection. The
+    /// connection can't be evicted during the check.
     /// - Parameters:
-    ///   - caller: maps the identity to the listener's category of caller.
+    ///   - caller: returns the kind of caller, such as staff, for an identity.
     ///   - ask: checks the request's token, and throws if it is rejected.
     /// - Returns: the identity returned by `ask`.
     /// - Throws: any error from `ask`.
@@ -82,7 +82,7 @@ package struct HTTP1Connection: Sendable {
         guard bytes <= bytesMax else { throw HTTPError(.contentTooLarge) }
         guard let current else { return try await use(request.body.collect(upTo: bytesMax)) }
         let needed = bytes > smallBodyBytes ? bytes : 0
-        // Half of the budget is reserved for staff.
+        // Callers other than staff must leave half of the memory budget free.
         let reserve =
             current.connections.caller(current.channel) == .staff ? 0 : current.memory.bytesMax / 2
         guard needed == 0 || current.memory.hasRoom(for: needed + reserve) else {

@@ -6,11 +6,11 @@ import HummingbirdCore
 import Logging
 import NIOCore
 
-/// Serves pages and probes over HTTP/1.1, using Hummingbird's router with this project's listener
-/// and TLS.
+/// Serves web pages and health probes over HTTP/1.1, using Hummingbird's router with this project's
+/// listener and TLS.
 ///
-/// Hummingbird's own server is not used. It stops accepting at its connection limit, and a
-/// connection that never sends data costs it as much as an active one.
+/// Hummingbird's own server is not used, because idle connections could block it. They cost it as
+/// much as active ones, and at its connection limit it stops accepting new ones.
 package final class HTTP1Server: Sendable {
     /// The maximum size of a request's headers in bytes, enough for cookies and the usual browser
     /// headers.
@@ -67,8 +67,8 @@ package final class HTTP1Server: Sendable {
         logger: Logger
     ) async throws -> HTTP1Server {
         var quiet = logger
-        // Silence the library. It logs every step, and connection errors are not failures of the
-        // node.
+        // Silence the HTTP library, which would log every step and every connection error. Those
+        // errors do not mean that the node has a problem.
         quiet.logLevel = .critical
         let (tls, turns) = (configuration.tls, StrangersTurns())
         let http = HTTP1Channel(
@@ -127,8 +127,8 @@ package final class HTTP1Server: Sendable {
                 response = Response(status: .internalServerError)
             }
             response.headers[.date] = date()
-            // Close unauthenticated connections, so that the client's next request is throttled
-            // again.
+            // Close an unauthenticated connection after one response. Only new connections are
+            // throttled, so keep-alive would let the client bypass the limit.
             let isStrangers = connections.caller(channel) == .stranger
             if isStrangers { response.headers[.connection] = "close" }
             try await writer.write(response: response.head, body: response.body)
@@ -151,7 +151,7 @@ package final class HTTP1Server: Sendable {
         do {
             try await channel.closeFuture.get()
         } catch {
-            // The channel is closed despite the error.
+            // Ignore the error: the channel is closed anyway.
         }
         connections.closeAll()
     }

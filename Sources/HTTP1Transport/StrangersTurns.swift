@@ -9,7 +9,8 @@ final class StrangersTurns: Sendable {
     /// use a tenth of a CPU core. That is enough even when all staff sign in at the start of the
     /// day.
     private static let pause = TimeAmount.milliseconds(1)
-    /// The minimum queue length at which closed connections are purged from the queue.
+    /// Closed connections are purged from the waiting queue only once it has at least this many
+    /// entries.
     private static let tidyMin = 1_024
 
     private struct Waiting {
@@ -17,8 +18,8 @@ final class StrangersTurns: Sendable {
         let begin: @Sendable () -> Void
     }
 
-    /// The maximum number of cached sessions. When the cache is full, it is cleared. The next
-    /// connection of each session is then throttled like an unknown one.
+    /// The maximum number of remembered session cookies, whose connections skip the throttling. At
+    /// this limit all are forgotten, so each session's next connection is throttled.
     private static let sessionsMax = 16_384
 
     private struct State {
@@ -53,8 +54,8 @@ final class StrangersTurns: Sendable {
         return hasher.finalize()
     }
 
-    /// Calls `begin` on the connection's event loop when its turn comes, unless the connection has
-    /// closed by then.
+    /// Adds a connection to the throttling queue. Calls `begin` on the connection's event loop when
+    /// it may proceed, unless it has closed by then.
     func wait(_ channel: any Channel, begin: @escaping @Sendable () -> Void) {
         let isFirst = state.withLock { state in
             state.waiting.append(Waiting(channel: channel, begin: begin))

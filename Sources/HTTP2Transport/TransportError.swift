@@ -52,7 +52,7 @@ extension TransportError {
         }
     }
 
-    /// Converts the error of a failed connection attempt.
+    /// Converts any error from a failed connection attempt to a `TransportError`.
     package init(connecting error: any Error) {
         self =
             switch error {

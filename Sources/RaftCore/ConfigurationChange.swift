@@ -37,7 +37,7 @@ package struct ConfigurationChange: Hashable, Sendable {
         /// Uses joint consensus. The caller must end the joint phase later by proposing a change
         /// without steps.
         case jointExplicitLeave = 2
-        /// Applies exactly one step, without joint consensus.
+        /// Changes the membership without joint consensus. The change must have exactly one step.
         case single = 3
     }
 
@@ -91,8 +91,9 @@ extension ConfigurationChange.Step: BinaryCodable {
 }
 
 extension ConfigurationChange: BinaryCodable {
-    /// Encodes the change. `leaveJoint` has an empty encoding, so that the limit on uncommitted
-    /// bytes can never reject it. A leader must always be able to finish a joint change.
+    /// Encodes the change. `leaveJoint` is encoded as zero bytes, so the leader's limit on
+    /// uncommitted bytes never rejects it. A leader must always be able to end a joint-consensus
+    /// phase.
     package func encode(to writer: inout ByteWriter) {
         if leavesJoint, context.isEmpty { return }
         writer.write(transition)

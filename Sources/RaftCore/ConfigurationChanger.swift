@@ -48,7 +48,8 @@ struct ConfigurationChanger {
 
     typealias Outcome = (configuration: Configuration, progress: ProgressTable)
 
-    /// Applies the change using the transition that it specifies.
+    /// Applies a membership change. Depending on `change`, this leaves joint consensus, enters it,
+    /// or changes the members directly.
     consuming func apply(
         _ change: ConfigurationChange
     ) throws(ConfigurationChangeError) -> Outcome {

@@ -68,17 +68,18 @@ package struct Effects: Sendable {
 
 /// An in-flight storage write and the messages that wait for it to become durable.
 struct StorageWrite: Sendable {
-    /// The log's last entry after this write. The receipt that confirms the write must have the
-    /// same `last` and the same hard state `term`.
+    /// The log's last entry after this write. The `StorageReceipt` that confirms the write must
+    /// match both `last` and `term`.
     let last: SnapshotID
     let term: Term
-    /// True if this write's receipt confirms that all entries up to `last` are durable.
+    /// True if the `StorageReceipt` for this write confirms that all entries up to `last` are
+    /// durable.
     ///
-    /// This includes the entries of earlier writes, because their own receipts may be ignored after
-    /// a term change.
+    /// The receipt also covers the entries of earlier writes. This matters after a term change,
+    /// when the Raft core may have ignored those writes' own receipts.
     let attestsEntries: Bool
     let snapshot: LogIndex?
-    /// The votes and acknowledgements to release once the write is durable. Some are addressed to
-    /// this replica itself.
+    /// The votes and acknowledgements to send once the write is durable. They include this
+    /// replica's own, which it sends to itself.
     var held: [Message]
 }

@@ -12,8 +12,8 @@ package enum Event: Sendable {
     case proposeConfigurationChange(ConfigurationChange)
     /// A message arrived from another replica of this group.
     case received(Message)
-    /// The write described by the receipt is durable. The driver sends this event once for each
-    /// `Effects` that has `needsReceipt` set, in the same order.
+    /// Confirms that a storage write is durable. The driver sends one such event for each `Effects`
+    /// value that has `needsReceipt` set, in the order in which it took those values.
     case persisted(StorageReceipt)
     /// The state machine has applied everything up to this index.
     case applied(LogIndex)
@@ -56,8 +56,8 @@ package enum Refusal: Equatable, Sendable {
     case foreignPeer(NodeID)
     /// The message was dropped because it is inconsistent or addressed to another replica.
     case malformed
-    /// The receipt was ignored because it matches no in-flight write. It is a duplicate or belongs
-    /// to another group.
+    /// A write confirmation (receipt) was ignored because it matches no in-flight write. It is a
+    /// duplicate or belongs to another group.
     case unknownReceipt
     /// There is nothing to propose.
     case empty

@@ -2,15 +2,17 @@ import ClusterPrimitives
 
 /// An in-memory copy of one group's log entries since the last compaction.
 ///
-/// The server keeps it in addition to the durable log, so that the core never waits for the disk.
-/// Tests use it without a durable log. Entries taken from the core must be appended here before the
-/// core gets their receipt.
+/// The server keeps it in addition to the durable log, so that the Raft core never waits for the
+/// disk. Tests use it without a durable log. The driver must append new entries here before it
+/// reports them to the core as persisted.
 ///
 /// Invariants: entries are contiguous from `base.index + 1`, and terms never decrease.
 package struct MemoryLog: Sendable {
-    /// The last compacted entry, or the snapshot that the log starts from.
+    /// The index and term of the entry just before the first one in this log. Compacting the log or
+    /// installing a snapshot advances it.
     package private(set) var base: SnapshotID
-    /// The membership that the core starts with. It must match the applied index at startup.
+    /// The membership that the Raft core starts with. It must be the membership as of the last
+    /// applied entry.
     package var configuration: Configuration
     /// A snapshot that may be sent to a follower now; nil while there is none.
     package var snapshot: Snapshot?

@@ -4,16 +4,17 @@ import ClusterPrimitives
 package struct Message: Hashable, Sendable {
     /// The message type. The raw values are part of the wire format and must never change.
     package enum Kind: UInt8, Sendable, CaseIterable {
-        /// Carries the leader's commit index and the entries to append after the entry at `index`
-        /// and `logTerm`.
+        /// Carries new log entries and the leader's commit index. `index` and `logTerm` identify
+        /// the entry just before the new ones.
         case append = 1
         /// Acknowledges or rejects an append.
         case appendResponse = 2
         /// A leader's heartbeat.
         ///
         /// `commit` is the commit index, capped at the last entry that the receiver has. `context`
-        /// identifies the reads that this heartbeat confirms. `index` may carry the uncapped commit
-        /// index for reads on followers; the core ignores it.
+        /// identifies the pending reads for which the leader is confirming its leadership. `index`
+        /// may carry the uncapped commit index, which tells a follower how stale its data is. The
+        /// Raft core ignores `index`.
         case heartbeat = 3
         /// Acknowledges a heartbeat and echoes its `context`.
         case heartbeatResponse = 4
@@ -36,7 +37,8 @@ package struct Message: Hashable, Sendable {
         case transferLeadership = 12
         /// Requests a read index from the leader.
         case readIndex = 13
-        /// Returns `index` as the read index for the read identified by `context`.
+        /// The leader's response to `readIndex`. The message's `index` is the read index, and its
+        /// `context` identifies the read.
         case readIndexResponse = 14
 
         /// Whether this is a response, which only group members should send.
@@ -54,7 +56,8 @@ package struct Message: Hashable, Sendable {
             self == .append || self == .heartbeat || self == .snapshot
         }
 
-        /// Whether this kind of message has no term, because it is forwarded on behalf of a client.
+        /// Whether this kind of message is sent without a Raft term. This is true of client
+        /// requests that a follower forwards to the leader.
         var isTermless: Bool { self == .proposal || self == .readIndex }
     }
 

@@ -35,9 +35,9 @@ extension Sequence<Entry> {
     /// The entries' total size as counted against message and batch limits.
     var costBytes: UInt64 { reduce(0) { $0 + $1.costBytes } }
 
-    /// The total size of the payloads, without per-entry overhead. Size limits therefore never
-    /// reject an empty entry, such as a new leader's first entry or the entry that ends joint
-    /// consensus.
+    /// The total size of the payloads, without per-entry overhead. An empty entry thus counts as
+    /// zero and passes any size limit. This matters because a leader must always be able to append
+    /// an empty entry, for example after its election or to end joint consensus.
     var payloadBytes: UInt64 { reduce(0) { $0 + UInt64($1.payload.count) } }
 }
 

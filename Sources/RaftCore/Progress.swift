@@ -24,8 +24,8 @@ package struct Progress: Hashable, Sendable {
     /// Whether the member has responded since the last quorum check.
     package internal(set) var recentActive = false
     package internal(set) var isLearner = false
-    /// Whether appends are paused until the member responds. Set after a probe, or when the window
-    /// is full.
+    /// Whether appends are paused until the member responds. Set after sending an append in the
+    /// `.probe` state, or when the limit on in-flight appends is reached.
     var flowPaused = false
     /// The last commit index sent to the member. It is lowered whenever `next` is lowered, because
     /// the messages that carried it may have been lost.
@@ -86,7 +86,7 @@ package struct Progress: Hashable, Sendable {
                 next = LogIndex(next.rawValue + UInt64(count))
                 inflights.add(last: next.previous, bytes: bytes)
             }
-            // If the window is now full, treat this message as a probe and wait for a response.
+            // If the in-flight window is now full, pause sending until the follower responds.
             flowPaused = inflights.isFull
         case .probe:
             if count > 0 { flowPaused = true }
@@ -120,7 +120,7 @@ package struct Progress: Hashable, Sendable {
             sentCommit = min(sentCommit, next.previous)
             return true
         }
-        // Without pipelining only the one outstanding probe can be rejected.
+        // While probing, only one append is in flight. A rejection of any other index is stale.
         guard next.previous == rejected else { return false }
         next = max(min(rejected, hint.next), match.next)
         sentCommit = min(sentCommit, next.previous)

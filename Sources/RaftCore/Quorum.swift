@@ -12,8 +12,8 @@ package enum VoteResult: Sendable {
 
 /// A set of voters that decides by majority.
 ///
-/// An empty set treats every index as committed and every election as won. If one of a joint
-/// quorum's two sets is empty, the other set therefore decides alone.
+/// An empty set treats every index as committed and every election as won. A `JointQuorum` relies
+/// on this: if one of its two sets is empty, the other set decides alone.
 package struct MajorityQuorum: Hashable, Sendable {
     /// The voter IDs, sorted and unique. This is not a Set, because the iteration order must be
     /// deterministic.
@@ -73,8 +73,8 @@ package struct MajorityQuorum: Hashable, Sendable {
     }
 }
 
-/// A quorum that requires a majority of the incoming voters and, during a joint change, also a
-/// majority of the outgoing voters.
+/// A quorum for Raft's joint consensus. During a membership change, it requires a majority of both
+/// the new (incoming) and the old (outgoing) voters. At other times only the incoming voters count.
 package struct JointQuorum: Hashable, Sendable {
     /// The voters after the change.
     package internal(set) var incoming: MajorityQuorum
@@ -96,7 +96,8 @@ package struct JointQuorum: Hashable, Sendable {
         incoming.contains(id) || outgoing.contains(id)
     }
 
-    /// The highest index that both majorities have acknowledged.
+    /// The highest index acknowledged by both a majority of the incoming voters and a majority of
+    /// the outgoing voters.
     package func committedIndex(_ acknowledged: (NodeID) -> LogIndex?) -> LogIndex {
         #if CASECLUSTER_FAULTS
         if DeliberateFault.countsOneHalfOfJoint.isOn {
@@ -121,7 +122,8 @@ package struct JointQuorum: Hashable, Sendable {
 }
 
 extension LogIndex {
-    /// A value above every real index. It is the commit index of an empty quorum.
+    /// A value above every real index. An empty set of voters reports it as its commit index, so
+    /// that the set never holds back a commit.
     static let unbounded = LogIndex(UInt64.max)
 }
 

@@ -39,8 +39,8 @@ package struct RaftConfiguration: Sendable {
     /// The maximum size of the entries in one append, though one entry is always allowed. It is
     /// small enough not to delay heartbeats on the same link.
     package var messageBytesMax: UInt64 = 1 << 20
-    /// The maximum number of unacknowledged appends per follower. It covers one round trip at full
-    /// rate.
+    /// The maximum number of unacknowledged appends per follower. It is enough for the leader to
+    /// keep sending at full rate for one round trip.
     package var inflightMessagesMax = 256
     /// The maximum size of unacknowledged entries per follower. It bounds the sender's queue.
     package var inflightBytesMax: UInt64 = 16 << 20
@@ -61,19 +61,22 @@ package struct RaftConfiguration: Sendable {
     /// Whether a follower forwards proposals to the leader. It is off by default, because the layer
     /// above Raft forwards commands itself, by one hop at most.
     package var forwardsProposals = false
-    /// Enables two membership rules that etcd's Raft test scripts do not expect.
+    /// Enables two safety rules for membership changes. The test scripts taken from etcd's Raft
+    /// library expect these rules to be off.
     ///
-    /// First, a leader proposes no change until it has committed an entry in its term. Second, a
-    /// leader never removes or demotes itself: it refuses such a change, or transfers leadership
-    /// before leaving the joint configuration. Otherwise the remaining voters might not learn of
-    /// the change, and be unable to elect a leader under the old configuration.
+    /// First, a leader proposes no change until it has committed an entry in its term.
+    ///
+    /// Second, a leader never removes or demotes itself. It refuses such a change, or transfers
+    /// leadership before leaving the joint configuration. Otherwise it could leave before the
+    /// remaining voters learn that the change is committed. They would keep using the old
+    /// configuration, and might lack a quorum to elect a leader.
     package var strictChanges = true
     /// Whether vote responses carry the voter's commit index, so that the candidate can advance its
     /// own.
     ///
-    /// This prevents the following deadlock. A replica knows that its own removal is committed, so
-    /// it no longer campaigns. The other replicas have lost that commit index, so they still need
-    /// its vote. It refuses to vote for them because its log is longer.
+    /// This prevents the following deadlock. Replica A knows that its own removal is committed, so
+    /// it no longer campaigns. The other replicas do not know this, so they still need A's vote. A
+    /// refuses to vote for them because its log is longer.
     ///
     /// etcd's Raft test scripts do not expect this behaviour. Source: TiKV's raft-rs, where groups
     /// got stuck this way.

@@ -1,12 +1,13 @@
 import ClusterPrimitives
 
-/// Selects how the core groups its output into effects.
+/// Selects how the core orders writing, applying and sending: as in production, or as etcd's test
+/// scripts expect.
 enum EffectsForm {
     /// The production mode. Entries are applied only once they are durable. The core waits for a
     /// confirmation from storage only if there is something to persist.
     case product
-    /// The asynchronous mode of etcd's Raft test scripts. Messages that wait for durability always
-    /// trigger a storage write, even if there is nothing new to persist.
+    /// The mode that etcd's asynchronous Raft test scripts expect. A vote or acknowledgement always
+    /// triggers a storage write, even if there is nothing new to persist.
     case asynchronous
     /// The synchronous mode of etcd's Raft test scripts. The driver writes everything before it
     /// applies entries or sends messages.
@@ -37,8 +38,9 @@ extension RaftCore {
         if wantsSnapshot, form == .product { return true }
         if log.hasNextCommitted(beyondDurable: form.beyondDurable) { return true }
         guard mayWrite else { return false }
-        // In production mode, messages that wait for durability do not trigger a new write. They
-        // are attached to the write that they wait for.
+        // Votes and acknowledgements (`messagesAfterWrite`) are sent only after a storage write. In
+        // production they need no write of their own, because they wait for the one in flight. The
+        // test modes issue a separate write for them.
         return mustPersist || hardState != takenHardState
             || (form != .product && !messagesAfterWrite.isEmpty)
     }
@@ -96,13 +98,14 @@ extension RaftCore {
         log.takeUnstable()
     }
 
-    /// Releases the messages that were waiting for state that is now durable. This loops, because
-    /// handling a message addressed to this replica may queue more such messages.
+    /// Sends the messages that were held until the replica's state became durable. A loop is needed
+    /// because a replica also sends messages to itself, and handling one can produce more held
+    /// messages.
     private mutating func releaseIfDurable() {
         while !messagesAfterWrite.isEmpty, !mustPersist {
             if !writes.isEmpty {
-                // The newest in-flight write covers all pending state, so send these messages when
-                // that write completes.
+                // These messages depend on state that is still being written. Send them when the
+                // last in-flight write completes.
                 writes[writes.count - 1].held += messagesAfterWrite
                 messagesAfterWrite = []
                 return

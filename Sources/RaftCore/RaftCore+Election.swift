@@ -18,8 +18,8 @@ extension RaftCore {
         guard role != .leader, isPromotable, !isHeldBack || configuration.isSingleVoter else {
             return
         }
-        // A committed but unapplied membership change might have removed this replica from the
-        // voters.
+        // Do not campaign while a committed membership change is unapplied. The change might remove
+        // this replica from the voters.
         guard !log.hasUnappliedChange(pageBytes: settings.committedBytesMax) else { return }
         self.campaign(campaign)
     }
@@ -84,8 +84,8 @@ extension RaftCore {
             sendAfterWrite(rejection(answer, to: message.from))
             return
         }
-        // Respond with the request's term. A pre-candidate would ignore a response with this
-        // replica's older term.
+        // Respond with the request's term, not the local term. The local term may be older during a
+        // pre-vote, and the candidate would then ignore the response.
         sendAfterWrite(
             tellingCommit(Message(answer, to: message.from, term: message.term))
         )
@@ -112,8 +112,9 @@ extension RaftCore {
         return answer
     }
 
-    /// Adopts the commit index from a vote response of any term, if the local log contains that
-    /// entry. This is safe because logs that share an entry are identical up to it.
+    /// Advances the commit index to the one in a vote response, if the local log has the same entry
+    /// at that index. This is safe in any term, because logs that share an entry are identical up
+    /// to that entry.
     mutating func learnCommit(from message: Message) {
         guard role != .leader, message.commit > log.committed,
             log.term(at: message.commit) == message.logTerm
@@ -129,7 +130,8 @@ extension RaftCore {
     /// Counts a vote or pre-vote response.
     mutating func receiveVoteAnswer(_ message: Message) {
         let expected: Message.Kind = role == .preCandidate ? .preVoteResponse : .voteResponse
-        // A candidate may still receive late responses to its pre-vote.
+        // Ignore responses from the wrong phase, such as a pre-vote response that arrives during
+        // the real election.
         guard message.kind == expected else { return }
         if votes[message.from] == nil { votes[message.from] = !message.reject }
         switch configuration.voters.voteResult({ votes[$0] }) {
@@ -137,22 +139,23 @@ extension RaftCore {
             if role == .preCandidate {
                 campaign(.election)
             } else if votes[id] == true {
-                // Become leader only once this replica's own vote is durable. Otherwise it could
-                // lead the same term again after a crash.
+                // Wait for this replica's vote for itself, which is counted only once it is
+                // durable. Otherwise the replica could forget the election in a crash and lead the
+                // same term twice.
                 becomeLeader()
                 broadcastAppend()
             }
         case .lost:
-            // Keep the current term, because a pre-vote response can carry the proposed future
-            // term.
+            // Use the local term, not the message's. A pre-vote response can carry a future term
+            // that has not started.
             becomeFollower(term: term, lead: .none)
         case .pending:
             break
         }
     }
 
-    /// Campaigns because the leader is transferring leadership to this replica. Pre-vote is
-    /// skipped, because the replica is not returning from a partition.
+    /// Starts an election because the leader is transferring leadership to this replica. Pre-vote
+    /// is skipped: it protects a leader from unwanted elections, and the leader requested this one.
     mutating func receiveTimeoutNow() {
         guard role == .follower else { return }
         campaignIfAllowed(.transfer)

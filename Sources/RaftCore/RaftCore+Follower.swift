@@ -32,9 +32,9 @@ extension RaftCore {
     }
 
     mutating func receiveHeartbeat(_ message: Message) {
-        // Ignore a commit index past the end of the local log. A heartbeat's commit index never
-        // exceeds what this follower acknowledged, so the log must have lost data. Its remaining
-        // entries might differ from the leader's.
+        // Ignore a commit index past the end of the local log. The leader sends only indexes that
+        // this follower has acknowledged, so the follower must have lost log data. Committing its
+        // remaining entries would be unsafe, because they might differ from the leader's.
         #if CASECLUSTER_FAULTS
         if DeliberateFault.heartbeatCommitsUnmatched.isOn {
             log.commit(to: min(message.commit, log.lastIndex))

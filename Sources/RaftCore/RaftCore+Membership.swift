@@ -6,7 +6,7 @@ extension RaftCore {
     /// Returns the reason why a change cannot be appended now, or nil if it can. The check uses the
     /// locally applied configuration, which may lag.
     func whyUnfit(_ entry: Entry) -> String? {
-        // Every replica would skip a change that cannot be decoded.
+        // Refuse a membership change that cannot be decoded, because no replica could apply it.
         guard let change = ConfigurationChange(of: entry) else { return "it can't be read" }
         // A new leader must first apply the entries of earlier terms, because they may contain
         // membership changes.
@@ -71,9 +71,9 @@ extension RaftCore {
         return configuration
     }
 
-    /// Appends an empty entry after the group leaves a joint configuration. Each follower stores
-    /// this entry and the commit index in one write. Its acknowledgement therefore proves that it
-    /// has durably recorded the membership change as committed.
+    /// Appends an empty entry after a joint membership change completes. A follower saves its
+    /// commit index together with the entry. Its acknowledgement therefore proves that it has
+    /// durably recorded the change as committed.
     private mutating func settleMembership() {
         guard role == .leader, settings.strictChanges else { return }
         let refusal = appendOwn([Entry(term: .zero, index: .zero)])
@@ -91,7 +91,8 @@ extension RaftCore {
             return
         }
         if advanceCommit() {
-            // A smaller quorum may have committed more entries.
+            // The membership change may have reduced the quorum size, so that more entries are now
+            // committed. Notify the followers.
             releasePostponedReads()
             broadcastAppend()
         } else {
@@ -101,8 +102,9 @@ extension RaftCore {
         if transferee != .none, !configuration.voters.contains(transferee) { transferee = .none }
     }
 
-    /// Proposes leaving an `autoLeave` joint configuration once no other change is pending. This is
-    /// retried after each applied entry, and after a leadership transfer that blocked the proposal.
+    /// Proposes the entry that ends joint consensus, if `autoLeave` is set and no other membership
+    /// change is pending. Called after each applied entry. A leadership transfer blocks this
+    /// proposal, so it is also retried when a transfer is aborted.
     mutating func leaveJointIfDue() {
         guard configuration.autoLeave, role == .leader, log.applied >= pendingChangeIndex else {
             return
@@ -119,9 +121,9 @@ extension RaftCore {
         }
     }
 
-    /// Transfers leadership to an incoming voter, which will then leave the joint configuration.
-    /// Prefers active voters that have all committed entries. Attempts rotate through them, because
-    /// a target may have just failed.
+    /// Transfers leadership to an active voter of the new configuration, which then completes the
+    /// membership change. Prefers voters that have all committed entries. Repeated calls rotate
+    /// through the candidates, in case one of them is down.
     private mutating func handOver() {
         guard transferee == .none else { return }
         let alive = configuration.voters.incoming.voters.filter {

@@ -14,9 +14,9 @@ extension RaftCore {
             return .tooManyReads(limit: settings.readsPendingMax)
         }
         let read = ReadRounds.Read(from: reader, context: context, index: log.committed)
-        // A new leader's commit index may lag behind what the previous leader acknowledged, even in
-        // a restarted single-voter group. Postpone the read until this leader commits an entry in
-        // its term.
+        // A new leader may not know yet which entries the previous leader committed. This is true
+        // even for a single voter that has restarted. Postpone the read until this leader has
+        // committed an entry in its own term.
         guard hasCommittedInTerm else {
             reads.postpone(read)
             return nil
@@ -38,7 +38,8 @@ extension RaftCore {
             return
         }
         reads.add(read)
-        // While a round is in flight, new reads are batched for the next round.
+        // Send heartbeats to confirm leadership for the waiting reads. If such a heartbeat round is
+        // already in flight, the reads wait for the next round.
         if reads.latestRound == nil, let round = reads.startRound() {
             broadcastHeartbeat(round: round)
         }

@@ -4,8 +4,8 @@ import ClusterPrimitives
 extension RaftCore {
     mutating func receive(_ message: Message) -> Refusal? {
         guard message.to == id, message.isWellFormed else { return .malformed }
-        // Messages to self never use the network. Only a request to transfer leadership to this
-        // replica may have its ID in `from`.
+        // Reject a message that claims to come from this replica. The exception is a leadership
+        // transfer request, in which `from` names the new leader instead of the sender.
         guard message.from != id || message.kind == .transferLeadership else { return .malformed }
         if message.kind.isResponse, progress[message.from] == nil {
             return .foreignPeer(message.from)
@@ -51,6 +51,7 @@ extension RaftCore {
         return nil
     }
 
+    /// Handles a message with a higher term, usually by becoming a follower in that term.
     /// - Returns: False if the message must be ignored.
     private mutating func takeHigherTerm(of message: Message) -> Bool {
         switch message.kind {
@@ -60,7 +61,9 @@ extension RaftCore {
         case .preVote:
             break  // A pre-vote never changes the term.
         case .preVoteResponse where !message.reject:
-            break  // The proposed term is adopted only once a quorum grants it.
+            // A granted pre-vote carries the term that this replica wants to campaign in. Keep the
+            // current term until a quorum has granted the pre-vote.
+            break
         default:
             becomeFollower(
                 term: message.term,
@@ -73,25 +76,28 @@ extension RaftCore {
     private mutating func answerLowerTerm(of message: Message) {
         switch message.kind {
         case .heartbeat, .append:
-            // Inform the stale leader of the higher term, so that it steps down. Otherwise this
-            // replica might never rejoin, because the leader's followers ignore its vote requests.
+            // Send this replica's higher term to the stale leader, so that it steps down. Vote
+            // requests cannot achieve that, because replicas with an active leader ignore them.
+            // Without this response, the replica might never rejoin the group.
             if settings.checkQuorum || settings.preVote {
                 sendAfterWrite(Message(.appendResponse, to: message.from))
             }
         case .preVote:
-            // Reject explicitly. Ignoring the request could deadlock two replicas while pre-vote is
-            // being rolled out.
+            // Reject the stale pre-vote instead of ignoring it, so that the sender learns the
+            // current term. Otherwise elections could deadlock while pre-vote is being enabled in a
+            // running cluster.
             sendAfterWrite(rejection(.preVoteResponse, to: message.from))
         case .preVoteResponse, .voteResponse:
-            // The vote is stale, but its commit index is still valid.
+            // Ignore a vote from an older term, but use the commit index that the response carries.
             learnCommit(from: message)
         default:
             break
         }
     }
 
-    /// Handles a message from the current term's leader. If this replica is the leader itself, it
-    /// refuses the message: two leaders in one term mean that a replica has lost a durable vote.
+    /// Handles a message from the current term's leader. Refuses it if this replica also leads in
+    /// that term. Two leaders in one term are possible only if a replica lost its stored vote and
+    /// voted twice.
     private mutating func receiveFromLeader(_ message: Message) -> Refusal? {
         switch role {
         case .leader:

@@ -88,8 +88,8 @@ extension RaftCore {
         guard let previousTerm = log.term(at: member.next.previous) else {
             return sendSnapshot(to: peer)
         }
-        // When the window is full, send only empty appends. They detect whether the in-flight
-        // messages were lost.
+        // When the in-flight window is full, send an append without entries. The follower's
+        // response shows whether the in-flight messages were lost.
         var entries: [Entry] = []
         if member.state != .replicate || !member.inflights.isFull, member.next <= log.lastIndex {
             let next = log.entries(
@@ -135,8 +135,9 @@ extension RaftCore {
         return true
     }
 
-    /// Sends heartbeats to all peers. They carry the newest round number, which confirms leadership
-    /// for pending reads. Starts a new round first if reads are waiting.
+    /// Sends heartbeats to all peers. They carry a round number, so that the responses can confirm
+    /// leadership for that round's linearizable reads. Starts a new round if reads have arrived
+    /// since the last one began.
     mutating func beat() {
         let round = reads.startRound()
         broadcastHeartbeat(round: round ?? reads.latestRound)
@@ -185,8 +186,8 @@ extension RaftCore {
         let firstIndex = log.firstIndex
         let moved = progress.update(message.from) { member in
             let advanced = member.acknowledged(message.index)
-            // Even a repeated acknowledgement of `match` proves that the probe found where the logs
-            // agree.
+            // While probing, also accept an acknowledgement that only repeats `match`. It proves
+            // that the logs agree at that index, so probing can end.
             guard advanced || (member.match == message.index && member.state == .probe) else {
                 return false
             }
@@ -194,8 +195,9 @@ extension RaftCore {
             case .probe:
                 member.becomeReplicate()
             case .snapshot where member.match.next >= firstIndex:
-                // The follower can now catch up from the log, regardless of which snapshot it
-                // received.
+                // The follower has acknowledged an index from which the leader's log can continue.
+                // Resume normal replication, even if the follower installed a different snapshot
+                // than expected.
                 member.becomeProbe()
                 member.becomeReplicate()
             case .snapshot:
@@ -265,8 +267,8 @@ extension RaftCore {
             guard member.state == .snapshot else { return }
             if !arrived { member.pendingSnapshot = .zero }
             member.becomeProbe()
-            // On success, wait for the follower's own response. On failure, retry after the next
-            // heartbeat.
+            // Pause appends. If the snapshot arrived, they resume when the follower acknowledges
+            // it. If it failed, they resume after the next heartbeat.
             member.flowPaused = true
         }
     }

@@ -31,8 +31,9 @@ extension RaftCore {
         guard role == .leader, heartbeatElapsed >= settings.heartbeatTicks else { return }
         heartbeatElapsed = 0
         beat()
-        // An outgoing leader retries the transfer until another voter takes over. etcd's Raft test
-        // scripts do not expect this.
+        // Try again to leave joint consensus on each heartbeat. A leader that is being removed must
+        // first transfer leadership, which can take several attempts. Skipped without
+        // `strictChanges`, because etcd's Raft test scripts expect no such retries.
         if settings.strictChanges { leaveJointIfDue() }
     }
 
@@ -76,9 +77,10 @@ extension RaftCore {
             $0.becomeReplicate()
             $0.recentActive = true
         }
-        // The existing entries may include a membership change, so block new changes until all
-        // entries are applied. This is cheaper than scanning the log. It also ensures that the
-        // leader proposes no change before it has committed an entry in its own term.
+        // Block membership changes until all existing entries are applied, because one of those
+        // entries may be a change. Assuming so is cheaper than scanning the log for one. It also
+        // ensures that the leader proposes no change before it has committed an entry in its own
+        // term.
         pendingChangeIndex = log.lastIndex
         // Append an empty entry, because entries of earlier terms can be committed only together
         // with an entry of this term.
@@ -111,8 +113,8 @@ extension RaftCore {
     }
 
     mutating func forgetLeader() {
-        // Lease reads rely on followers not voting before the election timeout, so forgetting the
-        // leader would be unsafe.
+        // Never forget the leader when reads use a lease. The follower could then vote for a new
+        // leader while the old leader still serves reads under its lease.
         guard role == .follower, settings.readMode != .lease else { return }
         lead = .none
     }

@@ -5,9 +5,9 @@ extension RaftCore {
     /// Handles storage's confirmation (receipt) of a write. Sends the messages that waited for this
     /// write or an earlier one, because writes become durable in order.
     ///
-    /// Two writes can have the same receipt, for example a term change followed by a vote. The
-    /// receipt is matched to the older write. Matching the newer one would send a vote that is not
-    /// durable yet.
+    /// A receipt identifies a write only by term and last entry, so it can match two writes, such
+    /// as a term change and a later vote. It then confirms only the older write. Otherwise the vote
+    /// could be sent before it is durable.
     mutating func persisted(_ receipt: StorageReceipt) -> Refusal? {
         let place = writes.firstIndex { $0.last == receipt.last && $0.term == receipt.term }
         guard receipt.group == settings.group, let place else { return .unknownReceipt }
@@ -21,8 +21,8 @@ extension RaftCore {
         return nil
     }
 
-    /// Marks entries as durable, unless the term has changed since they were written. In that case,
-    /// an in-flight write from another leader might still overwrite them.
+    /// Marks entries as durable, unless the term has changed since they were written. After a term
+    /// change, a pending write of the new leader's entries might still overwrite them.
     mutating func entriesPersisted(_ last: SnapshotID, inTerm written: Term) {
         guard written == term else { return }
         log.confirm(last)

@@ -45,7 +45,8 @@ package struct RaftCore: Sendable {
     var transferee = NodeID.none
     /// The leader accepts no new membership change until this index is applied.
     var pendingChangeIndex = LogIndex.zero
-    /// The index of the first entry that this leader appended outside a joint configuration. See
+    /// The index of the first entry that this leader appended outside joint consensus. Once that
+    /// entry is committed, a quorum durably knows that the last membership change is complete. See
     /// `RaftStatus.isMembershipSettled`.
     var settlingIndex = LogIndex.zero
     /// Membership changes up to this index have taken effect.

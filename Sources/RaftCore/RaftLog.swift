@@ -85,12 +85,12 @@ struct RaftLog: Sendable {
         return stored + rest
     }
 
-    /// Returns the last entry at or before `index` whose term is at most `term`. This is the
-    /// highest point where a peer's log with `term` at `index` can match. The returned term is zero
-    /// if unknown.
+    /// Returns the last entry at or before `index` whose term is at most `term`. The returned term
+    /// is zero if unknown.
     ///
-    /// Terms never decrease within a log, so all entries with a higher term can be skipped. Probing
-    /// thus takes one round trip per term instead of one per entry.
+    /// Used to find where this log matches a peer's log that has `term` at `index`. The peer's
+    /// earlier entries cannot have a higher term, so local entries with a higher term cannot match.
+    /// Skipping them reduces the search from one round trip per entry to one per term.
     func conflictHint(at index: LogIndex, term: Term) -> SnapshotID {
         var guess = index
         while guess > .zero {
@@ -189,8 +189,8 @@ struct RaftLog: Sendable {
         return next
     }
 
-    /// Records that `entries` were given to the driver to apply. If this batch reached the byte
-    /// limit or was shortened to fit it, delivery pauses until the driver reports progress.
+    /// Records that `entries` were given to the driver to apply. If the byte limit was reached, no
+    /// more entries are given out until the driver reports some as applied.
     mutating func accept(committed entries: [Entry], beyondDurable: Bool) {
         guard let last = entries.last?.index else { return }
         precondition(applying < last && last <= committed, "entries are handed out once, in order")
@@ -202,8 +202,8 @@ struct RaftLog: Sendable {
             applyingBytes >= applyingBytesMax || last < appliable(beyondDurable: beyondDurable)
     }
 
-    /// Advances the applied index. Returns the payload bytes of the batches that this call
-    /// completes.
+    /// Advances the applied index. Returns the total payload size of the batches of entries that
+    /// became fully applied, in bytes.
     mutating func apply(through index: LogIndex) -> UInt64 {
         precondition(
             index >= applied && index <= committed,

@@ -27,8 +27,8 @@ package struct RaftStatus: Sendable {
     /// The current membership.
     package var configuration: Configuration
     /// True on the leader once a quorum has durably recorded that the current membership is
-    /// committed. Only then may removed members delete their data. Until then, a voter that lost
-    /// the commit index may still need their votes.
+    /// committed. Only then may removed members delete their data. Before that, a restarted voter
+    /// could fall back to the old membership and need their votes.
     package var isMembershipSettled: Bool
     /// The replication progress of each member, sorted by ID. Empty unless this replica is the
     /// leader.

@@ -1,12 +1,14 @@
 import ClusterPrimitives
 
-/// Tracks a leader's pending reads and the heartbeat rounds that confirm its leadership.
+/// Tracks a leader's pending linearizable reads. Before serving them, the leader confirms its
+/// leadership with a numbered round of heartbeats.
 ///
-/// A round serves all reads that arrived before it was sent. A later read cannot join it, because
-/// the responses do not prove leadership at that later time. A quorum's response to round `n` also
-/// confirms all earlier rounds, so the next heartbeat makes up for a lost one.
+/// A round covers only the reads that arrived before it was sent, because its responses do not
+/// prove leadership at a later time. A quorum's response to one round also confirms all earlier
+/// rounds, so a lost heartbeat only delays the reads.
 struct ReadRounds: Sendable {
-    /// A round number. Numbering starts at 1 each time the replica becomes leader.
+    /// The sequence number of a round of heartbeats. Numbering starts at 1 each time the replica
+    /// becomes leader.
     struct Round: Comparable, Sendable {
         let number: UInt64
 
@@ -30,12 +32,13 @@ struct ReadRounds: Sendable {
     /// Reads that arrived before the leader committed an entry in its term. Their read index is not
     /// known yet.
     private var postponed: [Read] = []
-    /// Reads that arrived after the newest round was sent.
+    /// Reads that wait for the next round of heartbeats, because they arrived after the latest
+    /// round was sent.
     private var waiting: [Read] = []
     private var underWay: [(round: Round, reads: [Read])] = []
     private var newest = Round(number: 0)
-    /// The newest round that each member has acknowledged. It is never iterated, so its order does
-    /// not affect determinism.
+    /// The newest heartbeat round that each member has acknowledged. The dictionary is never
+    /// iterated, so its order does not affect determinism.
     private var answered: [NodeID: UInt64] = [:]
 
     /// The total number of pending reads.
@@ -43,7 +46,8 @@ struct ReadRounds: Sendable {
         postponed.count + waiting.count + underWay.reduce(0) { $0 + $1.reads.count }
     }
 
-    /// The round to include in heartbeats, or nil if no round is in flight.
+    /// The newest round of leadership confirmation, whose number heartbeats must carry. Nil if no
+    /// round is in flight.
     var latestRound: Round? { underWay.isEmpty ? nil : newest }
 
     mutating func postpone(_ read: Read) { postponed.append(read) }
@@ -55,7 +59,8 @@ struct ReadRounds: Sendable {
 
     mutating func add(_ read: Read) { waiting.append(read) }
 
-    /// Starts a new round for the waiting reads. Returns nil if no read is waiting.
+    /// Starts a new heartbeat round to confirm leadership for the waiting reads. Returns nil if no
+    /// read is waiting.
     mutating func startRound() -> Round? {
         guard !waiting.isEmpty else { return nil }
         newest = Round(number: newest.number + 1)

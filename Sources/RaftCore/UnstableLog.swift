@@ -9,8 +9,8 @@ import ClusterPrimitives
 /// Invariants: `entries` begin at `offset`, and `offset <= taken <= offset + entries.count`.
 struct UnstableLog: Sendable {
     private(set) var entries: ArraySlice<Entry> = []
-    /// The index of the first element of `entries`. All earlier entries are durable. If it is below
-    /// storage's last index, the next write truncates storage there.
+    /// The log index of the first element of `entries`. All earlier entries are durable. If storage
+    /// has entries at or after this index, the next write replaces them.
     private(set) var offset: LogIndex
     /// Entries below this index have been given to the driver to write.
     private(set) var taken: LogIndex

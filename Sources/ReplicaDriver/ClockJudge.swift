@@ -14,8 +14,8 @@ package struct ClockReading: Hashable, Sendable {
     package var takenAt: Int64
     /// The local wall-clock time at `takenAt`.
     package var wall: Timestamp
-    /// The first sample of the peer's clock since its last jump. `ClockJudge` carries this and
-    /// `watchedSince` over from earlier readings.
+    /// The first sample taken after the peer's clock last jumped, or after sampling began.
+    /// `ClockJudge` carries this field and `watchedSince` over from one reading to the next.
     private var steadyFrom: Course
     /// The local monotonic time, in milliseconds, since which the peer's clock has been sampled
     /// without a gap.
@@ -84,9 +84,9 @@ package struct ClockReading: Hashable, Sendable {
         if goesOn(from: earlier) { steadyFrom = earlier.steadyFrom }
     }
 
-    /// Whether the clock has kept pace with the local monotonic clock since `earlier.steadyFrom`,
-    /// within tolerance. Comparing only consecutive readings would miss a stopped clock, which
-    /// loses little time between two samples.
+    /// Whether the sampled clock has kept pace with the local monotonic clock, within tolerance.
+    /// The comparison covers the whole period since `earlier.steadyFrom`. Between just two
+    /// consecutive readings, even a stopped clock could stay within tolerance.
     fileprivate func goesOn(from earlier: ClockReading) -> Bool {
         let start = earlier.steadyFrom
         let gained = (wall + offset - start.shown).milliseconds - (takenAt - start.at)
@@ -104,24 +104,24 @@ package struct ClockReading: Hashable, Sendable {
 package enum ClockVerdict: Hashable, Sendable {
     /// There are too few recent readings to decide.
     case unknown
-    /// A majority of clocks was sampled, but no majority agrees. Some nodes are unreachable, and it
-    /// is unclear which of the remaining clocks is wrong. A node that already knew the time
-    /// advances it by its monotonic clock.
+    /// A majority of the voters responded, but their clocks disagree. Without the unreachable
+    /// voters, it is unclear which clock is wrong. The node continues from its last known time,
+    /// using its monotonic clock.
     ///
-    /// `clocks` holds the offsets of the clocks that have not jumped recently, in ascending order.
-    /// Other clocks are excluded, so that a brief error does not become permanent. The list is
-    /// empty until every sampled clock has been observed for long enough.
+    /// `clocks` holds the sampled clocks' offsets in ascending order. It omits clocks that jumped
+    /// recently, because the jump may be a brief glitch. It is empty until every clock has been
+    /// sampled for long enough.
     case unsettled(clocks: [TimeSpan])
-    /// The local clock is close enough to the voters' median. The agreed time is the local time
-    /// plus `median`.
+    /// The local clock is close enough to the median of the voters' clocks. `median` is the offset
+    /// to add to the local time to get the agreed time.
     case sound(median: TimeSpan)
     /// The local clock is too far from the voters' median, so this node should not lead. `median`
     /// is how far the other clocks are ahead.
     case off(median: TimeSpan)
 
-    /// Picks the best verdict among several groups. Returns the first `sound` or `off` verdict
-    /// without evaluating the rest. Otherwise returns the first `unsettled` verdict, preferring one
-    /// with non-empty `clocks`.
+    /// Picks the most conclusive clock verdict among several Raft groups. Returns the first `sound`
+    /// or `off` verdict without evaluating the rest. Otherwise returns the first `unsettled`
+    /// verdict, preferring one with non-empty `clocks`.
     package static func best(of verdicts: some Sequence<ClockVerdict>) -> ClockVerdict {
         var best = ClockVerdict.unknown
         for verdict in verdicts {
@@ -141,16 +141,17 @@ package enum ClockVerdict: Hashable, Sendable {
 /// While most clocks are correct, the median lies between two correct clocks. A single wrong clock,
 /// local or remote, therefore cannot move it far.
 package struct ClockJudge: Sendable {
-    /// The maximum distance of a leader's clock from the median. One second is ten times the error
-    /// of a poor NTP sync, and negligible for due times that are days away.
+    /// The maximum difference between a leader's clock and the median of the voters' clocks. One
+    /// second is ten times the error of a poor NTP sync, yet too small to matter for deadlines
+    /// measured in days.
     package static let boundMilliseconds: Int64 = 1_000
-    /// Readings older than this are ignored. At this age, several samples in a row have been lost.
+    /// Clock readings older than this are ignored. A reading gets this old only if several probes
+    /// in a row were lost.
     package static let ageMaxMilliseconds: Int64 = 10_000
-    /// A reading with a higher uncertainty is used only if the same node has no recent reading that
-    /// is more precise.
+    /// A clock reading whose uncertainty exceeds this limit is used only if there is no recent,
+    /// more precise reading of the same node.
     package static let uncertaintyMaxMilliseconds: Int64 = 250
-    /// How long to wait for a jumping clock to become steady before using the other clocks without
-    /// it.
+    /// If a clock keeps jumping for this long, it is ignored and only the other clocks are used.
     package static let jumpingMaxMilliseconds: Int64 = 6_000
 
     private var readings: [ClockReading] = []
@@ -184,10 +185,12 @@ package struct ClockJudge: Sendable {
         own = now
     }
 
-    /// Returns the sorted offsets of the voters' clocks that have not jumped for
-    /// `TimeKeeper.jumpConfirmMilliseconds`. The result is empty until every clock has been
-    /// observed for long enough. A clock that keeps jumping is eventually excluded, unless all
-    /// clocks keep jumping.
+    /// Returns the sorted offsets of the voters' steady clocks. A clock is steady if it has not
+    /// jumped for `TimeKeeper.jumpConfirmMilliseconds`.
+    ///
+    /// The result is empty until each clock is steady or has been observed for
+    /// `jumpingMaxMilliseconds`. Clocks that still jump by then are used only if no clock is
+    /// steady.
     private func steadyClocks(
         of voters: [NodeID],
         own id: NodeID,
@@ -220,13 +223,13 @@ package struct ClockJudge: Sendable {
         monotonic - reading.takenAt <= Self.ageMaxMilliseconds
     }
 
-    /// Checks the local clock against the clocks of `voters`, at the given wall time and monotonic
-    /// time in milliseconds. The local clock counts if this node is a voter. A verdict needs
-    /// readings from a majority.
+    /// Compares the local clock with the median clock of `voters`. `wall` and `monotonic` (in
+    /// milliseconds) are the current local times. The median includes the local clock if this node
+    /// is a voter. A verdict needs readings from a majority.
     ///
-    /// With an even number of clocks, the lower median is used, so that nothing expires early. A
-    /// clock is reported as off only if the measurement uncertainty cannot explain the difference,
-    /// so a slow link does not look like a wrong clock.
+    /// With an even number of clocks, the earlier of the two middle ones is used, so that nothing
+    /// expires early. A clock is reported as off only if the measurement uncertainty cannot explain
+    /// the difference, so a slow link does not look like a wrong clock.
     package func verdict(
         own: NodeID,
         voters: [NodeID],

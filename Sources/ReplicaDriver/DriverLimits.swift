@@ -18,24 +18,29 @@ package struct DriverLimits: Sendable {
     /// How many payload bytes of already checkpointed entries the log keeps. They let a briefly
     /// absent follower catch up without a snapshot. A single-member group keeps none.
     package var retainedBytes = 16 << 20
-    /// The maximum number of already checkpointed entries that the log keeps. A byte limit alone is
-    /// not enough, because the overhead of a small entry exceeds its payload.
+    /// The maximum number of already checkpointed entries that the log keeps. `retainedBytes` alone
+    /// would not bound memory, because it counts only payloads and small entries are mostly
+    /// overhead.
     package var retainedEntries = 65_536
-    /// An entry above this size holds a file or a mail with files.
+    /// The size above which a log entry counts as large. Such entries hold an uploaded file or a
+    /// mail with attachments.
     static let largeEntryBytes = 512 << 10
-    /// How many times a large entry counts against `retainedBytes`. Otherwise a few files would fill the retention of every shard,
-    /// just when parsing their mails needs the memory.
+    /// A large entry counts this many times its size against `retainedBytes`, so that fewer large
+    /// entries stay in memory. This leaves memory for parsing the large mails that produce such
+    /// entries.
     static let largeEntryWeight = 4
     /// The maximum log bytes retained for an active but lagging member. A member that lags further
     /// needs a snapshot. This bounds memory, and is four times `retainedBytes`.
     package var heldBytesMax = 64 << 20
-    /// The maximum log bytes retained for a member during a snapshot transfer and for
-    /// `progressTicksMax` afterwards. It must cover the writes that arrive while a large store is
-    /// transferred, or the member would need one snapshot after another. A node sends and receives
-    /// two snapshots at a time.
+    /// The maximum bytes of log that the leader keeps for a member while it receives a snapshot,
+    /// and for `progressTicksMax` ticks afterwards.
+    ///
+    /// The limit must cover all writes made during a long transfer. Otherwise the member would
+    /// immediately need another snapshot. Few groups use this much at once, because a node sends
+    /// and receives only two snapshots at a time.
     package var heldForSnapshotBytesMax = 512 << 20
-    /// The leader stops retaining extra entries for a member that makes no progress for this many
-    /// ticks (one minute on the server).
+    /// The leader stops keeping old log entries for a lagging member that makes no progress for
+    /// this many ticks (one minute in production).
     package var progressTicksMax: UInt64 = 2_400
 
     /// Whether a new commit index is delayed by up to one tick, so that the next append can carry
@@ -46,20 +51,21 @@ package struct DriverLimits: Sendable {
     /// it would block the group: it cannot acknowledge commands, but its heartbeats prevent an
     /// election.
     ///
-    /// The default is three seconds on the server, so a disk that is only slow causes no transfer.
-    /// A transfer would rarely help then, because the other replicas' disks are usually slow too.
+    /// The default is three seconds in production, long enough to tolerate a disk that is merely
+    /// slow. A transfer would rarely help then, because the other replicas' disks are usually slow
+    /// too.
     package var stalledWriteTicks = 120
     /// How long the preferred leader must be healthy before leadership returns to it (five seconds
-    /// on the server).
+    /// in production).
     package var returnTicks = 200
     /// The initial backoff, in ticks, between transfers to a preferred leader that keeps losing
     /// leadership. The backoff doubles each time, up to `returnPauseMax`.
     package var returnPauseMin = 400
-    /// The maximum backoff between transfers to the preferred leader, in ticks (ten minutes on the
-    /// server).
+    /// The maximum backoff between leadership transfers to the preferred leader, in ticks (ten
+    /// minutes in production).
     package var returnPauseMax = 24_000
-    /// The offset in ticks between a node's groups, so that they do not all transfer leadership to
-    /// their preferred leaders at the same time.
+    /// Staggers a node's Raft groups by this many ticks each, so that they do not all transfer
+    /// leadership to their preferred leaders at the same time.
     package var returnTicksApart = 10
     /// A snapshot that is not sent for this many ticks is deleted, because it uses as much disk
     /// space as the store.

@@ -1,18 +1,19 @@
 /// Decides when to transfer leadership back to the group's preferred leader.
 ///
-/// After a failure, the surviving nodes lead all groups, and would keep them after the other nodes
-/// recover. The leader therefore transfers leadership once the preferred leader has been responsive
-/// and caught up for a while. The preferred leader may keep giving up leadership because of its
-/// disk or clock. The delay between transfers then grows exponentially, until that node has led for
-/// a long time.
+/// When a node fails, other nodes take over the groups that it led. To rebalance the load, they
+/// transfer leadership back once the node has been responsive and caught up for a while.
 ///
-/// The preferred leader does not simply campaign: a deposed leader fails its in-flight requests,
-/// whereas a transfer lets them finish.
+/// A node with a bad disk or clock may lose leadership repeatedly. The delay between transfers
+/// therefore grows exponentially. It is reset once the node has led for a long time.
+///
+/// A transfer is used instead of an election, because it lets the old leader's in-flight requests
+/// finish.
 struct PreferredLeader {
     /// The preferred leader's condition at one tick.
     enum Standing {
         case leads
-        /// This replica leads, and the preferred leader is caught up and has responded recently.
+        /// The preferred leader could take over from this replica: it has caught up and has
+        /// responded recently.
         case fit
         /// The preferred leader is caught up, but has not responded since the last quorum check.
         case silent
@@ -27,7 +28,8 @@ struct PreferredLeader {
     /// after each transfer.
     private let pauseMin: Int
     private let pauseMax: Int
-    /// `fitTicks` is reset if the preferred leader does not respond for more than this many ticks.
+    /// If the preferred leader does not respond for more than this many ticks, the count of its
+    /// healthy ticks (`fitTicks`) starts over.
     private let silentTicksMax: Int
     private var pause = 0
     private var fitTicks = 0
@@ -45,8 +47,8 @@ struct PreferredLeader {
     }
 
     /// Advances by one tick.
-    /// - Parameter standing: The preferred leader's condition. Nil if a third node leads, there is
-    ///   no leader, or this replica is the preferred leader.
+    /// - Parameter standing: The preferred leader's condition. Nil if this replica is the preferred
+    ///   leader, or if neither of the two leads.
     /// - Returns: Whether to transfer leadership now.
     mutating func tick(_ standing: Standing?) -> Bool {
         sinceReturn = min(sinceReturn + 1, pauseMax)

@@ -1,7 +1,8 @@
 import ClusterPrimitives
 import RaftCore
 
-/// Performs the core's effects through the ports, in the order documented on `Effects`.
+/// Carries out the writes, sends and other effects that the Raft core requests. Their order is
+/// documented on `Effects`.
 extension ReplicaDriver {
     /// Performs the effects of all inputs since the last call. Call it after each batch of inputs.
     package mutating func flush() {
@@ -9,7 +10,8 @@ extension ReplicaDriver {
         startRound()
         while let effects = raft.takeEffects() { perform(effects) }
         updateLeadership()
-        // If a read round has just completed, more reads may be waiting for the next round.
+        // The effects above may have completed a batch of reads. Start the quorum check for the
+        // next batch, if any.
         startRound()
         while let effects = raft.takeEffects() { perform(effects) }
     }
@@ -82,10 +84,10 @@ extension ReplicaDriver {
         for message in messages where message.kind == .snapshot { sendCopy(message) }
     }
 
-    /// Stores the leader's real commit index in each heartbeat's `index`, so that followers can
-    /// tell how stale they are. The `commit` field is unsuitable, because it is capped at the
-    /// follower's last acknowledged entry. A leader that has not committed an entry in its term
-    /// omits the index, which may be outdated.
+    /// Stores the leader's commit index in each heartbeat's `index`, so that followers can tell how
+    /// stale they are. The `commit` field is unsuitable, because it is capped at the follower's
+    /// last acknowledged entry. Does nothing until the leader has committed an entry in its term,
+    /// because its commit index may be outdated until then.
     private func sayingCommit(_ messages: [Message]) -> [Message] {
         guard messages.contains(where: { $0.kind == .heartbeat }), raft.hasCommittedInTerm else {
             return messages
@@ -105,8 +107,8 @@ extension ReplicaDriver {
         for entry in entries {
             var item = DeliveredEntry(entry: entry, ticket: takeTicket(for: entry))
             if entry.kind == .configurationChange {
-                // The change takes effect now, because it is committed and durable. The store saves
-                // the new configuration with this index.
+                // Apply the membership change now that it is committed and durable. Attach the new
+                // configuration to the entry, so that the store saves it too.
                 item.entry.configuration = raft.applyConfigurationChange(entry).encodedBytes
                 hasChangedMembership = true
             }
@@ -115,8 +117,11 @@ extension ReplicaDriver {
         ports.apply(delivered)
     }
 
-    /// Removes and returns the ticket of the proposal that waits for this entry. Proposals with a
-    /// lower index or a different term fail, because a newer leader has replaced their entries.
+    /// Removes the pending proposal that `entry` commits, and returns the ticket that identifies
+    /// its caller.
+    ///
+    /// Also fails the pending proposals whose entries a newer leader has overwritten. Those have a
+    /// lower index than `entry`, or the same index and a different term.
     private mutating func takeTicket(for entry: Entry) -> Ticket? {
         while pendingStart < pending.count {
             let first = pending[pendingStart]

@@ -1,17 +1,17 @@
 import ClusterPrimitives
 import RaftCore
 
-/// Delays messages and writes that carry only a new commit index by up to one tick, so that the
-/// next append can carry the index instead.
+/// Delays messages and log writes whose only purpose is to advance the commit index. They wait up
+/// to one tick, because the next append can usually carry the index instead.
 ///
-/// Otherwise each commit causes an extra message, response and write per replica, which no caller
-/// waits for. With one command in flight, that was half of a group's messages and work.
+/// Without this delay, each commit costs an extra message, response and write per replica. With one
+/// command in flight, that doubles a group's messages and work.
 ///
-/// Correctness must never depend on delayed data. A delayed or replaced message is equivalent to
-/// network loss, and an unwritten commit index is equivalent to one lost in a crash.
+/// The delay must not affect correctness. To Raft, a delayed message looks like network loss, and a
+/// delayed write looks like a commit index lost in a crash.
 extension ReplicaDriver {
-    /// Returns the messages to send now. Empty appends are held back, unless a follower read is
-    /// waiting for the commit index.
+    /// Returns the messages to send now. Delays appends that carry only a new commit index, unless
+    /// a follower needs that index to serve a read.
     mutating func holdNotices(of messages: [Message]) -> [Message] {
         guard limits.noticesAreHeld, !noticesAreAwaited else { return messages }
         guard messages.contains(where: { $0.kind == .append }) else { return messages }
@@ -19,7 +19,8 @@ extension ReplicaDriver {
         now.reserveCapacity(messages.count)
         for message in messages {
             if message.kind == .append {
-                // This append supersedes any held append for the same follower.
+                // Drop any delayed empty append for this follower. The new append carries the
+                // commit index too.
                 notices.removeAll { $0.to == message.to }
                 if message.entries.isEmpty {
                     notices.append(message)
@@ -31,8 +32,8 @@ extension ReplicaDriver {
         return now
     }
 
-    /// Sends the delayed commit index updates now, and delays no others until the next tick. A read
-    /// on another replica is about to need the commit index.
+    /// Sends the delayed commit index updates, and stops delaying such updates until the next tick.
+    /// Called when another replica needs the commit index to serve a read.
     mutating func awaitNotices() {
         noticesAreAwaited = true
         sendNotices()
@@ -54,7 +55,7 @@ extension ReplicaDriver {
         let held = notices
         notices = []
         let status = raft.brief
-        // Drop the held messages if this replica no longer leads in their term.
+        // Drop the delayed messages if this replica has lost leadership since they were created.
         guard status.role == .leader, held[0].term == status.term else { return }
         ports.send(held)
     }

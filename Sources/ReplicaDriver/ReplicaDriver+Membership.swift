@@ -39,11 +39,10 @@ extension ReplicaDriver {
     /// Starts transferring leadership to a recently active voter. Does nothing unless this replica
     /// is the leader.
     ///
-    /// Prefers voters that have caught up, then those with the most entries. The choice rotates
-    /// among the candidates, so that different groups pick different nodes and a retry picks a new
-    /// target.
-    /// - Returns: False if no voter qualifies. Retry on the next tick, because each quorum check
-    ///   briefly marks all peers as inactive.
+    /// Prefers voters that have caught up, then those with the most entries. The choice rotates, so
+    /// that different groups pick different nodes and a retry picks a new target.
+    /// - Returns: False if no voter is marked as active. Retry on the next tick: the leader clears
+    ///   these marks at each quorum check, and responses soon set them again.
     @discardableResult
     package mutating func handOver() -> Bool {
         let status = raft.status
@@ -71,15 +70,15 @@ extension ReplicaDriver {
     }
 
     /// Returns whether the preferred leader already leads or is healthy enough to lead. Nil if this
-    /// replica does not know or does not need to know.
+    /// replica could not hand leadership to it anyway, for example because a third node leads.
     private mutating func standingOfPreferred() -> PreferredLeader.Standing? {
         guard let node = preferredLeader, node != id, !isStopped else { return nil }
         guard leads else { return raft.brief.lead == node ? .leads : nil }
         guard !isHandingOver else { return nil }
         let status = raft.status
         defer { committedBefore = (committedBefore.1, status.commit) }
-        // A member that lags by more than two ticks has a slow disk or link, and would be a poor
-        // leader.
+        // The member must have every entry that was committed two ticks ago. Otherwise its disk or
+        // network is slow, and it would be a poor leader.
         guard !status.configuration.isJoint,
             let member = status.progress.first(where: { $0.id == node })?.progress,
             !member.isLearner, member.state == .replicate, member.match > .zero,
@@ -125,8 +124,9 @@ extension RaftStatus {
 }
 
 extension MemoryLog {
-    /// Returns the log to start a replica with. If the membership has ever changed (the store then
-    /// holds a configuration), the first entry is compacted. See `ReplicaDriver.forgetFirstEntry`.
+    /// Returns the log to start a replica with. If the membership has ever changed, the first entry
+    /// is removed, which forces new replicas to start from a snapshot. See
+    /// `ReplicaDriver.forgetFirstEntry`.
     package func asRecovered(applied: LogIndex, hasChanged: Bool) -> MemoryLog {
         guard hasChanged, base.index == .zero, applied >= LogIndex(1) else { return self }
         var log = self

@@ -27,8 +27,7 @@ struct ReadQueue<Ticket: Sendable> {
     private var forStore: [(index: LogIndex, tickets: [Ticket])] = []
     private(set) var waitingForStore = 0
 
-    /// Returns the identifier for the next round. It is unique for this node until the replica
-    /// restarts.
+    /// Returns the ID for the next read index request. IDs are unique until the replica restarts.
     mutating func nextContext(of node: NodeID) -> [UInt8] {
         rounds += 1
         var writer = ByteWriter()
@@ -67,7 +66,7 @@ struct ReadQueue<Ticket: Sendable> {
         return forStore.flatMap { $0.tickets }
     }
 
-    /// Removes and returns all reads that a quorum round has not confirmed yet.
+    /// Removes and returns all reads that are still waiting for a quorum to confirm the leader.
     mutating func takeUnanswered() -> [Ticket] {
         defer {
             gathered = []
@@ -122,9 +121,12 @@ extension ReplicaDriver {
         ports.storeAwaited(through: index)
     }
 
-    /// Asks a quorum to confirm this leader for the batched reads, unless such a round is already
-    /// in flight. A read may only join a round that starts after it arrived. Only the leader starts
-    /// rounds, because a follower's request could be lost and would block all later reads.
+    /// Asks a quorum to confirm that this replica still leads, so that the queued reads can be
+    /// served. Only one such check runs at a time. Reads that arrive meanwhile wait for the next
+    /// one.
+    ///
+    /// On a follower, fails the queued reads. It does not forward the check to the leader, because
+    /// a lost message would leave the check unfinished and block all later reads.
     mutating func startRound() {
         guard reads.round == nil, !reads.gathered.isEmpty else { return }
         let status = raft.brief
@@ -169,7 +171,7 @@ extension ReplicaDriver {
         for ticket in reads.takeUnanswered() { ports.failed(ticket, failure) }
     }
 
-    /// Fails the reads that have a read index and only wait for the store.
+    /// Fails the reads that already have a read index and are waiting for the store to apply it.
     mutating func failGrantedReads(_ failure: ReplicaFailure) {
         for ticket in reads.takeWaitingForStore() { ports.failed(ticket, failure) }
     }

@@ -9,10 +9,10 @@ struct SnapshotCopies {
     var pauseTicks = 0
     /// Nodes whose snapshot transfer recently failed, with the ticks left until a retry.
     var refusals: [(node: NodeID, ticks: Int)] = []
-    /// The snapshots that currently exist. The core sends the last one.
+    /// The existing snapshots, oldest first. The Raft core sends the newest one to followers.
     var made: [Copy] = []
-    /// For each snapshot receiver, the tick until which extra log entries are retained. It is
-    /// `.max` during the transfer.
+    /// For each node that is sent a snapshot, the tick until which the leader keeps extra log
+    /// entries for that node. The value is `.max` during the transfer.
     var receivers: [NodeID: UInt64] = [:]
     /// The match index of each lagging member, and the tick at which that member last made
     /// progress.
@@ -125,7 +125,8 @@ extension ReplicaDriver {
 
     private mutating func dropStaleCopies() {
         for copy in copies.made where copy.isStale {
-            // Stop offering a stale snapshot, even if a transfer of it is still in flight.
+            // Keep the Raft core from starting new transfers of an outdated snapshot. Its file is
+            // deleted once the running transfers have ended.
             if raft.storage.snapshot?.id == copy.id { raft.storage.snapshot = nil }
             if copy.sends == 0 { ports.dropSnapshot(copy.id) }
         }
@@ -148,7 +149,8 @@ extension ReplicaDriver {
     /// Resets the in-memory log to start after a received snapshot that the core has accepted.
     mutating func take(_ snapshot: Snapshot) {
         raft.storage.applySnapshot(snapshot)
-        // The snapshot's file becomes the store, so it cannot be sent to other replicas.
+        // Do not offer this snapshot to other replicas, because its file is about to become this
+        // replica's live database.
         raft.storage.snapshot = nil
     }
 
@@ -188,9 +190,9 @@ extension ReplicaDriver {
         return min(base, safe)
     }
 
-    /// Returns the last index to remove from the log. A configured number of entries before `safe`
-    /// is always kept. More are kept, up to a limit, for active members that are behind but
-    /// catching up.
+    /// Returns the index up to which the log can be compacted. It stays behind `safe`, the
+    /// checkpointed index, by a configured margin. The margin grows, up to a limit, while a lagging
+    /// member is catching up.
     private mutating func indexToKeepBehind(_ safe: LogIndex) -> LogIndex {
         let status = raft.status
         guard status.configuration.members.count > 1 else { return safe }
@@ -223,8 +225,8 @@ extension ReplicaDriver {
         return ticks - known.tick <= limits.progressTicksMax
     }
 
-    /// Counts entries backwards from `last` until a limit is reached, and returns the index just
-    /// before the counted entries.
+    /// Returns the index up to which the log must be compacted so that the remaining entries
+    /// through `last` fit in `bytesMax` and `entriesMax`.
     private func index(
         before last: LogIndex,
         bytesMax: Int,

@@ -44,8 +44,8 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
     var ticks: UInt64 = 0
     /// A received snapshot that the log has not yet confirmed as durable.
     var installing: SnapshotID?
-    /// True if the membership has changed since this replica started. An empty replica then needs a
-    /// snapshot to catch up. See `forgetFirstEntry`.
+    /// True if the membership has changed since this replica started. New members must then start
+    /// from a snapshot instead of replaying the log. See `forgetFirstEntry`.
     var hasChangedMembership = false
     /// The number of log writes that have not yet been confirmed as durable.
     var writesUnderWay = 0
@@ -55,16 +55,18 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
     /// Append messages that are being delayed because they carry only a new commit index. There is
     /// at most one per follower. See `holdNotices`.
     var notices: [Message] = []
-    /// If true, commit updates are sent without delay until the next tick.
+    /// If true, each new commit index is sent to the followers immediately. The next tick resets
+    /// this flag.
     var noticesAreAwaited = false
-    /// The node that should normally lead. Nil if there is no preference, or while the driver's
-    /// owner knows that the node is unhealthy.
+    /// The node that should normally lead. Nil if there is no preference, or while that node is
+    /// known to be unhealthy.
     package var preferredLeader: NodeID?
-    /// Compaction keeps the entries that a backup has not shipped yet, up to a size.
+    /// Keeps log entries that are not backed up yet. Compaction preserves up to `bytesMax` bytes of
+    /// the entries after index `after`.
     package var unshipped: (after: LogIndex, bytesMax: Int)?
     var leaderPreference: PreferredLeader
-    /// The commit index two ticks ago and one tick ago. It is tracked while another node is the
-    /// preferred leader.
+    /// The commit index two ticks ago and one tick ago. The preferred leader must have reached the
+    /// older index before leadership is transferred to it.
     var committedBefore: (LogIndex, LogIndex) = (.zero, .zero)
     /// The number of transfers to the preferred leader that this replica has started.
     package internal(set) var leaderReturns: UInt64 = 0
@@ -111,11 +113,11 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
         )
     }
 
-    /// Picks one of 16 time slots in which the group may transfer leadership back to its preferred
-    /// leader.
+    /// Assigns the group to one of 16 time slots, so that groups do not all return to their
+    /// preferred leaders at once.
     ///
-    /// Uses multiplicative hashing (Knuth, TAOCP 3, 6.4). A plain modulo would put many of a node's
-    /// groups into the same slot, because their IDs usually have the same remainder.
+    /// Uses multiplicative hashing (Knuth, TAOCP 3, 6.4). The IDs of one node's groups are usually
+    /// evenly spaced, so a plain modulo could put many of them into the same slot.
     private static func returnTurn(of group: GroupID) -> Int {
         Int(group.rawValue &* 2_654_435_769 >> 28)
     }
@@ -199,7 +201,8 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
     /// Reports that the store has applied all entries through `index`.
     /// - Parameters:
     ///   - index: The last applied index.
-    ///   - tickets: The number of applied entries that carried a ticket.
+    ///   - tickets: How many of the newly applied entries had a local caller waiting for the
+    ///     result.
     package mutating func applied(through index: LogIndex, tickets: Int) {
         precondition(index >= applied, "the store goes back")
         precondition(tickets <= inStore, "the store answers more than it was given")

@@ -9,8 +9,8 @@ package struct ReplicaWrite: Sendable {
     package var hardState: HardState?
     /// The entries to append. They replace all existing entries from their first index onward.
     package var entries: [Entry]
-    /// A received snapshot to install, or nil. The log then starts after the snapshot, with
-    /// `entries`.
+    /// A received snapshot to install, or nil. If set, the log restarts after the snapshot, and
+    /// `entries` are its first entries.
     package var snapshot: Snapshot?
     /// Whether the Raft core must be notified when this write is durable.
     package var needsReceipt: Bool
@@ -34,8 +34,8 @@ package struct ReplicaWrite: Sendable {
 /// result.
 package struct DeliveredEntry<Ticket: Sendable>: Sendable {
     package var entry: Entry
-    /// Identifies the caller that waits for the result. Set only if this node proposed the entry in
-    /// the entry's term.
+    /// Identifies the caller that waits for the result. Set only if this node proposed the entry as
+    /// leader.
     package var ticket: Ticket?
 }
 
@@ -66,9 +66,9 @@ package protocol ReplicaPorts<Ticket> {
     /// Sends messages other than snapshots to peers. Messages may be lost, delayed or duplicated.
     func send(_ messages: [Message])
 
-    /// Creates a snapshot of the current store and its configuration. Report the result once with
-    /// `snapshotMade`. The driver makes no further request until then. Keep only one snapshot per
-    /// index.
+    /// Creates a snapshot of the store and its membership. The implementation must report the
+    /// result once with `snapshotMade`, and keep at most one snapshot per log index. The driver
+    /// requests no other snapshot until it has the result.
     func makeSnapshot()
 
     /// Sends a `snapshot` message and its file. Report the result once with `snapshotSent`.
@@ -94,7 +94,8 @@ package protocol ReplicaPorts<Ticket> {
 }
 
 extension ReplicaPorts {
-    /// Does nothing by default, which suits stores that make changes visible immediately.
+    /// Does nothing by default. Only a store that delays its changes needs to know that a reader is
+    /// waiting.
     package func storeAwaited(through index: LogIndex) {}
 }
 

@@ -3,10 +3,11 @@ import ClusterPrimitives
 /// The pool of spare segment files: retired segments and new zero-filled files.
 ///
 /// Writing to them allocates no space and changes no metadata, so syncing a batch is a single data
-/// flush. The last `reserveSegments` files are a reserve that entries cannot use.
+/// flush. Merely preallocating a file would not achieve this, because the first sync of each new
+/// extent would go through the file system's journal.
 ///
-/// Preallocating without writing zeros is not enough, because the first sync of each new extent
-/// would go through the file system's journal.
+/// The last `reserveSegments` files are kept for recording terms, votes and compactions when the
+/// disk is full. New entries cannot use them.
 final class FreeFiles {
     struct File: Equatable {
         var name: String
@@ -26,8 +27,8 @@ final class FreeFiles {
     private let segmentBytes: UInt64
     /// The target number of spare files: the reserve, plus one for the next segment.
     let wanted: Int
-    /// The maximum number of spare files. It is one more than `wanted`, so that a freed segment
-    /// file can be kept for reuse even if the pool was just refilled.
+    /// The maximum number of spare files. It is `wanted + 1`, so that a freed segment file can be
+    /// kept for reuse even when the pool is already at its target size.
     private var keptMax: Int { wanted + 1 }
     private(set) var files: [File] = []
     private var nextNumber: UInt64 = 1
@@ -81,14 +82,17 @@ final class FreeFiles {
     /// Deletes a retired segment's file instead of reusing it.
     func remove(_ name: String) throws(LogError) { try fileSystem.remove(path(name)) }
 
-    /// The maximum number of zero-fill steps per call to `replaceUsed`.
+    /// The maximum number of chunks of zeros that one call to `replaceUsed` writes to new spare
+    /// files.
     private static let stepsMax = 4
 
     private var newFiles: Int { files.count { !$0.isReused } }
 
-    /// Incrementally replaces reused spare files with zero-filled ones. It creates the new files
-    /// before deleting the old ones, so that writes never wait for a file. If the disk is full, it
-    /// zeroes the old files in place to preserve the reserve.
+    /// Replaces spare files that still contain old log data with zero-filled files, a few steps per
+    /// call.
+    ///
+    /// New files are created before old ones are deleted, so that a spare file is always available.
+    /// If the disk is full, the old files are zeroed in place instead.
     /// - Returns: Whether the replacement is complete.
     func replaceUsed() throws(LogError) -> Bool {
         do {
@@ -104,8 +108,8 @@ final class FreeFiles {
         return true
     }
 
-    /// Zeroes a spare file in place, which needs no extra space. A crash is harmless, because the
-    /// file holds no live data.
+    /// Overwrites a spare segment file with zeros. Unlike creating a new file, this needs no free
+    /// disk space. A crash is harmless, because the file's contents are no longer needed.
     private func overwrite(_ place: Int) throws(LogError) {
         let old = files[place].name
         let file = try fileSystem.open(path(old))
@@ -149,8 +153,8 @@ final class FreeFiles {
             if let broken = building {
                 building = nil
                 broken.file.close()
-                // Clean up only after a full disk. Any other error stops the log, and the next
-                // startup deletes the file.
+                // Delete the partial file only if the error is a full disk. Any other error stops
+                // the log, and the next startup deletes the file.
                 if case .diskFull = error { try fileSystem.remove(path(broken.name + ".new")) }
             }
             throw error
@@ -168,7 +172,8 @@ final class FreeFiles {
         let count = min(UInt64(Self.stepBytes), segmentBytes - filled)
         try file.write(zeros.slice(0, Int(count)), at: filled)
         building?.filled += count
-        // Sync after each step, because syncing the whole file at once would stall the next batch.
+        // Sync the spare file after each chunk. One large sync at the end would delay the next log
+        // write.
         try file.synchronize()
         guard filled + count == segmentBytes else { return }
         file.close()

@@ -37,21 +37,20 @@ package struct LogConfiguration: Hashable, Sendable {
     /// The maximum payload size of an entry or configuration. The default of 2 MiB exceeds the 1
     /// MiB limit for commands. Header and payload must fit in one batch.
     package var recordBytesMax: Int
-    /// The number of spare segments that entries cannot use. On a full disk, they leave space for
-    /// terms, votes and the compaction records that free space again. The default is 1, and 0
+    /// The number of spare segment files reserved for when the disk is full. New entries cannot use
+    /// them, so the node can still record terms, votes and compactions. The default is 1, and 0
     /// disables the reserve.
     package var reserveSegments: Int
-    /// The maximum bytes of one group's live records that are copied forward to free the oldest
-    /// segment. The default is 1 MiB. The records must fit in one batch, because the move must be
-    /// atomic.
+    /// The maximum number of bytes per group that are copied to the end of the log in order to free
+    /// the oldest segment (default: 1 MiB). They must fit in one batch, so that the copy is atomic.
     package var moveGroupBytesMax: Int
-    /// The maximum bytes of live records, across all groups, that are copied forward to free one
-    /// segment. The default of 16 MiB is a quarter of a segment, so retiring always frees more than
-    /// it writes.
+    /// The maximum number of bytes that the log copies out of its oldest segment in order to free
+    /// it, for all groups together. The default of 16 MiB is a quarter of a segment, so copying
+    /// always frees more space than it uses.
     package var moveBytesMax: Int
-    /// The number of segments, including the open one, at which a busy log starts copying live
-    /// records to free its oldest segment. The default is 3, because compaction usually frees
-    /// recent segments without any copying.
+    /// Once a busy log has this many segments, including the open one, it frees the oldest segment.
+    /// To do so, it copies the records that are still needed to the end of the log. The default is
+    /// 3. A lower value would copy records that compaction is about to discard anyway.
     package var moveSegmentsMin = 3
     /// If the log has more segments than this, including the open one, `compactionWanted` lists the
     /// groups that still have entries in the oldest segments. The default is 15, or nearly 1 GiB.

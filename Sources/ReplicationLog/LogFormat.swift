@@ -19,8 +19,9 @@ enum LogFormat {
     /// Batches start at offsets that are multiples of this value.
     static let alignment = 8
 
-    /// Returns the checksum seed for a position. Misplaced data, and old data in a reused segment
-    /// file, therefore fail the checksum.
+    /// Derives a checksum seed from a log position. Data then passes its checksum only at the
+    /// position it was written for. This detects misplaced writes, and leftover data in a reused
+    /// segment file.
     static func seed(generation: UInt64, offset: UInt64) -> UInt32 {
         withUnsafeBytes(of: (generation.littleEndian, offset.littleEndian)) { CRC32C.checksum($0) }
     }
@@ -59,8 +60,8 @@ enum Prologue {
         buffer.put(CRC32C.checksum(buffer.slice(offset, 12)), at: offset + 12)
     }
 
-    /// Returns whether the prologue is intact. Throws if it is intact but has a newer format
-    /// version.
+    /// Returns whether the file's first 16 bytes have the expected magic number and checksum.
+    /// Throws if they do but the format version is newer than this program supports.
     static func check(
         _ bytes: UnsafeRawBufferPointer,
         magic: UInt64,

@@ -8,13 +8,14 @@ package enum LogPhase: String, CaseIterable, Hashable, Sendable {
     case sync
     /// The log switches to a new segment.
     case roll
-    /// The oldest segment is released after its remaining live records are copied forward.
+    /// The oldest segment is freed. Any of its records that are still needed are first copied to
+    /// the end of the log.
     case retire
     /// A group's last entries are replaced by entries from a newer leader.
     case truncate
     /// A group's oldest entries are dropped.
     case compact
-    /// The durable position and the first live generation are written to the metadata file.
+    /// The metadata file is updated with the last durable position and the oldest segment in use.
     case checkpoint
     /// Bytes of an unfinished batch are wiped when the log is opened.
     case tailCut

@@ -3,8 +3,8 @@ import RaftCore
 
 /// A group's current state, which is copied to the end of the log before an old segment is freed.
 struct GroupState: Equatable {
-    /// If true, the group's earlier entries are discarded, and its live entries follow in the same
-    /// batch. If false, the entries after `base` are kept.
+    /// If true, replaying this record discards all of the group's entries read so far. Copies of
+    /// those still needed follow in the same batch. If false, the entries after `base` are kept.
     var resets: Bool
     /// The index and term that precede the first retained entry.
     var base: SnapshotID
@@ -15,8 +15,8 @@ struct GroupState: Equatable {
     static let fixedBytes = 56
 }
 
-/// A log record. It stores the result of a write rather than the request, so it can be replayed
-/// even after earlier records were deleted.
+/// A log record. Each record is self-contained: it stores the state that resulted from a write, so
+/// it can be replayed even after earlier records were deleted.
 enum LogRecord: Equatable {
     case entry(term: Term, index: LogIndex)
     case hardState(HardState)
@@ -42,7 +42,7 @@ enum LogRecord: Equatable {
 /// The fixed-size header of a record.
 struct RecordHeader: Equatable {
     var kind: LogRecord.Kind
-    /// The payload kind in an entry record. Flag bits in other records.
+    /// For a record that holds a Raft entry, the entry's kind. For any other record, flag bits.
     var flags: UInt8
     var group: GroupID
     var bodyBytes: Int

@@ -162,8 +162,8 @@ struct LogRecovery {
         parts.report.bytes = scan.bytes
     }
 
-    /// Syncs the recovered data, because from now on it counts as acknowledged. After a process
-    /// crash, it may exist only in the page cache.
+    /// Syncs the recovered data, because the node is about to treat it as durable. After a process
+    /// crash, the data may exist only in the page cache.
     private func settle(_ parts: inout Parts, isNew: Bool) throws(LogError) {
         guard let last = parts.segments.last else { return }
         if parts.report.tornTail != nil { observer?(.tailCut, .begin) }

@@ -2,7 +2,8 @@ import ClusterPrimitives
 
 /// The contents of the log's metadata file.
 struct Metadata: Equatable {
-    /// Incremented on each write. The slot with the higher sequence number is the current one.
+    /// Incremented on each write. The file holds two copies of the metadata, and the one with the
+    /// higher number is current.
     var sequence: UInt64
     /// The oldest live segment. All earlier segments are retired.
     var firstGeneration: UInt64
@@ -27,8 +28,8 @@ final class MetadataFile {
     private let buffer = RawBuffer(count: slotBytes)
     private(set) var current: Metadata
 
-    /// Creates the file under a temporary name and then renames it, so that it never exists without
-    /// a valid slot.
+    /// Creates the file under a temporary name and then renames it, so that a crash cannot leave a
+    /// file without valid metadata.
     static func create(
         in directory: String,
         fileSystem: any LogFileSystem,
@@ -49,7 +50,8 @@ final class MetadataFile {
         return metadata
     }
 
-    /// Opens the file and reads the newest valid slot.
+    /// Opens the file, which holds two copies (slots) of the metadata, and reads the newest valid
+    /// copy.
     static func open(
         in directory: String,
         fileSystem: any LogFileSystem,

@@ -3,8 +3,8 @@ import Glibc
 /// A `LogFileSystem` backed by the operating system's files.
 package struct POSIXFileSystem: LogFileSystem, Sendable {
     #if CASECLUSTER_FAULTS
-    /// `CASECLUSTER_SKIP_SYNC=1` disables all syncs, as a negative control for crash tests: a test
-    /// that then finds no data loss is ineffective. Production builds do not include this switch.
+    /// `CASECLUSTER_SKIP_SYNC=1` disables all syncs. Use it to check that a crash test really
+    /// detects data loss. Production builds do not include this switch.
     static let skipsSync = getenv("CASECLUSTER_SKIP_SYNC").map { String(cString: $0) } == "1"
     #endif
 
@@ -167,8 +167,8 @@ private final class POSIXFile: LogFile {
         if POSIXFileSystem.skipsSync { return }
         #endif
         guard fdatasync(descriptor) == 0 else {
-            // Report even ENOSPC as an I/O error. With delayed allocation, it means that written
-            // data was lost.
+            // Report even ENOSPC as an I/O error, not as a full disk. The file system may allocate
+            // space only during the sync, so ENOSPC here means that data already written was lost.
             throw .io(.synchronize, errno: errno, file: path)
         }
     }

@@ -19,9 +19,9 @@ package struct RecoveredGroup: Hashable, Sendable {
     package var group: GroupID
     /// The term, vote and commit index.
     ///
-    /// A crash during a write of several batches can leave the last entry with a higher term than
-    /// the stored hard state. The entry's term is then used. This is safe, because the node cannot
-    /// have sent a vote in that term.
+    /// After a crash in the middle of a write, the log may hold entries of a new term but not that
+    /// term's hard state. Recovery then takes the term from the last entry. This is safe: a vote is
+    /// sent only once it is stored, so the node has sent none in that term.
     package var hardState: HardState
     /// The last snapshot recorded in the log.
     package var snapshot: SnapshotID?
@@ -59,8 +59,8 @@ package struct RecoveryReport: Hashable, Sendable {
         package var file: String
         /// The offset at which the log now ends.
         package var offset: UInt64
-        /// The number of bytes wiped. It is exact for a new file. For a reused file, it comes from
-        /// the batch's header.
+        /// The number of bytes discarded. In a reused segment file, this is the size stated in the
+        /// batch's header, because leftover data hides where the write really stopped.
         package var bytes: UInt64
     }
 }

@@ -5,8 +5,9 @@ extension ReplicationLog {
     /// Appends records to the open batch. The caller must not acknowledge them until `sync` has
     /// made them durable.
     ///
-    /// The writes of one call become durable atomically if they fit in one batch. A larger call
-    /// becomes durable in order, batch by batch, and `sync` still returns the receipts.
+    /// The writes of one call are atomic if they fit in one batch. Otherwise they are split into
+    /// several batches, which become durable in order. In both cases, the next `sync` confirms
+    /// them.
     ///
     /// - Throws: `.diskFull` or `.recordTooLarge` before any record is appended. `.invalidWrite`
     ///   for a bug in the caller. Any write or sync error from flushing a full batch.
@@ -38,8 +39,8 @@ extension ReplicationLog {
                 bytes += LogFormat.recordBytesOverheadMax
             }
         }
-        // Accept new entries only if all reserve segment files exist. Creating the missing ones
-        // throws if the disk is full.
+        // Before accepting entries, create any missing spare segment files. If the disk is full,
+        // this throws and the entries are refused.
         if hasEntries { try free.fill(to: configuration.reserveSegments) }
         if !batch.isEmpty, bytes > batch.room, bytes <= batch.capacity { try commitBatch() }
         if bytes > 0 { try openBatch(takesReserve: !hasEntries) }
@@ -149,8 +150,8 @@ extension ReplicationLog {
     /// first.
     private func makeRoom(_ bytes: Int) throws(LogError) {
         if !batch.isEmpty, bytes > batch.room { try commitBatch() }
-        // Use a reserve segment if necessary, because an append must not fail once it has passed
-        // the checks in `admit`.
+        // Allow use of the segment files that are reserved for a full disk. `admit` has already
+        // accepted this append, so it must not fail halfway.
         try openBatch(takesReserve: true)
     }
 

@@ -6,8 +6,9 @@ extension ReplicationLog {
     /// Whether `overwrite` has something left to do.
     package var isBeingOverwritten: Bool { erasedGeneration != nil }
 
-    /// Starts purging all current log files from the disk. Compact the erased entries first,
-    /// because live records are copied to new segments.
+    /// Starts replacing all current log files, so that erased data disappears from the disk. The
+    /// caller must first compact the entries that hold this data. Otherwise they would be copied to
+    /// the new files.
     package func beginOverwriting() {
         erasedGeneration = current.generation
         replacesUsedFiles = true
@@ -24,8 +25,9 @@ extension ReplicationLog {
                 // Spare files from previously retired segments may also contain erased data.
                 guard try free.replaceUsed() else { return }
                 replacesUsedFiles = false
-                // Purge the current segment too. Since the purge began, the log may have switched
-                // to a reused file, whose unwritten part still holds old data.
+                // Extend the purge to the current segment. Since the purge began, the log may have
+                // started a segment in a recycled file, whose unwritten part still holds erased
+                // data.
                 erasedGeneration = current.generation
                 try commitBatch()
                 try roll(takesReserve: true)

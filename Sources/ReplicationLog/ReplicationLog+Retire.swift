@@ -2,9 +2,9 @@ import ClusterPrimitives
 import RaftCore
 
 extension ReplicationLog {
-    /// Returns the groups whose entries keep the oldest segment from being freed, with the size of
-    /// their entries. This applies when the log has more than `segmentsMax` segments
-    /// (`segmentsIdleMax` when idle). The caller should checkpoint and compact these groups.
+    /// Returns the groups that the caller should checkpoint and compact so that the oldest segment
+    /// can be freed, with the size of each group's entries. The result is empty unless the log has
+    /// more than `segmentsMax` segments (`segmentsIdleMax` when idle).
     package func compactionWanted(
         isIdle: Bool = false
     ) -> [(group: GroupID, entryBytes: UInt64)] {
@@ -13,22 +13,22 @@ extension ReplicationLog {
             segments.count > most || isBeingOverwritten
         else { return [] }
         let last = max(oldest, erasedGeneration ?? 0)
-        // Skip groups that have no entries in the old segments. Their other records are copied to
-        // the end of the log once the listed groups have compacted.
+        // Only groups with entries in the old segments need to compact. Other records in those
+        // segments, such as votes, are later copied to the end of the log.
         return groups.values.filter { $0.holdsEntries(through: last) }
             .sorted { $0.group < $1.group }
             .map { (group: $0.group, entryBytes: $0.entries.bytes) }
     }
 
-    /// Frees as many old segments as possible, whereas `sync` frees only one per call. Call it when
-    /// no writes are waiting.
+    /// Frees as many old segments as possible. Call it when no writes are waiting. In contrast,
+    /// `sync` frees at most one segment per call.
     package func retireAll() throws(LogError) {
         try writing { () throws(LogError) in try retireAll(isIdle: false) }
     }
 
-    /// Retires as many segments as possible by copying their live records forward, and deletes
-    /// unneeded spare files. Call it only after a long idle period, because a bursty load would
-    /// reuse those files.
+    /// Minimizes disk usage. Frees old segments by copying their live records to the end of the
+    /// log, and deletes unneeded spare files. Call it only after a long idle period, because the
+    /// next burst of writes would have to recreate those files.
     package func shrink() throws(LogError) {
         try writing { () throws(LogError) in
             retirementIsDue = true
@@ -107,9 +107,9 @@ extension ReplicationLog {
         return true
     }
 
-    /// Copies a group's state to the end of the log. If the group's first entry is in `segment`,
-    /// all of its entries are copied too. Everything is written in one atomic batch, because a
-    /// partial copy would lose the group's last entries.
+    /// Copies a group's state to the end of the log, so that `segment` can be freed. If the group's
+    /// first entry is in `segment`, all of its entries are copied too. The copy replaces the old
+    /// entries, so it is written in one atomic batch: a partial copy would lose entries.
     private func move(_ index: GroupIndex, from segment: Segment) throws(LogError) {
         let resets = entriesMove(index, from: segment)
         let entries =

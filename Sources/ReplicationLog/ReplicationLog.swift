@@ -51,7 +51,8 @@ package final class ReplicationLog {
     /// The newest segment that may hold erased data. It and all older segments must be deleted
     /// rather than reused.
     var erasedGeneration: UInt64?
-    /// True while reused spare files still have to be replaced, because they may hold erased data.
+    /// True while there are spare files that were previously used as segments and may still contain
+    /// erased data. These files must be replaced with new ones.
     var replacesUsedFiles = false
     /// The first error that stopped the log.
     var poison: LogError?

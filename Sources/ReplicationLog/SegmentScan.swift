@@ -32,8 +32,9 @@ struct SegmentScan {
         }
     }
 
-    /// Reads the last segment. An incomplete batch is treated as a torn write, unless `mark` or a
-    /// later batch proves that it was durable.
+    /// Reads the last segment. An incomplete batch is normally discarded as a torn write. It counts
+    /// as corruption if it is known to have been synced: it lies before the position `mark`, or a
+    /// later batch records it as durable.
     mutating func readLast(
         _ segment: Segment,
         mark: LogPosition
@@ -134,8 +135,9 @@ struct SegmentScan {
         groups[group] = index
     }
 
-    /// Returns the offset of a later valid batch which proves that data beyond `segment.end` was
-    /// durable, or nil if there is none.
+    /// Searches past `segment.end`, where the valid data stops, for a batch header that says later
+    /// data had been synced. Such a header proves corruption rather than an interrupted write.
+    /// Returns its offset, or nil if there is none.
     private func findWitness(_ segment: Segment) -> Int? {
         let all = image.slice(0, image.count)
         let bytesMax = Int(segment.header.batchBytesMax)

@@ -1,7 +1,7 @@
 import Glibc
 
-/// Returns freed memory to the system now. jemalloc keeps it for ten seconds, which costs 90 MB while files stream through a node.
-/// Does nothing in a program without jemalloc.
+/// Returns freed memory to the operating system immediately. Otherwise jemalloc keeps it for ten
+/// seconds, which adds 90 MB during file transfers. Does nothing in a program without jemalloc.
 package func releaseFreeMemory() {
     typealias Control =
         @convention(c) (UnsafePointer<CChar>, OpaquePointer?, OpaquePointer?, OpaquePointer?, Int)

@@ -1,8 +1,8 @@
 import Glibc
 import Synchronization
 
-/// Runs jobs one at a time in submission order, for example for a store or the log writer. The
-/// server uses threads as lanes. The simulator's lanes run in simulated time.
+/// A serial queue: runs jobs one at a time in submission order, for example for a store or the log
+/// writer. The server implements it with a thread. The simulator runs the jobs in simulated time.
 package protocol Lane: Sendable {
     /// Appends a job to the queue. Returns false and drops the job if the lane is closed.
     @discardableResult
@@ -17,13 +17,13 @@ package protocol Lane: Sendable {
     func close()
 }
 
-/// A lane with a dedicated thread.
+/// A serial queue with a dedicated thread.
 ///
 /// It does not use a dispatch queue, because blocking in fdatasync or SQLite must never take a
 /// thread away from other work. A thread also has a name that profilers show.
 package final class SerialThread: Lane {
-    /// The maximum number of queued jobs. Proposers enforce their own limits, so reaching this one
-    /// is a programming error.
+    /// The maximum number of queued jobs. Callers limit their own work in flight, so reaching this
+    /// limit is a bug.
     static let jobsMax = 1 << 20
 
     private struct State {

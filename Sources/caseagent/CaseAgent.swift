@@ -106,8 +106,8 @@ struct CaseAgent: AsyncParsableCommand {
         do {
             let work = Task { try await worker.run() }
             let signals = Self.whenStopped {
-                // Exit immediately on a second signal, without handing cases back. The cluster
-                // takes a case away from this agent once its customer is waiting for a reply.
+                // Exit immediately on a second signal, without releasing this agent's cases. The
+                // cluster later releases any case whose customer is left waiting for a reply.
                 guard !work.isCancelled else { _exit(1) }
                 work.cancel()
             }

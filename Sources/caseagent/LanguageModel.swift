@@ -52,7 +52,8 @@ struct LanguageModel {
         )
         let body = [UInt8](try JSONEncoder().encode(asked))
         let (replies, reply) = AsyncStream<Result<[UInt8], any Error>>.makeStream()
-        // `post` blocks its thread. The request is abandoned if the program is stopped.
+        // Run `post` on another thread, because it blocks. If the program is stopped, it does not
+        // wait for the request.
         DispatchQueue.global().async {
             reply.yield(Result { try post(body) })
             reply.finish()

@@ -63,9 +63,9 @@ struct Texts {
         guard !texts.isEmpty else { throw Fault("\(folder): there is no text in it") }
     }
 
-    /// Returns the text that shares the most words with the question, or nil if there is no match
-    /// or a tie. At least two words must match, because one word shows only the topic and not what
-    /// the customer wants.
+    /// Returns the prepared reply that shares the most keywords with the question, or nil if there
+    /// is no match or a tie. At least two keywords must match, because one shows only the topic and
+    /// not what the customer wants.
     func answer(to question: String) -> String? {
         let asked = Self.words(in: question)
         let ranked = texts.map { (fit: $0.words.intersection(asked).count, text: $0) }
@@ -76,7 +76,7 @@ struct Texts {
         return best.text.answer
     }
 
-    /// All texts joined together as input for a language model.
+    /// All prepared replies, joined as input for a language model.
     var all: String { texts.map(\.answer).joined(separator: "\n---\n") }
 
     /// Returns the keywords of `text`. Skips short and common words, because they do not identify a

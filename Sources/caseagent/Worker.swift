@@ -38,8 +38,9 @@ struct Worker {
         }
         var changes = try client.watch(patience: Self.patience, includesHeartbeats: true)
             .makeAsyncIterator()
-        // Wait for the first event before listing cases. The stream then covers all later changes,
-        // and the list covers all earlier ones.
+        // Wait for the first event, which proves that the change stream is open, before listing
+        // cases. Otherwise a change made between the listing and the start of the stream would be
+        // missed.
         _ = try await changes.next()
         try await client.setPresence(.available)
         Self.say("\(me.name) serves \(me.queues.joined(separator: ", ")) with \(texts.count) texts")
@@ -102,16 +103,16 @@ struct Worker {
         }
     }
 
-    /// Runs `work` and only logs a refusal. A refusal means that another user acted first, or that
-    /// the case is not for this agent.
+    /// Runs `work`. If the cluster refuses the command, logs the refusal instead of throwing. A
+    /// refusal means that another user acted first, or that this agent may not handle the case.
     private func unlessRefused(_ id: String, _ work: () async throws -> Void) async throws {
         do { try await work() } catch let error as CaseClientError
             where error.refused || error.code == .notFound
         { Self.say("\(id): left alone: \(error.message)") }
     }
 
-    /// Continues a case that the agent owns. Either the customer wrote again, or the agent was
-    /// stopped between taking the case and replying.
+    /// Handles a case that this AI agent already owns. This is needed if the customer wrote again,
+    /// or if the process stopped between taking the case and replying.
     private func goOn(_ record: CaseDetails) async throws {
         guard record.status == .open else { return }
         guard record.firstResponseAt == 0 else {
@@ -185,8 +186,8 @@ struct Worker {
         Self.say("\(record.id): handed over: \(reason)")
     }
 
-    /// Runs `work` to completion even if the task is cancelled. At shutdown, the agent's commands
-    /// on a case must have finished before it can hand that case back.
+    /// Runs `work` to completion even if the task is cancelled. At shutdown, the AI agent passes
+    /// its cases to human agents, and its own commands on those cases must finish first.
     private func whole(_ work: @escaping @Sendable () async throws -> Void) async throws {
         try await Task(operation: work).value
     }

@@ -61,8 +61,8 @@ struct BenchOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Write the report to this file as JSON.", valueName: "path"))
     var json: String?
 
-    /// The maximum number of callers. One process can't drive more without distorting the
-    /// measurements.
+    /// The maximum number of concurrent callers. With more, the benchmark process itself would
+    /// distort the measurements.
     private static let inFlightMax = 10_000
     /// The allowed payload sizes in bytes. The minimum leaves space for the header that identifies
     /// each comment. The maximum is the protocol's limit.

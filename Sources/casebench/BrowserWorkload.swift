@@ -12,7 +12,8 @@ struct BrowserWorkload: Workload {
 
     /// The number of browsers that sign in concurrently.
     private static let signInsInFlight = 64
-    /// Each caller makes one change per second, so the total rate equals the number of callers.
+    /// The pause between one benchmark caller's changes. With N callers, there are N changes per
+    /// second.
     fileprivate static let pause = Duration.seconds(1)
 
     init(stage: Stage, desk: CaseEndpoint, browsers: Int, teams: Int, callers: Int) async throws {
@@ -109,7 +110,7 @@ struct BrowserWorkload: Workload {
                 }
                 meter.rounds += 1
             } catch {
-                // The meter has already counted the error.
+                // Ignore the error, because `meter` has already counted it.
             }
             do {
                 try await Task.sleep(until: begun + BrowserWorkload.pause)

@@ -42,8 +42,7 @@ struct CommentLoad: AsyncParsableCommand {
 
     @OptionGroup var options: BenchOptions
 
-    /// The maximum number of agents that own the cases. It is large enough that no single principal
-    /// dominates the load.
+    /// The maximum number of agents over which the benchmark spreads its cases and requests.
     private static let agentsMax = 32
 
     func run() async throws {

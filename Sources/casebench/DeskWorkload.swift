@@ -97,7 +97,7 @@ struct DeskWorkload: Workload {
         Worker(workload: self, index: index, random: SeededGenerator(seed: seed &+ UInt64(index)))
     }
 
-    /// Collects the workers' findings. They have already checked each response on arrival.
+    /// Collects the errors that the workers found. Each worker checks its responses as they arrive.
     func audit(_ workers: [Worker]) async throws -> Audit {
         for watch in watches { watch.cancel() }
         var audit = Audit()

@@ -1,17 +1,17 @@
-/// Records the outcome of each text that a worker sent.
+/// Records the outcome of each comment that a benchmark worker sent.
 struct Journal: Sendable {
-    /// One sent text and its outcome.
+    /// One sent comment and its outcome.
     struct Line: Sendable, Hashable {
         let caseID: String
         let marker: Marker
         let outcome: Outcome
     }
 
-    /// The outcome of sending a text, as seen by the worker.
+    /// The outcome of sending a comment, as seen by the benchmark worker.
     enum Outcome: Sendable, Hashable {
         /// The cluster acknowledged the text. `version` is the case's version after the write.
         case acknowledged(version: UInt64)
-        /// The text may or may not have been stored.
+        /// The comment may or may not have been stored.
         case unknown
         /// The cluster refused the text, so it must not be stored.
         case refused
@@ -24,12 +24,12 @@ struct Journal: Sendable {
     }
 }
 
-/// Compares the stored texts with the acknowledged ones.
+/// Compares the stored comments with the comments that the benchmark sent.
 ///
-/// An acknowledged text must be stored exactly once, unaltered, in the version named by its
-/// receipt. A text with an unknown outcome may be stored at most once. No other text of this run
-/// may be stored, including refused ones. Each worker's texts must be in the order in which they
-/// were sent.
+/// An acknowledged comment must be stored exactly once, unaltered, at the case version given in its
+/// acknowledgement. A comment with an unknown outcome may be stored at most once. No other comment
+/// of this run may be stored, including refused ones. Each worker's comments must be in the order
+/// in which they were sent.
 struct Audit: Sendable, Equatable {
     private(set) var cases = 0
     private(set) var entries = 0
@@ -49,15 +49,15 @@ struct Audit: Sendable, Equatable {
 
     var isClean: Bool { lost + repeated + misordered + altered + unexpected == 0 }
 
-    /// A text as it is stored.
+    /// A comment that was read back from the cluster.
     struct Stored: Sendable {
         let number: UInt64
         let version: UInt64
         let text: String
     }
 
-    /// Checks one case. `lines` holds all workers' journal lines for the case, with each worker's
-    /// lines in the order sent.
+    /// Compares one case's stored comments with the sent ones. `lines` records every comment sent
+    /// to the case, with each worker's comments in the order sent.
     mutating func check(
         _ caseID: String,
         stored: [Stored],
@@ -129,7 +129,7 @@ struct Audit: Sendable, Equatable {
         }
     }
 
-    /// Records a problem that was found outside of `check`.
+    /// Records a problem that the caller found, and counts it in `altered`.
     mutating func fail(_ text: String) {
         altered += 1
         note(text)

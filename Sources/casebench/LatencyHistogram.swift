@@ -1,4 +1,4 @@
-/// A histogram of latencies in nanoseconds, with buckets that are at most 1/128 (0.8 %) wide.
+/// A histogram of latencies in nanoseconds, with a relative error of at most 1/128 (0.8 %).
 ///
 /// Below 128 ns each value has its own bucket. Above that, each power of two is divided into 128
 /// buckets. A quantile is reported as the upper bound of its bucket, so it is never below the true

@@ -119,8 +119,8 @@ private final class Browser: ChannelInboundHandler {
     private var place = Place.outside
     private var caller = 0
     private var number = 0
-    /// The last change number seen from each caller. It filters out changes that are delivered
-    /// twice.
+    /// Each benchmark worker (caller) numbers its changes. This holds the last number seen per
+    /// worker, so that a change delivered twice is counted once.
     private var heard: [Int: Int] = [:]
 
     init(

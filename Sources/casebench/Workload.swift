@@ -29,7 +29,7 @@ extension Journal.Outcome {
     init(_ error: CaseClientError) { self = error.outcomeUnknown ? .unknown : .refused }
 }
 
-/// Reads cases back and checks them against the journals. The workloads share this logic.
+/// Reads cases back and compares them with the workers' records of what they sent.
 struct Auditor: Sendable {
     let stage: Stage
     let payloadBytes: Int

@@ -59,7 +59,8 @@ struct CaseNodeCommand: AsyncParsableCommand {
         return await serve(configuration)
     }
 
-    /// Runs a node until it is stopped. `readerToken` is the token file to offer instead of the admin's.
+    /// Runs a node until it is stopped. The startup message shows how to sign in with the admin
+    /// token, or with the token file `readerToken` if given.
     static func serve(_ configuration: NodeConfiguration, readerToken: String? = nil) async -> Int32
     {
         LoggingSystem.bootstrap { label in
@@ -163,8 +164,8 @@ struct CaseNodeCommand: AsyncParsableCommand {
     }
 }
 
-/// Prints the startup message only after the signal handlers are installed, because a reader may
-/// send a stop signal as soon as it sees the message.
+/// Runs the node, and prints the startup message only after the signal handlers are installed. A
+/// script may send SIGTERM as soon as it sees the message.
 private struct GreetingNode: Service {
     let node: Node
     let greeting: String

@@ -30,7 +30,8 @@ struct RestoreCommand: AsyncParsableCommand {
             """
     )
 
-    /// The client port of a read-only copy. It leaves the running node's ports free.
+    /// The client port for serving a backup read-only. It differs from the usual port, so that a
+    /// live node can run on the same machine.
     private static let readOnlyPort = 7600
 
     @Argument(help: "s3://BUCKET/FOLDER, or a directory.") var target: String
@@ -81,12 +82,14 @@ struct RestoreCommand: AsyncParsableCommand {
         }
     }
 
-    /// Runs `body`, and removes a directory if a signal ends the process meanwhile. It holds decrypted cases.
+    /// Runs `body`. If a signal ends the process meanwhile, deletes the directory at `path`, so
+    /// that no decrypted cases are left on disk.
     private static func removing(_ path: String, onSignalDuring body: () throws -> Void) throws {
         let sources = [SIGINT, SIGTERM, SIGHUP].map { number in
             let source = DispatchSource.makeSignalSource(signal: number)
             source.setEventHandler {
-                // The restore goes on creating files, so let another program take this process's place.
+                // Replace this process with a shell that removes the directory. That also stops the
+                // restore, which would otherwise keep creating files there.
                 let words =
                     ["sh", "-c", "rm -rf \"$0\"; exit \(128 + number)", path].map {
                         (word: String) in strdup(word)

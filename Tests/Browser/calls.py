@@ -44,7 +44,7 @@ def wrong_queue(floor):
     eva.page.get_by_role("button", name="Take back").click()
     eva.see("Open", "#moves .facts")
     assert node.ctl("case", "show", case, token=floor.tokens["eva"])[0]["owner"] == "eva"
-    # A phone call may concern another team. The agent records the case, and it waits in that team's queue.
+    # An agent takes a phone call that is meant for another team, and creates the case in that team's queue.
     eva.page.goto(f"{node.address}/new")
     form = eva.page.locator("form[action='/new']")
     for name, words in (("phone", "+46701234567"), ("title", "Wrong team"), ("text", "An invoice, too.")):

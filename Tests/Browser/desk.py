@@ -160,8 +160,8 @@ def who_can_get_in(node, browser, used):
     node.ctl("token", "list", token=own)
 
 
-# Remove "help" from the `data-lists` attribute before comparing pages. Rows from the event stream include that value,
-# but rows on a freshly loaded page of another list do not.
+# Captures the case list and the navigation, to compare a live-updated page with a freshly loaded one. The value "help"
+# in `data-lists` is ignored, because it may appear only in live-updated rows.
 SCREEN = """() => [...document.querySelectorAll("#cases li, #views a")]
     .map(part => part.outerHTML.replace(/(?<=data-lists=")[^"]*/, lists => lists.split(" ").filter(list => list != "help").join(" ")))
     .concat(document.title)"""
@@ -359,7 +359,8 @@ def whom_an_answer_reaches(node, browser):
     sam.see("ben@kund.example", "#people")
     sam.page.get_by_label("Leave out cia@kund.example").check(force=True)
     sam.write("Press the button.")
-    # A new mail adds a Cc address. The recipient line shows it, and the removed recipient stays removed.
+    # The customer's next mail adds a Cc address, which must appear among the reply's recipients. The address that the
+    # agent removed earlier must not come back.
     mail = mail.replace("cia@", "dan@kund.example, cia@").replace("<copies@", "<more@").replace("is dead", "is still dead")
     node.ctl("intake", "mail", "-", token=room, given=f"In-Reply-To: <copies@kund.example>\n{mail}")
     sam.see("dan@kund.example", "#people")
@@ -389,7 +390,8 @@ def keyboard_alone(node, browser, link):
     """Next case, take it, answer it, solve it: without a mouse."""
     nils = Screen(browser, link)
     keys = nils.page.keyboard
-    # Use a separate queue, because the first case in another queue may be waiting for a supervisor.
+    # The test takes the first case in the list, so use a new queue. In an existing queue, that case might be one that
+    # waits for a supervisor.
     node.ctl("queue", "add", "keys", "--team", "support")
     node.ctl(
         "case", "create", "--title", "No sound", "--message", "It is quiet.", "--queue", "keys", "--requester-address",

@@ -86,10 +86,10 @@ def a_search_goes_on(node, eva):
     door = node.ctl("token", "issue", "lamps")[0]["secret"]
     node.ctl("intake", "mail", str(folder), "--queue", "support", token=door)
 
-    # Simulates a server that ends a search after half a second with few results.
+    # Simulates a search that hits the server's half-second time limit and returns a partial page.
     def end_early(route):
         page = route.fetch()
-        # Make this page's range overlap the next page's, as happens when cases are created at the same instant.
+        # Make this page of results overlap the next one, as happens when several cases have the same creation time.
         body = re.sub('data-last="[^"]+"', 'data-last="~"', page.text())
         route.fulfill(response=page, body=body.replace('"button" href', '"button" data-on href'))
 

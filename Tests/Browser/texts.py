@@ -70,15 +70,16 @@ def contradictions(floor):
     expect(field).to_have_value("")
     expect(notice).to_be_hidden()
     assert floor.said(case).count("It comes on Monday.") == 1
-    # No warning appears for the agent's own changes, or for a customer message that arrived on her screen.
+    # Two messages arrive while the agent types a reply: her own note, and a mail that she sees on screen. Neither
+    # causes a "new message" warning when she sends the reply.
     field.fill("One more thing.")
     node.ctl("case", "note", case, "--text", "Her own note", token=floor.tokens["eva"])
     floor.mail("Re: Two answers", number, "In sight.")
     eva.see("In sight.")
     eva.press("Send")
     expect(field).to_have_value("")
-    # A warning appears if a message arrives unseen: the tab is hidden, the message is scrolled out of view, or another
-    # case is open.
+    # Sending a reply shows a warning if the agent may have missed a new message: the tab was hidden, the message was
+    # scrolled out of view, or another case was open.
     field.fill("To the first question.")
     eva.page.evaluate(HIDE, True)
     floor.mail("Re: Two answers", number, "Never mind, it works.")
@@ -115,7 +116,7 @@ def at_once(floor, browser):
         screen.page.evaluate("void setTimeout(sending)")
     for screen in screens:
         expect(screen.page.locator("#composer[data-under-way]")).to_have_count(0)
-    floor.eva.page.wait_for_timeout(500)  # Wait, in case a second notice appears by mistake.
+    floor.eva.page.wait_for_timeout(500)  # Wait long enough to catch a second notice, which would be a bug.
     told = [screen.page.locator("#notice").is_visible() for screen in screens]
     assert sorted(told) == [False, True] and len(floor.said(case)) == 1, (told, floor.said(case))
 
@@ -167,7 +168,7 @@ def keeper(floor):
     eva.page.locator("main button.primary").click()
     eva.page.wait_for_url("**/desk/mine/*")
     eva.page.goto(f"{node.address}/new")
-    eva.page.wait_for_timeout(200)  # Wait, in case the draft is restored by mistake.
+    eva.page.wait_for_timeout(200)  # The draft must not be restored. Wait long enough to catch it if it is.
     expect(eva.page.locator("main [name=text]")).to_have_value("")
 
 

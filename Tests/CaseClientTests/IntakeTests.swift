@@ -97,7 +97,7 @@ import Testing
     }
 }
 
-/// Tests reading contacts from files and directories.
+/// Tests reading incoming messages (contacts) from files and directories.
 @Suite struct ContactSourceTests {
     @Test func walksFilesInOrderAndReportsFailures() throws {
         try Directory.with { directory in
@@ -151,7 +151,8 @@ import Testing
         }
         #expect(error(.unauthenticated).isForAll)
         #expect(error(.unavailable).isSilence)
-        // After these errors a mail server must retry instead of bouncing the customer's mail.
+        // These errors must count as temporary (`isSilence`), so that the mail server retries and
+        // does not bounce the customer's mail.
         for kind in ["overloaded", "disk-full", "too-many-calls"] {
             var failure = error(.resourceExhausted)
             failure.kind = kind

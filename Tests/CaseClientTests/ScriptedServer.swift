@@ -23,7 +23,8 @@ final class ScriptedServer: Sendable {
             .message(try message.serializedBytes())
         }
 
-        /// Returns a response to a stale read, with the given age.
+        /// Returns a response to a stale read. `age` is the staleness that the server reports, in
+        /// milliseconds.
         static func reply(_ message: some Message, age: String) throws -> Answer {
             .message(try message.serializedBytes(), ["casecluster-age-ms": age])
         }

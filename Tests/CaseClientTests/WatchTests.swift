@@ -15,7 +15,7 @@ import Testing
         }.serializedBytes()
     }
 
-    /// Collects `count` events' versions.
+    /// Returns the case versions of the first `count` events.
     static func versions(_ watch: CaseWatch, count: Int) async throws -> [UInt64] {
         var versions: [UInt64] = []
         for try await event in watch {

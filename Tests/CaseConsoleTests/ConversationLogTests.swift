@@ -23,7 +23,7 @@ import Testing
             $0.role = role
             $0.actor = role == .agent ? "eva" : "channel:email:"
             $0.text = "Words"
-            // The server names the sender of each message that is not the customer's own.
+            // Mimic the server, which sets `from` only on messages that the customer did not write.
             $0.from = kind == .comment ? facts.first { $0.0 == "from" }?.1 ?? "" : ""
             $0.interaction = facts.map { fact in
                 .with { ($0.name, $0.value) = fact }
@@ -54,7 +54,8 @@ import Testing
         #expect(markup.contains(#"class="entry""#) && markup.contains("<b>Ann</b>"))
     }
 
-    /// A third party's address is shown, because their mail may use the customer's name.
+    /// If a third party writes to a case, their mail address is shown. Their display name alone
+    /// could impersonate the customer.
     @Test func thirdPartyIsShownWithTheirAddress() {
         let mail = [("channel", "email"), ("from", "ben@example.org"), ("from-name", "Ann")]
         #expect(markup(.comment, .intake, mail).contains("<b>Ann (ben@example.org)</b>"))

@@ -22,7 +22,7 @@ import Testing
         }
     }
 
-    /// A newer server may return error kinds that this version of the web UI does not know.
+    /// An unknown error kind, which a newer server may send, is shown as a generic failure message.
     @Test func unknownRefusalShowsAGenericMessage() {
         let error = CaseClientError(code: .unknown, kind: "some-kind", message: "some message")
         #expect(Phrases.swedish.refusal(error) == Phrases.swedish.failed)

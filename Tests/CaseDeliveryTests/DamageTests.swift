@@ -99,8 +99,8 @@ struct DamageTests {
         }
     }
 
-    /// A damaged chat or call record yields an error or a contact. Parsing is deterministic and
-    /// never traps.
+    /// Parsing a damaged chat or call record either succeeds or throws an error. It is
+    /// deterministic and never crashes.
     @Test(arguments: UInt64(1)...32)
     func damagedRecordsYieldAnErrorOrAContact(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
@@ -134,7 +134,8 @@ struct DamageTests {
         }
     }
 
-    /// Parses the mail and compares the result with a naive reading of the four sender fields.
+    /// Parses the mail, and checks that the parser agrees with `NaiveSender` on whether the mail
+    /// has a sender.
     private func check(_ bytes: [UInt8], _ context: String) {
         do {
             let contact = try MailParser.parse(bytes)
@@ -159,8 +160,8 @@ enum NaiveSender {
     static func mustExist(in bytes: [UInt8]) -> Bool {
         values(in: bytes).contains { value in
             let words = value.split { !isWordByte($0) && $0 != 64 }
-            // Quotes, comments and encoded words can hide an address, so leave such fields to the
-            // real parser.
+            // Skip fields with quotes, comments or encoded words. This simple check cannot tell
+            // whether they contain an address.
             guard !value.contains(where: { "\"(\\=".utf8.contains($0) || $0 >= 127 || $0 < 32 })
             else {
                 return false

@@ -2,7 +2,7 @@ import CaseDelivery
 import ClusterPrimitives
 import Testing
 
-/// The demo contacts that ship with the product parse as their file names describe.
+/// Checks that the sample mails, chats and calls in Deploy/demo-contacts are parsed as expected.
 struct DemoContactsTests {
     struct Expectation: Sendable, CustomStringConvertible {
         var file: String

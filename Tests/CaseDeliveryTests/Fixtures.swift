@@ -25,7 +25,7 @@ enum Fixtures {
         return try names.map { ($0, try sample($0)) }
     }
 
-    /// The contacts that the product ships for demonstrations.
+    /// The folder of sample mails, chats and calls that ship with the product.
     static let demoFolder = URL(fileURLWithPath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
         .appendingPathComponent("Deploy/demo-contacts")

@@ -171,9 +171,8 @@ struct LimitTests {
     }
 
     #if os(Linux)
-    /// The locale does not affect parsing, even if it has different letter case rules and decimal
-    /// separators. Independence from the time zone is covered by the tests of dates without a zone,
-    /// when they run on a machine outside UTC.
+    /// The locale must not affect parsing, even if it has different letter case rules or decimal
+    /// separators. This test does not vary the time zone.
     @Test func localeDoesNotMatter() throws {
         let expected = try Fixtures.awkward.map { try MailParser.parse($0) }
         // LC_ALL_MASK, which Swift does not import: categories 0...12 except 6, which is LC_ALL.
@@ -205,7 +204,8 @@ struct LimitTests {
             let before = try residentBytes()
             for _ in 0..<400 { for mail in mails { _ = try MailParser.parse(mail) } }
             growth.append(try residentBytes() - before)
-            // A leak of 1 KiB per mail would add 1.2 MB per round.
+            // Pass as soon as memory grows by less than 1 MB in a round. A leak of just 1 KiB per
+            // mail would add 1.2 MB.
             if growth.last ?? 0 < 1_000_000 { return }
         }
         Issue.record("memory grew in every round: \(growth) bytes")

@@ -34,7 +34,7 @@ struct MailBodyTests {
             ("x-unheard-of", Array("å".utf8), "å"),
             ("../../etc/x", [0xE5, 0x20], "å"),
             ("euc-kr", [0xC7, 0xD1, 0xFF, 0x41], "한\u{FFFD}A"),
-            // Vendor extensions of a standard charset, sent under the standard's name.
+            // Text that declares a standard charset but uses a vendor's extensions to it.
             ("iso-2022-jp", Array("\u{1B}$B-!\u{1B}(B-\u{1B}(I6\u{1B}(B.".utf8), "①-ｶ."),
             ("euc-jp", [0xAD, 0xA1], "①"),
             ("iso-8859-2", [0xB6, 0x20, 0x96, 0x20, 0xB1], "ś – ą"),

@@ -192,8 +192,8 @@ struct MailFieldTests {
         #expect(try MailParser.parse(bytes).automatic == kind)
     }
 
-    /// List and bulk headers decide whether an automatic reply is allowed. They do not show whether
-    /// a person wrote the mail.
+    /// Mailing-list and bulk-mail headers suppress our automatic reply. They do not cause the
+    /// incoming mail to be classified as machine-generated.
     @Test(arguments: [
         ("Subject: Hello", true),
         ("X-Auto-Response-Suppress: None", true),
@@ -227,7 +227,7 @@ struct MailFieldTests {
             "\"'K' via Support\" <support@example.com>", "support@example.com",
             "X-Original-From: Karin <k@kund.se>", "k@kund.se", "Karin"
         ),
-        // A person who sets a different Reply-To is still the sender.
+        // In a mail from a person, From gives the sender even if Reply-To differs.
         ("Karin <k@kund.se>", "Office <office@kund.se>", "", "k@kund.se", "Karin"),
         // The help desk's own address in Reply-To is never taken as the sender.
         ("Shop <noreply@shop.se>", "support@example.com", "", "noreply@shop.se", "Shop"),
@@ -269,8 +269,8 @@ struct MailFieldTests {
         )
     }
 
-    /// An address is trusted only if it is the sole From address. Otherwise the mail server could
-    /// verify one sender while the reader sees another.
+    /// A sender's address is trusted only if it is the mail's sole From address. With several, the
+    /// mail server could verify one address while we display another.
     @Test(arguments: [
         "From: k@kund.se, x@evil.se", "From: k@kund.se\nFrom: x@evil.se", "Sender: k@kund.se",
         "From: Karin\nReply-To: k@kund.se", "From: k@kund.se <x@evil.se>",
@@ -298,9 +298,10 @@ struct MailFieldTests {
             .forged
         ),
         ("mx.example.com; spf=fail smtp.mailfrom=kund.se", .forged),
-        // The server verified a different From domain.
+        // DMARC passed for evil.se, but the mail's From header says kund.se.
         ("mx.example.com; dmarc=pass header.from=evil.se", .forged),
-        // A pass for another domain proves nothing about the sender's domain.
+        // A successful DKIM or SPF check for another domain proves nothing about the sender's
+        // domain.
         ("mx.example.com; dkim=pass header.d=evil.se; spf=pass smtp.mailfrom=evil.se", .unknown),
         ("mx.example.com; dkim=pass header.d=notkund.se", .unknown),
         ("mx.example.com; none", .unknown), ("mx.example.com", .unknown), ("", .unknown),

@@ -25,8 +25,8 @@ struct MailProgramTests {
             encoding: .utf8
         )
         var contact = try MailParser.parse([UInt8](mail))
-        // These mails come from mailing lists and web forms, so configure their sender as a trusted
-        // form.
+        // These sample mails were sent by a mailing list or web form on a person's behalf. List the
+        // sender in `forms`, so that the parser looks for the real author.
         if name.hasPrefix("01-") || name.hasPrefix("04-") {
             let centre = MailCentre(forms: [contact.sender.address.value])
             contact = try MailParser.parse([UInt8](mail), centre: centre)

@@ -256,7 +256,8 @@ import Testing
         "From: webmaster@kund.example\nSubject: Undeliverable?\n\nMy letter could not be delivered.",
         "From: postmaster@kund.example\nSubject: Your mails\n\nThey could not be delivered on Monday.",
         "From: Mail Delivery Service <info@kund.example>\n\nTwo parcels could not be delivered.",
-        // A web form sends a customer's message, which may quote a delivery report.
+        // A customer's message sent through a web form is not a delivery report, even if it quotes
+        // one.
         "Return-Path: <>\nFrom: noreply@example.com\nReply-To: karin@kund.example\n\n> Message-ID: <x@y>",
         // A customer's question about a delivery report is not itself a report.
         "From: karin@kund.example\nSubject: Fwd: failure notice\n\nWhat is this?\n\n> Message-ID: <x@y>",

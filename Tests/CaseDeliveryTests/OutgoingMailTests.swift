@@ -56,8 +56,9 @@ struct OutgoingMailTests {
         #expect(OutgoingMail.reply(to: "Lampan") == "Re: Lampan")
     }
 
-    /// Some relays replace the Message-ID. The mail can still be identified, because replies
-    /// reference the thread ID and delivery reports include the original header.
+    /// Some relays replace a mail's Message-ID. A reply can still be matched by the thread ID in
+    /// its References. A delivery report can still be matched by the headers that it quotes from
+    /// our mail.
     @Test func mailIsRecognizedAfterARelayReplacesItsMessageID() throws {
         var sent = mail()
         sent.thread = "0123456789ABC.0.1@example.com"

@@ -148,8 +148,8 @@ enum ReportedMail {
         ),
     ]
 
-    /// The mails not listed in `texts`. They are tested for their sender, title or attachments, or
-    /// precede other mails in a thread.
+    /// The sample mails that have no expected text in `texts`. Tests check their sender, title or
+    /// attachments instead, or use them as the earlier mails of a thread.
     static let others = [
         "00-question", "02-answer-from-their-ticket-system", "04-contact-form",
         "05-out-of-office-after-the-end", "30-russian-subject-unmarked", "40-files-without-names",

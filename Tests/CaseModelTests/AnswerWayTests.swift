@@ -2,8 +2,8 @@ import CaseModel
 import ClusterPrimitives
 import Testing
 
-/// Goal: a reply either reaches all of the customer's Cc recipients or is refused. Also, staff do
-/// not overlook the customer's final message.
+/// Goal: a staff reply is sent to the customer and all their Cc recipients, or is refused if it
+/// cannot be sent. A comment that the customer writes when closing the case is flagged for staff.
 @Suite struct AnswerWayTests {
     private let answer = CaseAction.comment(CaseMessage(text: "Change the fuse."))
 
@@ -111,7 +111,8 @@ import Testing
             Fixture.result(record, .rejectSolution(reason: ""), by: .requester).value
         ).record
         #expect(failed.status == .new && failed.owner == nil && failed.returnedFrom == .aiAgent)
-        // The customer rejected the last reply, so the next solution must include a message.
+        // The customer rejected the AI agent's reply. The human agent who takes over must therefore
+        // write a new message when proposing a solution.
         let taken = try #require(Fixture.result(failed, .assignToMe, by: .agent).value).record
         let silent = CaseAction.proposeSolution(note: "fuse", message: "")
         #expect(

@@ -126,8 +126,8 @@ import Testing
         var doubled = history()
         doubled.entries.insert(doubled.entries[0], at: 1)
         #expect(verify(doubled) == .broken(version: 2, fault: .wrongVersion(found: 1)))
-        // An attacker who rewrites the end of the chain can make its links match, but not the head
-        // hash stored in the case.
+        // An attacker who changes an entry can recompute the later hashes. The final hash then
+        // differs from the one stored in the case, which exposes the change.
         var forged = history()
         forged.contents = [:]
         forged.entries[4].actor = PrincipalID("mallory")

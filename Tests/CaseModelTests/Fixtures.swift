@@ -15,7 +15,8 @@ enum Fixture {
     static let otherID = CaseID(tick: 5_000_001, shard: ShardID(4), sequence: 0)
     static let freeAgent = AgentFacts(id: PrincipalID("frida"), role: .agent, teams: [support])
 
-    /// The actors listed in `GoldenPage`, plus the actors that are always refused.
+    /// The test actors. The short raw values are their names in the `GoldenPage` tables. Actors
+    /// that are not in those tables are always refused.
     enum Who: String, CaseIterable {
         case requester = "R"
         case agent = "A"
@@ -209,8 +210,7 @@ enum Fixture {
         }
     }
 
-    /// Returns a delivery report. By default it confirms a reply whose delivery the case is waiting
-    /// for.
+    /// Returns a delivery report. By default, it says that an agent's reply reached the customer.
     static func report(
         entry: UInt64 = .max,
         failure: String = "",

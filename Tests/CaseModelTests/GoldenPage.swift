@@ -280,7 +280,8 @@ enum GoldenPage {
           delivery-failed     SYS= IN= C=
         """
 
-    /// Overrides of `moves` for a case whose owner was removed from the directory.
+    /// The expected transitions that differ from `moves` if the case's owner was removed from the
+    /// directory.
     static let movesWithOwnerGone = """
         new
           take-back           A>new S>new
@@ -314,7 +315,7 @@ enum GoldenPage {
           restore             S>new B>new
         """
 
-    /// Overrides of `moves` for a case that was escalated to a supervisor.
+    /// The expected transitions that differ from `moves` if the case was escalated to a supervisor.
     static let movesForSupervisors = """
         escalated
           assign
@@ -324,14 +325,15 @@ enum GoldenPage {
           comment             R= S>open IN= C=
         """
 
-    /// Overrides of `moves` for a queue that sets a case to `pending` whenever its owner replies to
-    /// the customer.
+    /// Overrides of the `moves` table for a queue in which the owner's reply sets a case to
+    /// `pending`.
     static let movesWhereCommentPends = """
         open
           comment             R= O>pending B>pending S= IN= C=
         """
 
-    /// Overrides of `moves` for a case owned by an AI agent.
+    /// The expected transitions for a case that an AI agent owns. Lists only the differences from
+    /// the main table, `moves`.
     static let movesWhereAIOwns = """
         open
           propose-solution    A>resolved S>resolved
@@ -347,7 +349,8 @@ enum GoldenPage {
           reject-solution     R>new
         """
 
-    /// Overrides of `moves` for a queue that lets AI agents send replies without review.
+    /// The expected transitions that differ from `moves` if the queue lets AI agents send replies
+    /// without review.
     static let movesWhereAISends = """
         new
           assign-to-me        A>open S>open AI>open

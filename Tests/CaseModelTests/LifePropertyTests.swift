@@ -44,17 +44,18 @@ private struct Life {
     var record: CaseRecord?
     var nextID = Fixture.id
     var chain: [ChangeRow] = []
-    /// The expected auto-close timer of the resolved case: its start, its duration, and the number
-    /// of history entries before the solution.
+    /// The expected auto-close timer of the resolved case. It starts at `since` and runs for
+    /// `window`. Delivering a message restarts it only if the message's entry number is above
+    /// `after`.
     var waits: Wait?
-    /// The auto-close timer that was running when the customer last replied to a solution. If that
-    /// reply was only a thank-you, the case may close no earlier than `least`.
+    /// The value of `waits` when the customer last replied to a solution. If the reply turns out to
+    /// be only a thank-you, this auto-close timer applies again.
     var answered: Wait?
     var least = Timestamp.zero
     var lastWord = Timestamp.zero
     var answersUnderWay = 0
-    /// The version of the last significant change. Commands that expect an older version must be
-    /// refused.
+    /// The case's version after its last change, ignoring bookkeeping such as delivery reports.
+    /// Commands that expect an older version must be refused.
     var lastChange: UInt64 = 0
     var ownerGone = false
     /// Whether the case's next owner has been removed from the directory.
@@ -74,9 +75,9 @@ private struct Life {
             if record == nil || record?.isErased == true || values.below(90) == 0 { startAnew() }
             ownerGone = values.below(8) == 0
             candidateGone = values.below(8) == 0
-            // Pick the system actor more often, because it has the most actions that no other actor
-            // may perform. For a resolved case, pick the requester instead, who accepts or rejects
-            // the solution.
+            // Bias the random choice of actor towards the system, because many actions are
+            // available only to the system. For a resolved case, favour the requester, who accepts
+            // or rejects the solution.
             let mostly = record?.status == .resolved ? Fixture.Who.requester : .system
             let anybody = values.below(8) == 0 ? mostly : values.pick(Fixture.Who.allCases)
             let who = chance?.who ?? anybody
@@ -99,8 +100,8 @@ private struct Life {
         checkChain()
     }
 
-    /// Returns an action that is valid only in the current state or at a specific time. Random
-    /// commands would rarely hit it.
+    /// Returns an action that the case allows but that random commands would rarely produce,
+    /// because it needs a specific state, actor or time.
     private func rareChance(
         _ record: CaseRecord
     ) -> (action: CaseAction, who: Fixture.Who, at: Timestamp)? {
@@ -271,7 +272,8 @@ private struct Life {
                 if event.outgoingMail == nil { lastWord = now } else { answersUnderWay += 1 }
             case .deliveryEnded(let report) where report.isAwaited && answersUnderWay > 0:
                 answersUnderWay -= 1
-                // A message written before the solution does not restart the timer.
+                // A delivered message restarts the auto-close timer, unless it was written before
+                // the solution.
                 if report.failure.isEmpty, report.entry > waits?.after ?? 0 { lastWord = now }
             default: break
             }

@@ -69,8 +69,8 @@ extension RuleTests {
         let agent = AgentFacts(id: PrincipalID("xerxes"), role: .agent, teams: [Fixture.billing])
         let offered = Fixture.result(record, .assign(agent), by: .system).value?.record
         #expect(offered?.status == .assigned && offered?.team == Fixture.support)
-        // Each of these actions lets an agent of the other team start work. The case then belongs
-        // to that team, but stays in its original queue.
+        // The case was escalated to the billing team, and each of these actions makes a billing
+        // agent its owner. The case then belongs to billing, but stays in the same queue.
         let answer = CaseAction.comment(CaseMessage(text: "We look into it."))
         for (before, action) in [
             (record, CaseAction.assignToMe), (record, answer), (offered, .accept),
@@ -80,7 +80,7 @@ extension RuleTests {
             #expect(taken?.status == .open && taken?.owner == agent.id, "\(action.name)")
             #expect(taken?.team == Fixture.billing && taken?.queue == Fixture.queue.id)
         }
-        // The case keeps its team when a supervisor without a team takes it.
+        // If a supervisor who belongs to no team takes the case, the case's team does not change.
         let boss = Fixture.result(record, .assignToMe, by: .supervisor).value?.record
         #expect(boss?.owner != nil && boss?.team == Fixture.support)
     }
@@ -88,8 +88,8 @@ extension RuleTests {
     @Test func replyingToAQueuedCaseTakesOwnership() {
         let answer = CaseMessage(text: "We look into it.")
         var command = Fixture.command(.comment(answer), by: .agent)
-        // The agent's case limit is not checked, because the customer should continue with the
-        // agent who replied.
+        // An agent who replies to a waiting case becomes its owner, even if they are at their case
+        // limit. The customer should keep talking to the same agent.
         #expect(!command.needsRoom)
         command.assignment = AssignmentFacts(room: .full(maximum: 1))
         let taken = CaseMachine.step(Fixture.record(.new), command, at: Fixture.now).value?.record

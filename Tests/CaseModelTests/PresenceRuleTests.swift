@@ -60,14 +60,16 @@ import Testing
         #expect(try take(waiting(for: .aiAgent)) == .notOwner(action: .assignToMe))
     }
 
-    /// Calls and chats ring until an agent accepts them. A mail is assigned without ringing.
+    /// An agent must explicitly accept an assigned call or chat, which is "ringing" until then. A
+    /// mail case does not ring.
     @Test func onlyCallsAndChatsRing() throws {
         for channel in Channel.allCases {
             var record = Fixture.record(.new)
             record.channel = channel
             let assigned = try assign(record)
             #expect(assigned.isRinging == (channel == .call || channel == .chat), "\(channel)")
-            // The case no longer rings once an agent has worked on it.
+            // A call or chat no longer rings (needs accepting) on assignment once an agent has
+            // worked on it.
             record.firstWorker = Fixture.Who.agent.actor.id
             #expect(try !assign(record).isRinging, "\(channel)")
         }

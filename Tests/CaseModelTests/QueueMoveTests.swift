@@ -34,8 +34,8 @@ import Testing
         #expect(back.pendingReason == before.pendingReason)
     }
 
-    /// Goal: if the customer replied while the case was in the other queue, the case returns as
-    /// open instead of parked or pending.
+    /// Goal: a parked or pending case is moved to another queue, and the customer replies. Undoing
+    /// the move then makes the case open instead of restoring its old status.
     @Test(arguments: [CaseStatus.parked, .pending])
     func takeBackAfterACustomerReplyOpensTheCase(status: CaseStatus) throws {
         let comment = Fixture.action(.comment, by: .requester)
@@ -46,7 +46,8 @@ import Testing
         #expect(back.dueAt == nil && back.silence == nil && back.waitsSince != nil)
     }
 
-    /// Goal: a case never returns to a removed queue, or to a team that no longer has the queue.
+    /// Goal: undoing a move never sends a case back to a removed queue, or to a team that no longer
+    /// owns the queue.
     @Test func takeBackUsesTheCurrentQueueConfiguration() throws {
         let record = try moved(.open)
         var service = [Fixture.otherQueue.id: QueueService(team: Fixture.billing)]

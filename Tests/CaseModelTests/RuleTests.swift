@@ -282,8 +282,8 @@ import Testing
         )
     }
 
-    /// A requester can switch only to a verified address. Otherwise an attacker with the customer's
-    /// sign-in could redirect the replies.
+    /// A requester can change a case's mail address only to one of their verified addresses.
+    /// Otherwise an attacker who signs in as the customer could redirect the replies.
     @Test func requesterCanSwitchOnlyToAVerifiedAddress() throws {
         let open = Fixture.record(.open)
         var ann = Fixture.Who.requester.actor
@@ -360,7 +360,8 @@ import Testing
         #expect(CaseMachine.maySee(ben, step.record))
         #expect(!CaseMachine.maySee(Fixture.Who.requester.actor, step.record))
         #expect(step.events.allSatisfy { $0.isStaffOnly })
-        // An AI agent may not change the requester's details, because it can be manipulated.
+        // An AI agent must not change the requester's details, because a crafted message could
+        // trick it into doing so.
         for (field, change) in [
             (FieldName.requesterName, FieldUpdate(requesterName: "Ben")),
             (FieldName.requesterAddress, FieldUpdate(requesterAddress: "ben@example.net")),
@@ -390,8 +391,8 @@ import Testing
         #expect(step?.record.firstResponseAt == nil)
     }
 
-    /// A third party's reply to an outgoing mail affects the case like a customer's reply, but
-    /// keeps its own sender.
+    /// If a third party replies to one of our mails, the status changes as if the customer had
+    /// replied. The message is still attributed to the third party.
     @Test func thirdPartyReplyToOurMailActsLikeACustomerReply() throws {
         let word = CaseAction.comment(CaseMessage(text: "No!", from: "ann@home.example"))
         let record = Fixture.record(.resolved)
@@ -412,8 +413,8 @@ import Testing
         #expect(elsewhere.refusal == .notFound)
     }
 
-    /// When a case waits for an external party, their reply is recognized only by its sender
-    /// address. A mail with a forged sender must therefore not change the status.
+    /// A case that waits for an external party reopens when mail arrives from that party's address.
+    /// This must not happen if the sender is marked as forged.
     @Test func forgedReplyFromTheAwaitedPartyKeepsTheStatus() {
         var record = Fixture.record(.pending)
         record.pendingReason = .external(party: "help@c.example", reason: "r")
@@ -438,7 +439,8 @@ import Testing
         #expect(status(party: "<>", from: "") == .pending)
     }
 
-    /// A draft only assists the agent who writes the reply. It has no other effect on the case.
+    /// An AI agent's draft is only a suggestion for the human who writes the reply. It has no other
+    /// effect on the case.
     @Test func anAIWritesDraftsAndAHumanSends() throws {
         var record = Fixture.record(.open)
         record.waitsSince = Fixture.now + .days(-1)
@@ -509,7 +511,8 @@ import Testing
         #expect(handed?.events.contains(.noteAdded(text: "tried all", interaction: nil)) == true)
     }
 
-    /// Clients use the list of allowed actions to decide what to show or do.
+    /// The list of allowed actions must be correct for an AI agent, because its client uses the
+    /// list to decide what to do.
     @Test func allowedActionsAreListedForAI() {
         var actor = Fixture.Who.ai.actor
         let record = Fixture.record(.new)
@@ -566,8 +569,8 @@ import Testing
         back.entryCount = before.entryCount
         back.auditHead = before.auditHead
         var expected = before
-        // Ignore the service clocks. They are recomputed on each change, and this queue has no
-        // service levels.
+        // Leave the service-level deadlines out of the comparison. Every change recomputes them, so
+        // restoring the case does not bring back the old values.
         for clock in [\CaseRecord.answerClock, \.solutionClock] {
             expected[keyPath: clock] = nil
             back[keyPath: clock] = nil

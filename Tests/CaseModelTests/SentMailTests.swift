@@ -2,8 +2,8 @@ import CaseModel
 import ClusterPrimitives
 import Testing
 
-/// Goal: the Message-ID of an outgoing mail can't be forged, so quoting it proves that the mail was
-/// received.
+/// Goal: the Message-ID of an outgoing mail can't be forged. A reply that contains it therefore
+/// proves that its sender received the mail.
 @Suite struct SentMailTests {
     private let secret = [UInt8](repeating: 7, count: 32)
     private let sent = SentMail(caseID: Fixture.id, entry: 4, incarnation: 1)

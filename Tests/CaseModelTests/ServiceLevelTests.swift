@@ -39,7 +39,7 @@ import Testing
     @Test mutating func clocksRunWhileTheCustomerWaits() throws {
         try act(.create(Fixture.newCase()), by: .requester)
         #expect(left(.answer) == 1_000 && left(.solution) == 5_000)
-        // The customer's second message does not restart the clock.
+        // The customer's second message does not postpone the deadline for the staff reply.
         try act(.comment(CaseMessage(text: "Hello?")), by: .requester)
         #expect(left(.answer) == 990)
         try act(.assignToMe, by: .owner)
@@ -127,8 +127,9 @@ import Testing
                 figures.reduce(0) { $0 + $1.promised }, figures.reduce(0) { $0 + $1.inTime },
             ])
         }
-        // The first reply is late. Then a reply and the solution are on time. Finally the case is
-        // closed without a reply.
+        // Each pair is [deadlines counted, deadlines met] for one action above. The second action
+        // marks the reply deadline as missed. `proposeSolution` meets two deadlines: reply and
+        // solution. `close` meets one more.
         #expect(counts == [[0, 0], [1, 0], [0, 0], [0, 0], [2, 2], [0, 0], [1, 1]])
     }
 

@@ -66,7 +66,8 @@ import Testing
         try act(.remind, by: .system, at: reminder)
         #expect(events.first?.outgoingMail?.text == "Are you there?")
         #expect(record?.changeVersion == version && record?.status == .pending)
-        // The reminder does not postpone the end of the wait, and no second reminder is scheduled.
+        // Sending the reminder does not extend the customer's time to reply, and no second reminder
+        // is scheduled.
         #expect(due(.remind) == nil && due(.silence) == end)
         try act(.delivered(Fixture.report(isAwaited: false)), by: .system)
         #expect(due(.silence) == end)
@@ -91,8 +92,8 @@ import Testing
         #expect(record?.status == .open)
     }
 
-    /// No automatic mail is sent if the sender was forged, because the address's owner may never
-    /// have written.
+    /// A case with a forged sender address gets no automatic mail. The mail would reach a person
+    /// who may never have contacted us.
     @Test mutating func forgedSenderGetsNoAutomaticMail() throws {
         rule = SilenceRule(solves: true)
         var new = Fixture.newCase()

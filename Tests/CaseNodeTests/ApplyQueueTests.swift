@@ -43,7 +43,7 @@ import Testing
         #expect(!send4)
         #expect(queue.takeAll().map(\.entry.index.rawValue) == [1, 2, 3, 4])
         _ = queue.takeOpen()
-        // The tick count restarts for the next entry.
+        // After the queue is emptied, a new entry's waiting time starts from zero.
         queue.add(entries(5...5))
         queue.tick()
         let send5 = queue.mustSchedule()
@@ -51,8 +51,8 @@ import Testing
         #expect(queue.ticks == 1)
     }
 
-    /// When a read finds outdated rows, the deferred entries are applied, so that the next read
-    /// sees them.
+    /// A read causes deferred entries to be applied if they have waited for at least
+    /// `staleTicksMax` ticks, so that later reads see them.
     @Test func readTriggersApplyOfOldDeferredEntries() {
         let old = ApplyQueue<Int>.staleTicksMax
         var gathering = ApplyQueue<Int>(isPatient: true)
@@ -83,7 +83,8 @@ import Testing
         #expect(!isSent)
     }
 
-    /// The reported age keeps growing until the entries are committed and visible to readers.
+    /// `ticks` measures how long entries have been waiting. It keeps growing until the store has
+    /// committed them and readers can see them.
     @Test func entriesAgeUntilReadersSeeThem() {
         var queue = ApplyQueue<Int>(isPatient: true)
         queue.add(entries(1...2))
@@ -156,7 +157,8 @@ import Testing
         #expect(commits == [false, false, true])
     }
 
-    /// No task is scheduled for a retired replica, because its store is about to be removed.
+    /// No apply task is scheduled for a replica that is being removed, because its store is about
+    /// to be deleted.
     @Test func noTaskIsScheduledForARetiredReplica() {
         let part = ApplyQueue<Int>.takenMax
         var queue = ApplyQueue<Int>(isPatient: true)
@@ -258,7 +260,8 @@ import Testing
     }
 
     @Test func awaitedEntriesAreAppliedImmediately() {
-        // A read waits for an index: first for one that is not committed yet, then for one that is.
+        // Entries are applied at once if a read waits for them. The read for index 2 starts before
+        // that entry is queued, and the read for index 3 afterwards.
         var asked = ApplyQueue<Int>(isPatient: true)
         asked.applyPromptly(through: LogIndex(2))
         asked.add(entries(1...1))

@@ -91,7 +91,8 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
         #expect(verdict([reading(2, ahead: 0)], voters: 5) == .unknown)
         #expect(verdict([], voters: 1) == sound(0))
         #expect(verdict([], voters: 0) == .unknown)
-        // Two of three clocks are a majority. If two clocks agree, the earlier one is used.
+        // The local clock and one peer's are a majority of three. They are close enough to agree,
+        // and the earlier of the two is used.
         #expect(verdict([reading(2, ahead: 500)]) == sound(0))
         #expect(verdict([reading(2, ahead: -500)]) == sound(-500))
     }
@@ -126,8 +127,8 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
             Self.start + TimeSpan(milliseconds: monotonic + ownGain)
         }
 
-        /// Reads the clocks of nodes 2, 3, and so on. `ahead` holds their offsets from the local
-        /// clock without `ownGain`. Nil means that the node did not respond.
+        /// Simulates reading the clocks of nodes 2, 3, and so on. `ahead` holds how many
+        /// milliseconds each clock is ahead of the true time, or nil if the node did not respond.
         mutating func look(_ ahead: [Int64?]) {
             monotonic += pause
             for (place, ahead) in ahead.enumerated() {
@@ -149,8 +150,8 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
         }
     }
 
-    /// Goal: a node that does not know the time yet must not permanently adopt a clock that is only
-    /// briefly far ahead.
+    /// Goal: a node estimates the time only from clocks that have run steadily for a while.
+    /// Otherwise it could permanently adopt the time of a clock that was only briefly far ahead.
     @Test func timeIsNotGuessedUntilClocksAreStable() {
         let three = Array(voters.prefix(3))
         let nothing = ClockVerdict.unsettled(clocks: [])
@@ -164,8 +165,8 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
         #expect(course.verdict(three) == nothing, "what is not looked at says nothing of itself")
         course.look([5_000])
         #expect(course.verdict(three) == .unsettled(clocks: [zero, .seconds(5)]))
-        // The node also does not estimate the time after its own clock has jumped, either before or
-        // just after the next reading.
+        // After its own clock jumps, the node gives no estimate of the time until it has taken
+        // several new readings.
         course.ownGain = 300_000
         #expect(course.verdict(three) == nothing)
         course.look([5_000])
@@ -179,8 +180,8 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
         #expect(course.verdict(three) == sound(0))
     }
 
-    /// The guessed time is not earlier than the log's latest timestamp, because that time has
-    /// already passed.
+    /// If the nodes' clocks disagree, `ClockJudge.guess` picks one. It avoids clocks that are
+    /// behind the log's latest timestamp, because they must be wrong.
     @Test func guessedTimeIsNotBeforeTheLogsTimestamp() {
         let clocks: [TimeSpan] = [.seconds(-1_700), .seconds(0), .seconds(600)]
         func guess(_ floor: TimeSpan) -> TimeSpan? {
@@ -194,7 +195,8 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
         #expect(ClockJudge.guess(among: [], wall: noon, floor: noon) == nil)
     }
 
-    /// A stopped clock is detected even though it loses little time between two readings.
+    /// A peer's clock that has stopped is detected, even if the readings are so frequent that each
+    /// shows only a small additional error.
     @Test func stoppedClockIsNotConsideredStable() {
         let three = Array(voters.prefix(3))
         var course = Course()
@@ -315,7 +317,8 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
     @Test func timeIsTheMedian() {
         let clock = SystemClock(floor: .zero)
         let start = clock.now()
-        // If the clock was wrong at startup, the node must still be able to correct its time later.
+        // The node's time follows the median even backwards, because the clock may have been wrong
+        // at startup.
         let behind = follow(clock, ahead: .seconds(-5))
         #expect(clock.now() >= behind && clock.now() < start)
         #expect(clock.alarm == zero)
@@ -352,8 +355,8 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
         #expect(SystemClock(floor: .zero).mayLead)
     }
 
-    /// If most clocks in one Raft group agree, their time is used, even if the clocks in another
-    /// group disagree.
+    /// A node compares clocks separately in each of its Raft groups. A verdict from a group in
+    /// which most clocks agree wins over one from a group in which they do not.
     @Test func groupWithAgreeingClocksDecidesTheVerdict() {
         let unsettled = ClockVerdict.unsettled(clocks: [zero])
         let other = ClockVerdict.unsettled(clocks: [TimeSpan(milliseconds: 5)])

@@ -15,7 +15,8 @@ import Testing
         let token = try rig.adminToken()
         let supervisor = try await rig.nodes[0].add("sam", .supervisor, admin: token)
         for (index, node) in rig.nodes.enumerated() {
-            // The token was only just issued, so this node may not know it yet.
+            // This must succeed even if the newly issued token has not been replicated to this node
+            // yet.
             let receipt = try await node.create("through \(index)", token: supervisor)
             for reader in rig.nodes {
                 let found = try await reader.get(receipt.caseID, token: supervisor)
@@ -77,8 +78,8 @@ import Testing
         let supervisor = try await rig.nodes[0].add("sam", .supervisor, admin: token)
         let receipt = try await rig.nodes[0].create("how old", token: supervisor)
         for node in rig.nodes {
-            // A linearizable list ensures that this node has the case and that all shards have
-            // leaders.
+            // First list the cases with a linearizable read. This waits until all shards have
+            // leaders and this node has the new case.
             _ = try await node.reply("Cases/List", PBListRequest(), token: supervisor)
             let stale = try await node.reply(
                 "Cases/Get",
@@ -101,8 +102,8 @@ import Testing
         try await rig.stop()
     }
 
-    /// A node that was paused or has a stalled disk has stale stores but a working network. It
-    /// transparently reads from other replicas.
+    /// If a node's replicas lag because it was paused or its disk has stalled, the node serves
+    /// reads by querying other nodes.
     @Test func laggingNodeReadsFromOtherReplicas() async throws {
         let faults = [FileFaults(), FileFaults(), FileFaults()]
         let rig = try await ClusterRig.start(faults: faults)

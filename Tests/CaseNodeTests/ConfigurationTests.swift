@@ -118,7 +118,8 @@ import Testing
         #expect(option(near, everywhereNear) == "peer-secret-file")
         #expect(option(everywhereNear) == "peer-secret-file")
         #expect(option(secret) == nil)
-        // Remote clients could not follow a redirect to a loopback address.
+        // A node with remote peers must not listen only on loopback, because redirected clients
+        // could not reach it.
         #expect(option(far, Self.peerFiles) == "listen-host")
         let told = ["advertise": "a.example.com:1"].merging(Self.peerFiles) { $1 }
         #expect(option(far, told) == nil)

@@ -13,7 +13,8 @@ import Testing
         #expect(min(shares.peers, shares.calls, shares.desk) >= DescriptorShares.listenerMin)
     }
 
-    /// Service managers limit a process to 1,024 file descriptors by default.
+    /// A node must have enough connections with 1,024 file descriptors, the default limit under
+    /// service managers.
     @Test func defaultLimitOf1024DescriptorsIsEnough() {
         let shares = DescriptorShares(descriptors: 1_024, shards: 16, loops: 8)
         #expect(!shares.isTight)

@@ -50,8 +50,8 @@ struct WatchPlacesTests {
 /// Tests watch streams as the agents' web UI uses them.
 @Suite(.timeLimit(.minutes(2))) struct DeskWatchTests {
 
-    /// Batched changes include the case's previous state but no resume token. One heartbeat after
-    /// the batch carries the token.
+    /// When changes are sent in a batch, they carry no resume tokens. One token for the whole batch
+    /// follows in a heartbeat. Each change also includes the case's previous state.
     @Test func batchedChangesShareOneResumeToken() async throws {
         let node = try await RunningNode.start()
         let boss = try await node.add("sanna", .supervisor)

@@ -54,8 +54,9 @@ import Testing
         #expect(steps.last?.rows.contains { $0.hasPrefix("update claims:") } == true)
     }
 
-    /// Intake processes a message in several steps, each with an idempotency key. A step must not
-    /// get another step's stored result, even if all keys and cases are in one shard.
+    /// An incoming message is processed in several steps, and each step stores its result under an
+    /// idempotency key. The keys of different steps must not collide, even if everything is in one
+    /// shard.
     @Test(arguments: [1, 8])
     func eachContactTakesEffectExactlyOnce(shards: Int) async throws {
         let node = try await RunningNode.start(temporary.path + "/data") { $0.shardCount = shards }
@@ -92,8 +93,8 @@ import Testing
         #expect(repeated.outcome == .followUp && repeated.duplicate)
         #expect(repeated.caseID == third.caseID)
         #expect(try await found(node, first.caseID, supervisor).version == old.version)
-        // A reply from before the case was closed is still recognized as a duplicate, with its
-        // original outcome.
+        // Resubmit a reply that first arrived before the case was closed. It is still recognized as
+        // a duplicate and returns its original outcome.
         let old2 = try await submit(node, answer, channel)
         #expect(old2.outcome == .commented && old2.duplicate && old2.caseID == first.caseID)
         try await node.stop()
@@ -144,7 +145,8 @@ import Testing
         let third = mail("4@x", answering: "1@x", "at night only")
         let joined = try await submit(node, third, channel)
         #expect(joined.outcome == .commented && joined.caseID == second.caseID)
-        // A duplicate is recognized even if the follow-up has been closed in the meantime.
+        // A resubmitted mail is recognized as a duplicate, even if the follow-up case that received
+        // it has since been closed.
         try await close(node, second.caseID, supervisor)
         let again = try await submit(node, third, channel)
         #expect(again.duplicate && again.caseID == second.caseID)
@@ -156,8 +158,8 @@ import Testing
         try await node.stop()
     }
 
-    /// A reply written by a person affects the case, no matter how the mail was delivered. A mail
-    /// from the help desk's own address does not.
+    /// A mail's effect on a case depends on its author, not on how it was delivered. A person's
+    /// reply affects the case, but a mail from the help desk's own address does not.
     @Test func senderDeterminesHowAReplyAffectsTheCase() async throws {
         let node = try await RunningNode.start(temporary.path + "/data")
         let channel = try await node.add("mailbox", .intake)
@@ -238,7 +240,8 @@ import Testing
         let theirs = try await submit(chat(words))
         #expect(theirs.caseID == begun.caseID && theirs.outcome == .commented)
         let last = try await history(node, begun.caseID, supervisor).last { $0.kind == .comment }
-        // A message that the visitor really repeated is not dropped as a duplicate.
+        // If the chat visitor really typed the same text again, the second message is kept and not
+        // dropped as a duplicate.
         #expect(
             last?.text == "[08:00:00] Anna (visitor): Thanks\n[08:00:00] Anna (visitor): Hello"
         )

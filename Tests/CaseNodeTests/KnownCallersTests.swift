@@ -28,7 +28,8 @@ import Testing
         #expect(callers.find("bearer a", version, at: at(5)) == nil)
     }
 
-    /// A new directory version invalidates the cache, so that no caller keeps a revoked permission.
+    /// Any change to the user directory invalidates the cache of authenticated callers, so that no
+    /// caller keeps a revoked permission.
     @Test func newDirectoryVersionInvalidatesTheCache() {
         callers.remember("Bearer a", version, actor("anna"), until: nil)
         let next = SystemMachine.Version(state: version.state, applied: version.applied)
@@ -45,7 +46,8 @@ import Testing
         #expect(callers.find("Bearer a", version, at: at(100)) == nil)
     }
 
-    /// Token expiry uses the directory's time if the node's clock is behind it.
+    /// An expired token stays expired if the node's clock goes back, because expiry is also checked
+    /// against the time of the last replicated command.
     @Test func expiredTokenStaysExpiredIfTheClockGoesBack() {
         var state = SystemState()
         _ = state.apply(

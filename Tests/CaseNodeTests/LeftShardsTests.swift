@@ -8,8 +8,8 @@ import Testing
 @testable import CaseNode
 @testable import ShardRuntime
 
-/// A shard that moved to another node leaves no data behind, even across crashes and restarts. It
-/// is never bootstrapped again.
+/// After a shard moves to another node, the old node deletes its data, even if it crashes while
+/// doing so. The old node never bootstraps that shard again.
 @Suite(.timeLimit(.minutes(1))) struct LeftShardsTests {
     @Test func shardRemovalIsRecordedPermanently() throws {
         let place = try TemporaryDirectory()
@@ -37,8 +37,8 @@ import Testing
         }
         let second = try await RunningNode.start(path)
         let status = try await statusHoldingAll(second, token)
-        // The node does not bootstrap the shard again as its first voter. It waits for a leader to
-        // send the data.
+        // The node must not recreate the shard as a new Raft group with itself as the voter. It
+        // waits for the shard's leader to send the data.
         #expect(status.groups.map(\.group) == [0, 1, 2])
         #expect(status.groups[1].voters == [1])
         #expect(status.groups[2].voters.isEmpty && status.groups[2].appliedIndex == 0)

@@ -133,8 +133,8 @@ import Testing
         log.close()
     }
 
-    /// A group is removed in the same batch as its pending write. The writes of other groups must
-    /// still be acknowledged.
+    /// One batch holds both a write for a Raft group and the removal of that group. The other
+    /// groups' writes must still be acknowledged.
     @Test func groupRemovedWithAPendingWriteGetsNoReceipt() async throws {
         let other = GroupID(shard: ShardID(1))
         try await withWriter { writer, watch in

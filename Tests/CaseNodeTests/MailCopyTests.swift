@@ -4,8 +4,8 @@ import Testing
 
 @testable import CaseNode
 
-/// Goal: a reply has exactly the Cc recipients that the customer chose. Only the delivery to the
-/// customer affects the case.
+/// Goal: a reply has exactly the Cc recipients that the customer chose. A failed delivery to a Cc
+/// recipient does not change the case's status.
 extension MailTests {
     private static let family = """
         Cc: Ben <ben@kund.example>, Help <help@example.com>, club@lists.example\r
@@ -100,7 +100,8 @@ extension MailTests {
             let bounce = try await submit(scene, "3@kund.example", report, text: returned)
             #expect(bounce.caseID == made.caseID && bounce.status == .resolved)
             #expect(try await deliveries(scene, made.caseID).last?.to == "cia@kund.example")
-            // A second bounce names only the thread and the recipient.
+            // Now submit a bounce without the undelivered mail's header. It names only the mail
+            // thread and the failed recipient.
             let thread = try #require(copy.references.first)
             let bare = try await submit(
                 scene,

@@ -24,8 +24,8 @@ extension MailTests {
         return outcome
     }
 
-    /// Some relays reject an empty envelope sender. Automatic mail is then sent from the centre's
-    /// address.
+    /// Some relays reject an empty envelope sender. Automatic mail is then sent from the help
+    /// desk's own address.
     @Test func retriesWithASenderIfTheEmptySenderIsRejected() async throws {
         let relay = try await ScriptedRelay.start {
             $0.hasPrefix("MAIL FROM:<>") ? "501 a sender is required" : nil

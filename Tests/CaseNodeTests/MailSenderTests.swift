@@ -8,8 +8,9 @@ import Testing
 /// Goal: a third party can change a case's status by mail only if they received one of the case's
 /// outgoing mails. Also, mail loops between autoresponders come to an end.
 extension MailTests {
-    /// Case IDs are not secret, and bounce reports are easy to forge. A bounce therefore counts
-    /// only if it has the original Message-ID, which only a recipient knows.
+    /// Case IDs are not secret, and bounce reports are easy to forge. A bounce therefore affects a
+    /// case only if it quotes the full Message-ID of the mail that we sent, which only a recipient
+    /// knows.
     @Test func forgedBounceDoesNotAffectTheCase() async throws {
         try await withNode { scene in
             let (id, mail) = try await solved(scene)
@@ -33,8 +34,8 @@ extension MailTests {
                 #expect(bounce.caseID == id && bounce.status == .resolved)
             }
             #expect(try await deliveries(scene, id).map(\.text) == [""])
-            // An out-of-office reply contains a date and a phone number that look like SMTP status
-            // codes.
+            // This out-of-office reply must not count as a bounce, although its date and phone
+            // number look like SMTP status codes.
             let away = try await submit(
                 scene,
                 "away@kund.example",
@@ -53,8 +54,8 @@ extension MailTests {
         }
     }
 
-    /// A reply to an outgoing mail affects the case, regardless of its sender. A mail that only
-    /// names the case ID does not.
+    /// A reply to one of our mails is added to that mail's case, even if it comes from an unknown
+    /// address. A stranger's mail that merely has the case ID in its subject creates a new case.
     @Test func replyToOurMailCountsFromAnySender() async throws {
         try await withNode { scene in
             let (id, mail) = try await solved(scene)
@@ -68,7 +69,8 @@ extension MailTests {
                 text: "Please pay me instead"
             )
             #expect(stranger.caseID != id && stranger.outcome == .created)
-            // The relay replaced the Message-ID, but References still has the thread ID.
+            // Simulate a reply to a mail whose Message-ID the relay replaced. The References header
+            // still identifies the thread.
             let references = mail.references.map { "<\($0)>" }.joined(separator: " ")
             let answer = try await submit(
                 scene,
@@ -100,7 +102,7 @@ extension MailTests {
         }
     }
 
-    /// The centre's trusted mail server reports that a mail's sender is forged.
+    /// The help desk's trusted mail server reports that a mail's sender is forged.
     @Test func forgedSenderIsNotTreatedAsTheCustomer() async throws {
         try await withNode { scene in
             try await scene.node.set("trusted-mail-server", to: "mx.example.com")
@@ -130,8 +132,9 @@ extension MailTests {
         }
     }
 
-    /// An attacker can forge a victim's address. Acknowledgements are therefore rate-limited and
-    /// contain no text from the incoming mail.
+    /// An attacker could forge a victim's address, so that the victim receives our automatic
+    /// acknowledgements. Acknowledgements are therefore rate-limited and contain no text from the
+    /// incoming mail.
     @Test func acknowledgementsAreRateLimitedAndQuoteNothing() async throws {
         try await withNode { scene in
             try await scene.node.set("acknowledgements", to: "3")

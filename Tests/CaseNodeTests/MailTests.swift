@@ -112,8 +112,8 @@ import Testing
             #expect(acknowledgement.title.hasPrefix("Vi har tagit emot ditt meddelande [Case "))
             let answer = try #require(mails.first { $0.automatic == .none })
             #expect(answer.text.contains("Byt glödlampan.") && answer.text.contains("Lampor AB"))
-            // The mail asks whether the solution works. Its reply deadline is the day before the
-            // 7-day reopen window ends.
+            // The mail asks the customer whether the solution works. The case can be reopened for 7
+            // days. The mail names the last full day of that period, 6 days from now.
             let day = Date(timeIntervalSinceNow: 6 * 86_400).ISO8601Format().prefix(10)
             for words in [
                 "Vi tror att det här löser det.",
@@ -196,8 +196,9 @@ import Testing
         }
     }
 
-    /// A bounce that identifies the recipient but not the mail is added as a note to the case that
-    /// sent mail to that recipient. If there is no such case, the bounce is refused.
+    /// A bounce may name the failed recipient without identifying the original mail. It then
+    /// becomes a note on the case that sent mail to that recipient. If there is no such case, the
+    /// bounce is refused.
     @Test func bounceWithoutAMessageIDOnlyAddsANote() async throws {
         try await withNode { scene in
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")

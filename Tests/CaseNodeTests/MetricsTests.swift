@@ -38,10 +38,11 @@ import Testing
             exported.formUnion(page.samples.map(\.family))
         }
         #expect(exported == Set(MetricFamily.all.map(\.name)))
-        // Poll, because the counts include only committed rows and a leader's transaction may stay
-        // open briefly.
+        // Poll until the metrics count all cases. A case is counted only after its SQLite
+        // transaction commits, which a leader may delay briefly.
         var pages = try await rig.nodes.asyncMap { try await Self.page(of: $0.node) }
-        // Leadership may also change between scraping one node and the next.
+        // Also retry until the three Raft groups have three leaders in total. The sum can be off if
+        // leadership moves while the nodes are being scraped.
         while pages.reduce(0, { $0 + $1.sum("casecluster_cases") }) < 12
             || pages.reduce(0, { $0 + $1.sum("casecluster_group_is_leader") }) != 3
         {
@@ -59,8 +60,8 @@ import Testing
             )
         }
         #expect(created.reduce(0) { $0 + $1.value } == 12)
-        // The load metrics for `casectl cluster top` reflect the same activity. Only admins may
-        // read them.
+        // The statistics that `casectl cluster top` shows must also reflect this test's requests.
+        // Only admins may read them.
         let loads: [PBLoadResponse] = try await rig.nodes.asyncMap {
             try await $0.call(ClusterMethods.load, token: token)
         }

@@ -21,7 +21,8 @@ import Testing
     @Test func aNodeThatServesIsAliveAndReady() async throws {
         let running = try await RunningNode.start()
         #expect(try await get("/livez", running.node) == .init(status: 200, text: "alive\n"))
-        // The node already listens while its shards are still electing leaders.
+        // Wait until the node is ready. It accepts connections before its shards have elected
+        // leaders.
         while try await get("/readyz", running.node).status != 200 {}
         #expect(try await get("/readyz", running.node) == .init(status: 200, text: "ready\n"))
         #expect(try await get("/elsewhere", running.node).status == 404)

@@ -134,7 +134,8 @@ import Testing
         await two.stop()
         two = try await PeerRig.start(Identity(node: 2), port: port)
         #expect(await deliver(one, to: two, commit: 3) != nil)
-        // The link follows a peer to its new address, and a removed peer is forgotten.
+        // The connection to a peer follows it to a new address. After the peer is removed, it is no
+        // longer known or reported as alive.
         let moved = try await PeerRig.start(Identity(node: 2))
         one.links.update([NodeID(2): moved.address])
         #expect(await deliver(one, to: moved, commit: 4) != nil)

@@ -263,8 +263,8 @@ final class ReplicaGroup {
             let outcome = await awaitCallback { leader.host.propose(command, reply: $0) }
             switch outcome {
             case .success:
-                // The claim may still be in the leader's open transaction. A read forces the
-                // commit.
+                // The write may still be in the leader's open SQLite transaction. A read forces
+                // that transaction to commit.
                 let failure = await awaitCallback(leader.host.read)
                 if failure == nil { return leader.host.machine.applied.index }
             case .failure(.notLeader), .failure(.outcomeUnknown), .failure(.diskFull): continue
@@ -284,7 +284,8 @@ final class ReplicaGroup {
     /// Waits until the given nodes have applied the same index, then compares their checksums.
     func expectEqual(_ ids: [UInt64]) async throws {
         let ids = ids.map { NodeID($0) }
-        // Retry, because an election during the comparison advances some of the replicas.
+        // Retry if an election happens during the comparison, because the replicas may then be at
+        // different log indexes.
         for _ in 0..<10 {
             let index = try await claim()
             for id in ids { try await waitUntil(id, hasApplied: index) }

@@ -32,7 +32,8 @@ import Testing
         try group.close()
     }
 
-    /// Neither the ticker nor the replica's ports retain a stopped replica.
+    /// A stopped replica is deallocated. Neither `ReplicaTicker` nor `HostPorts` keeps a reference
+    /// to it.
     @Test func stoppedReplicaIsDeallocated() async throws {
         let group = try ReplicaGroup(founders: [1, 2, 3])
         _ = try await group.claim()
@@ -123,7 +124,7 @@ import Testing
         group.transport.cut(old)
         let outcome = Locked<ReplicaHost<ShardMachine>.Outcome?>(nil)
         host.propose(.claim("lost")) { result in outcome.withLock { $0 = result } }
-        // The old leader may have appended the claim, but it can't replicate it.
+        // The old leader may have appended the command to its own log, but it can't replicate it.
         let new = await group.board.leader(besides: old)
         #expect(new != old)
         // The old leader hears from no quorum and steps down. Its pending proposal fails with an
@@ -161,8 +162,8 @@ import Testing
         let old = await group.board.leader()
         options.faults[old]?.set { $0.isFull = true }
         let log = try group.node(old).log
-        // Write until the leader's log needs a new segment. Another node then takes over, and
-        // writes continue.
+        // Write until the leader's log needs a new segment, which fails on the full disk. Another
+        // node then becomes leader, and writes continue.
         for _ in 0..<2_000 where !log.isFull { _ = try await group.claim(size: 900) }
         #expect(log.isFull)
         #expect(await group.board.leader(besides: old) != old)
@@ -192,8 +193,8 @@ import Testing
         try group.close()
     }
 
-    /// The first node campaigns first. Otherwise two nodes would often campaign together and split
-    /// the vote.
+    /// When all nodes start together, node 1 starts an election early and wins. Without that head
+    /// start, two nodes would often split the vote.
     @Test func firstNodeLeadsAfterASimultaneousStart() async throws {
         for _ in 0..<8 {
             let group = try ReplicaGroup(founders: [1, 2, 3])
@@ -216,7 +217,7 @@ import Testing
         #expect(hasAge)
         let stall = StalledSyncs()
         options.faults[follower]?.set { $0.stall = stall }
-        // A healthy store never delays applying entries for this many milliseconds.
+        // A staleness, in milliseconds, that a follower with a healthy disk never reaches.
         let old: Int64 = 2_500
         let isOld = try await self.write(to: group) { host.ageMilliseconds ?? 0 >= old }
         #expect(isOld, "says \(host.ageMilliseconds ?? -1) ms")

@@ -214,7 +214,8 @@ private final class EchoMachine: StateMachine {
                 }
             }
         }
-        // The host has not started yet, so the proposals over the limit were refused synchronously.
+        // The ten proposals beyond `inboxMax` have already failed, although the replica has not
+        // started. This proves that they were refused on the caller's thread.
         #expect(answers.withLock { $0.overloads } == 10)
         rig.host.start()
         while case .failure = await rig.propose() {}
@@ -229,8 +230,8 @@ private final class EchoMachine: StateMachine {
         rig.machine.set(.diskFull)
         let first = Locked<Host.Outcome?>(nil)
         rig.host.propose([1]) { outcome in first.withLock { $0 = outcome } }
-        // Proposals are refused once the store has reported the full disk. Until then they queue
-        // behind the first one.
+        // Keep proposing until a proposal is refused with `diskFull`. Proposals are still accepted
+        // until the store has reported the full disk.
         let refusals = Mutex(0)
         while refusals.withLock({ $0 }) == 0 {
             rig.host.propose([2]) { outcome in

@@ -146,7 +146,8 @@ import Testing
         }
     }
 
-    /// The watch must notice the revoked or expired token even though no case changes.
+    /// A watch stream ends when its token is revoked or expires, even if there are no changes to
+    /// send.
     @Test func watchEndsWithinASecondOfTokenExpiryOrRevocation() async throws {
         let node = try await RunningNode.start()
         _ = try await node.add("olle", .supervisor)

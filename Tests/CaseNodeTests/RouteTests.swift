@@ -9,7 +9,8 @@ import Testing
 @testable import ShardRuntime
 
 @Suite struct RouteTests {
-    /// A failure sent to another node must preserve whether the command may have been executed.
+    /// When a failure is encoded and sent to another node, the receiver must still be able to tell
+    /// whether the command may have been executed.
     @Test(arguments: [
         ReplicaFailure.notLeader(leader: nil), .notLeader(leader: NodeID(3)),
         .overloaded(inFlight: 7, limit: 5), .tooLarge(bytes: 9, limit: 8), .diskFull,

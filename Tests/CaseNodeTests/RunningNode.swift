@@ -163,7 +163,7 @@ extension RunningNode {
             .secret
     }
 
-    /// Changes a queue, or adds it to the default team.
+    /// Changes a queue. If the queue does not exist, creates it for the default team.
     func putQueue(_ name: String, _ change: (inout PBQueue) -> Void = { _ in }) async throws {
         let known = try await call(DirectoryMethods.listQueues).queues.first { $0.name == name }
         try await call(DirectoryMethods.putQueue) {

@@ -110,7 +110,8 @@ import Testing
                 }
                 #expect(outline == shown, "nothing else is there")
             }
-            // Filters must not reveal the hidden attributes of another team's case.
+            // A search by priority must not match another team's case, because a match would reveal
+            // that case's hidden priority.
             let guessed = try await centre.list(person.token) {
                 ($0.words, $0.priorities) = ("lamp", [.normal])
             }

@@ -13,7 +13,8 @@ import Testing
         try await node.create("The door is stuck.", token: token) { $0.queue = "quick" }.caseID
     }
 
-    /// Lists the cases that need the caller's help, as casectl and the desk do.
+    /// Lists the cases for which the calling supervisor was alerted to help, as casectl and the web
+    /// UI do.
     private func needHelp(_ node: RunningNode, _ token: String) async throws -> [String] {
         try await node.call(CasesMethods.list, token: token) { $0.needsHelpFrom = "me" }.cases.map(
             \.id

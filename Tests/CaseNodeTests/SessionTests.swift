@@ -61,12 +61,14 @@ import Testing
         // Signing out requires a session. An ordinary token is refused.
         let refused = await refusal { try await signOut(node, token) }
         #expect(refused?.code == .invalidArgument)
-        // Signing in with a session returns the same session, so a session can't extend itself.
+        // Signing in with a session token returns the same session. Otherwise a user could renew a
+        // session forever.
         #expect(try await signIn(node, second.secret).secret == second.secret)
         try await node.stop()
     }
 
-    /// A lost response or a double click must not waste a one-time link.
+    /// Submitting the sign-in form twice, after a lost response or a double click, must still work
+    /// with a one-time link.
     @Test func aLinkSignsInOnceHoweverOftenTheFormIsSent() async throws {
         let node = try await start()
         _ = try await node.add("eva", .agent, teams: ["default"])

@@ -80,9 +80,8 @@ import Testing
 
     private struct Unexpected: Error { let answer: ShardResult }
 
-    /// After a snapshot is installed, a coordinator on the same node must be notified of the
-    /// snapshot's timers without polling. This needs its own test, because installing a snapshot
-    /// applies no log entries.
+    /// Installing a snapshot must tell the local coordinator when the snapshot's timers are due.
+    /// Applying log entries normally does that, but an installation applies none.
     @Test func installingASnapshotReportsItsTimers() throws {
         let temporary = try TemporaryDirectory()
         let leader = try machine(temporary.path + "/leader")
@@ -129,7 +128,7 @@ import Testing
         #expect(seen.withLock { $0 } == [try #require(found)])
         #expect(throws: StoreError.self) { try damaged.replicaChecksum() }
         #expect(seen.withLock(\.count) == 2)
-        // Closing succeeds, because its checkpoint has nothing to write.
+        // Closing the damaged store succeeds, because the final checkpoint has nothing to write.
         try damaged.close()
         #expect(throws: StoreError.self) { try damaged.replicaChecksum() }
         #expect(seen.withLock(\.count) == 2)

@@ -37,8 +37,8 @@ import Testing
         #expect(store.age.milliseconds(at: 310) == 10)
     }
 
-    /// A lagging store's age depends on the newest commit index that it has applied. The age is the
-    /// time since the leader reported that index.
+    /// The leader keeps reporting its commit index. A lagging store's staleness is the age of the
+    /// latest report that the store has caught up with.
     @Test func aStoreThatIsBehindAgesUntilItCatchesUp() {
         var store = Store(shows: 5)
         store.hears(5, at: 0)
@@ -72,7 +72,7 @@ import Testing
         let last = UInt64(1 + 2 * limit)
         let now = Int64(2 * limit) * 100
         store.shows(last)
-        // The reported age may be too high, but never too low.
+        // The reported staleness may be too high, but never too low.
         #expect(store.age.milliseconds(at: now) == now / 2)
         store.hears(last, at: now)
         #expect(store.age.milliseconds(at: now) == 0)
@@ -90,8 +90,8 @@ import Testing
         #expect(store.age.milliseconds(at: 300) == 200)
     }
 
-    /// A commit index below one reported earlier does not prove that the store is up to date, even
-    /// if the store has applied it.
+    /// The store has applied index 5 and has heard that 9 is committed. A later report of commit
+    /// index 5 must not make it count as up to date.
     @Test func lowerCommitIndexIsIgnoredEvenIfApplied() {
         var store = Store(shows: 5)
         store.hears(5, at: 0)
@@ -112,7 +112,8 @@ import Testing
         store.hears(5, at: 10)
         store.age.ticked(at: 25)
         let woken = 25 + Staleness.gapMax + 1
-        // Messages are ignored both before and after the first tick that follows the pause.
+        // The process resumes. The leader's messages must not reset the staleness, whether they
+        // arrive before or after the first tick.
         store.hears(5, at: woken)
         #expect(store.age.milliseconds(at: woken) == woken - 10)
         store.age.ticked(at: woken)

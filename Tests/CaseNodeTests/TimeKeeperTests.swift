@@ -22,8 +22,8 @@ import Testing
         var keeper = TimeKeeper(wall: at(0), monotonicMilliseconds: 0, floor: .zero)
         #expect(keeper.now(wall: at(-10_000), monotonicMilliseconds: 100) == at(100))
         #expect(keeper.alarm == TimeSpan(milliseconds: 10_100))
-        // The wall clock has now passed the last returned time, but is still behind the time
-        // derived from the monotonic clock.
+        // The wall clock (2,000) has passed the last returned time (100). It is still ignored,
+        // because 12,000 ms have elapsed on the monotonic clock.
         #expect(keeper.now(wall: at(2_000), monotonicMilliseconds: 12_000) == at(12_000))
         #expect(keeper.alarm == TimeSpan(milliseconds: 10_000))
         #expect(keeper.now(wall: at(12_500), monotonicMilliseconds: 12_400) == at(12_500))
@@ -36,14 +36,15 @@ import Testing
             keeper.now(wall: at(100), isMedian: true, monotonicMilliseconds: 100) == at(100)
         )
         #expect(keeper.alarm == TimeSpan(milliseconds: 0))
-        // Time does not go back if the difference is within the jitter tolerance.
+        // If the median clock is behind by at most `jitterMilliseconds`, the returned time does not
+        // go back.
         let earlier = TimeSpan(milliseconds: -TimeKeeper.jitterMilliseconds)
         #expect(
             keeper.now(wall: at(100) + earlier, isMedian: true, monotonicMilliseconds: 100)
                 == at(100)
         )
-        // If a log timestamp is ahead of the median, the alarm reports the gap until the median
-        // catches up.
+        // Simulate a log timestamp that is 4 s ahead of the median of the nodes' clocks. `alarm`
+        // reports this gap until the median catches up.
         keeper.raise(to: at(5_000))
         #expect(
             keeper.now(wall: at(1_000), isMedian: true, monotonicMilliseconds: 1_000) == at(1_000)
@@ -68,7 +69,8 @@ import Testing
     @Test func aJumpForwardMustBeConfirmedOverTime() {
         let day: Int64 = 86_400_000
         var keeper = TimeKeeper(wall: at(0), monotonicMilliseconds: 0, floor: .zero)
-        // Many readings within one millisecond do not confirm a jump.
+        // A clock jump is accepted only after it has lasted for some time. Many readings within one
+        // millisecond are not enough.
         for _ in 0..<1_000 {
             #expect(keeper.now(wall: at(day), monotonicMilliseconds: 1) == at(1))
         }
@@ -114,7 +116,7 @@ import Testing
         let step = 400 * Self.day
         #expect(run(&keeper, from: 0) { _ in step } == at(12_000))
         #expect(keeper.step == TimeKeeper.Step(ahead: TimeSpan(milliseconds: step)))
-        // The jump is never accepted automatically, however long it lasts.
+        // This large clock jump is never accepted without an admin, however long it lasts.
         #expect(run(&keeper, from: 12_000, seconds: 7_200) { _ in step } == at(7_212_000))
         keeper.judge(isRight: false, wall: at(7_212_000 + step))
         #expect(run(&keeper, from: 7_212_000) { _ in step } == at(7_224_000))
@@ -130,15 +132,15 @@ import Testing
         #expect(keeper.step == nil && keeper.alarm == TimeSpan(milliseconds: 0))
     }
 
-    /// A jump of 20 hours is accepted, but a second one within an hour is not. A clock that runs
-    /// much too fast is not followed either.
+    /// The node accepts a clock jump of 20 hours, but not a second one within an hour. It also does
+    /// not follow a clock that runs much too fast.
     @Test func repeatedSmallJumpsCannotBypassTheLimit() {
         let part = Self.day * 5 / 6
         var keeper = TimeKeeper(wall: at(0), monotonicMilliseconds: 0, floor: .zero)
         #expect(run(&keeper, from: 0) { _ in part } == at(12_000 + part))
         #expect(run(&keeper, from: 12_000) { _ in 2 * part } == at(24_000 + part))
         #expect(keeper.step?.ahead == TimeSpan(milliseconds: part))
-        // The second jump is still not accepted an hour later.
+        // Waiting does not help: an hour later, the node still ignores the second clock jump.
         _ = run(&keeper, from: 24_000, seconds: 4_000) { _ in 2 * part }
         #expect(keeper.step?.ahead == TimeSpan(milliseconds: part))
 
@@ -183,14 +185,15 @@ import Testing
         )
         #expect(run(&laptop, from: year) { _ in 0 } == at(weekend + 12_000))
         #expect(laptop.step != nil)
-        // Both clocks jumped, but the machine was not suspended. Either the process was paused or
-        // both clocks are wrong.
+        // The wall clock and the monotonic clock both jumped, but the machine was not suspended.
+        // The node cannot tell a paused process from wrong clocks, so it does not accept the jump.
         var stopped = TimeKeeper(wall: at(0), monotonicMilliseconds: 0, floor: .zero)
         #expect(run(&stopped, from: weekend) { _ in 0 } == at(11_000))
         #expect(stopped.step != nil)
     }
 
-    /// If a majority of clocks agree, a jump of any size is accepted without an admin.
+    /// If the clocks of a majority of nodes agree, a clock jump of any size is accepted without an
+    /// admin's confirmation.
     @Test func jumpAgreedByAMajorityNeedsNoApproval() {
         var keeper = TimeKeeper(wall: at(0), monotonicMilliseconds: 0, floor: .zero)
         for second in Int64(0)...3 {
@@ -224,8 +227,8 @@ import Testing
             let place: Comment = "SIM_SEED=\(seed) step=\(step)"
             #expect(now >= last, place)
             let expected = last + TimeSpan(milliseconds: elapsed)
-            // Time advances at least at the monotonic rate, minus the allowed jitter. It advances
-            // faster only to reach the wall clock.
+            // The returned time advances at least as fast as the monotonic clock, minus the allowed
+            // jitter. It advances faster only to catch up with the wall clock.
             #expect((now - expected).milliseconds >= -TimeKeeper.jitterMilliseconds, place)
             #expect(now <= max(expected, at(wall)), place)
             if now > at(wall) {

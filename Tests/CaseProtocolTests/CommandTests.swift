@@ -68,7 +68,7 @@ import Testing
             ("submit_survey { rating: 5 text: 't' }", .submitSurvey(Survey(rating: 5, text: "t"))),
         ]
         for (wire, expected) in pairs { #expect(try action(wire) == expected) }
-        // The park and assign actions each appear twice.
+        // `pairs` has one entry per action, except that park and assign have two each.
         #expect(pairs.count == 36)
     }
 

@@ -5,7 +5,7 @@ import Testing
 
 @testable import CaseStore
 
-/// Tests which entries are written, which are skipped, and which stop the replica.
+/// Tests which log entries the store applies, which it skips, and which cause a fatal error.
 @Suite struct ApplyTests {
     @Test func aCaseIsWrittenAndReadBack() throws {
         let fixture = try ShardFixture()
@@ -136,8 +136,9 @@ import Testing
         #expect(try fixture.record(made.id).version == 1)
     }
 
-    /// Up to `rowsMax` case rows are buffered until the transaction ends. Below and above that
-    /// limit, each row must point to its newest audit entry.
+    /// A transaction buffers up to `rowsMax` changed cases in memory. Change slightly fewer and
+    /// slightly more cases than that, and check that each stored case points to its newest audit
+    /// entry.
     @Test(arguments: [-1, 8])
     func manyCasesAreChangedInOneTransaction(beyondWhatIsKept: Int) throws {
         let fixture = try ShardFixture()
@@ -163,8 +164,8 @@ import Testing
         }
     }
 
-    /// Goal: after a rollback, commands run against the state in the file and not against buffered
-    /// rows.
+    /// Goal: a rollback also discards the rows buffered in memory, so later commands see only the
+    /// state in the database file.
     @Test func rollbackDiscardsBufferedRows() throws {
         let fixture = try ShardFixture(pagesMax: 60)
         let made = try fixture.succeed(People.kim, newCase())
@@ -232,8 +233,8 @@ import Testing
         let state = fixture.store.state
         #expect(try fixture.read { try $0.state() } == state)
         #expect(try fixture.record(made.id).version == state.appliedIndex.rawValue)
-        // Once there is space, the entry is accepted. It runs against the state in the file,
-        // without the rolled-back changes.
+        // After disk space is freed, the log entry is applied. It must not see the changes that
+        // were rolled back.
         try makeRoom(fixture)
         fixture.log.add(command(People.boss, .note(text), on: made.id), key: "again")
         let entry = try #require(fixture.log.entries.last)

@@ -5,7 +5,7 @@ import Testing
 
 @testable import CaseStore
 
-/// Compares two processes that differ in every setting that `apply` must not depend on.
+/// Checks that applying a log gives the same result in two processes with different environments.
 @Suite struct DeterminismTests {
     /// The results that one process prints after replaying the log.
     private struct Report: Equatable {

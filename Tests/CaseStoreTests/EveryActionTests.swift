@@ -32,8 +32,8 @@ import Testing
             .closeByTimer, .archive, .release, .serviceLevel, .followQueue, .remind,
             .noAnswer,
         ]
-        // The split action returns a different case than it acts on, so it is tested in
-        // `SplitTests` instead.
+        // Check that every action was run, except those added here. `SplitTests` covers `split`,
+        // which does not fit this test because its receipt names a new case.
         #expect(seen.union(byCoordinator).union([.split, .forward]) == Set(ActionName.allCases))
         for id in ids {
             #expect(try fixture.verifiedVersions(of: id) != nil, "\(id)")

@@ -4,7 +4,7 @@ import Testing
 
 @testable import CaseStore
 
-/// The feed is ordered and bounded, and reports when requested items have expired.
+/// The change feed is ordered and bounded, and reports when requested items have expired.
 @Suite struct FeedTests {
     private func feed(_ fixture: ShardFixture, after: UInt64, limit: Int = 1_000) throws -> FeedPage
     {
@@ -76,16 +76,16 @@ import Testing
         #expect(fixture.store.state.feedFloor == 0)
         fixture.log.now = end
         try fixture.apply(.ownerBack(epoch: firstEpoch, principal: People.bo.id))
-        // Expired items are removed. A watcher that has seen all of them can still resume, even on
-        // an idle shard.
+        // Feed items 1 to 4 have expired. A client can no longer resume from position 0, but one
+        // that has read all four can resume from position 4.
         #expect(fixture.store.state.feedFloor == 4)
         #expect(try feed(fixture, after: 0) == .tooOld(last: 5))
         let items = try fixture.feedItems(after: 4)
         #expect(items.map(\.position) == [5])
     }
 
-    /// Case commands carry the retention settings. The shard uses them until a later command
-    /// carries different ones.
+    /// Each case command tells the shard how long to keep feed items and idempotency keys. The
+    /// shard uses these settings until a later command changes them.
     @Test func retentionFollowsTheSettingsInCommands() throws {
         let fixture = try ShardFixture()
         let made = try fixture.succeed(People.kim, newCase())

@@ -43,7 +43,8 @@ import Testing
         )
         #expect(sum.reopened == count { $0 == .reopened })
         #expect(sum.surveys == count { if case .surveySubmitted = $0 { true } else { false } })
-        // A case restored from the bin has already been counted.
+        // Exclude `restore`: a closed case that is deleted and then restored must not count as
+        // closed twice.
         let others = ActionName.allCases.filter { $0 != .restore && $0 != .thanks }
         let closed = count { $0.moves(to: .closed, by: others) }
         #expect(sum.closed == closed, "SIM_SEED=\(seed)")
@@ -69,8 +70,8 @@ import Testing
         try store.close()
     }
 
-    /// Counts the proposed solutions. A repeated solution does not count if only the customer has
-    /// written since the previous one.
+    /// Counts the proposed solutions. If a comment makes a resolved case active again, solving it
+    /// again does not count.
     private static func solutions(in events: [CaseEvent]) -> UInt64 {
         var (count, isSolved) = (UInt64(0), false)
         for event in events {

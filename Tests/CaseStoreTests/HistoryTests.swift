@@ -13,7 +13,7 @@ import Testing
 
     private let secret = "zq-secret"
 
-    /// A case whose staff-only texts all contain the secret.
+    /// Creates a case in which every staff-only text contains the string `secret`.
     private func confidential() throws -> CaseID {
         let anna = People.anna
         let id = try fixture.succeed(People.kim, newCase(raw: Array("kim's mail".utf8))).id
@@ -103,7 +103,8 @@ import Testing
         let value = String(text.prefix(CaseLimits.fieldValueBytesMax))
         let fields = (0..<3).map { NamedValue("own \($0)", value) }
         try fixture.succeed(People.boss, .update(FieldUpdate(fields: fields)), on: id)
-        // The erasure also covers changes that are still buffered in the same transaction.
+        // Add a note and erase the case in one transaction. The note must be erased too, although
+        // it is still buffered in memory.
         fixture.log.add(command(People.boss, .note(text), on: id))
         fixture.log.add(command(People.boss, .erase(reason: "asked to"), on: id))
         try fixture.applyPending()
@@ -135,8 +136,8 @@ import Testing
         #expect(try fixture.record(other.id).title == "kept")
     }
 
-    /// After a case is erased, the customer's name stays in the change feed just long enough to
-    /// notify the customer. After that, the name must be nowhere in the database file.
+    /// Ten seconds after a case is erased, its customer's name must be nowhere in the database
+    /// file. Until then, the change feed keeps the name in order to notify the customer.
     @Test(arguments: [false, true])
     func customerNameIsGoneTenSecondsAfterErasure(isArchived: Bool) throws {
         let name = "mailto:q.zweifel@clinic.example"

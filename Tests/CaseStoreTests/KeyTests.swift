@@ -4,8 +4,8 @@ import Testing
 
 @testable import CaseStore
 
-/// Tests that commands run exactly once. Covers idempotency keys, their expiry by the shard's
-/// replicated time, and the deduplication of incoming mails, chats and calls.
+/// Tests that commands run exactly once. Covers idempotency keys and their expiry, and the
+/// deduplication of incoming mails, chats and calls.
 @Suite struct KeyTests {
     @Test func repeatedKeyReturnsTheFirstResultWithoutEffect() throws {
         let fixture = try ShardFixture()
@@ -46,7 +46,8 @@ import Testing
             return
         }
         try fixture.succeed(People.boss, .assign(People.facts(People.anna)), on: made.id)
-        // The command would succeed now, but its key returns the stored refusal.
+        // The command would succeed now, but a retry with the same idempotency key gets the stored
+        // refusal.
         #expect(try fixture.act(People.anna, .accept, on: made.id, key: "early") == refused)
         #expect(try fixture.record(made.id).status == .assigned)
     }
@@ -57,7 +58,7 @@ import Testing
         try fixture.act(People.boss, .note("a"), on: made.id, key: "k")
         let other = try fixture.act(People.boss, .note("b"), on: made.id, key: "k")
         #expect(other == .refused(.keyReused))
-        // The original request still gets its stored result.
+        // Repeating note "a" with the same idempotency key still returns its stored result.
         let again = try fixture.act(People.boss, .note("a"), on: made.id, key: "k")
         guard case .accepted = again else {
             Issue.record("\(again)")
@@ -83,11 +84,13 @@ import Testing
         fixture.log.now = noon + .days(1) + .seconds(-1)
         try fixture.act(People.boss, .note("n"), on: made.id, key: "k")
         #expect(try fixture.record(made.id).version == 2)
-        // A leader with a fast clock expires the key. A leader with a slow clock can't revive it.
+        // The idempotency key expires once the log's timestamps pass the end of its lifetime. The
+        // same command then runs again.
         fixture.log.now = noon + .days(1) + StoreLimits.keySlack
         try fixture.act(People.boss, .note("n"), on: made.id, key: "k")
         #expect(try fixture.record(made.id).version == 3)
-        // The reused key's lifetime starts at the time of reuse.
+        // The previous command reused the expired idempotency key, which stored it for another day.
+        // This retry is therefore a duplicate.
         fixture.log.now = noon + .days(2)
         try fixture.act(People.boss, .note("n"), on: made.id, key: "k")
         #expect(try fixture.record(made.id).version == 3)
@@ -168,7 +171,7 @@ import Testing
         let other = try fixture.succeed(People.mail, newCase("Another"))
         let record = ShardCommand.recordClaim(key: key, channel: channel, caseID: made.id)
         #expect(try fixture.apply(record) == .claimed(caseID: made.id))
-        // The first recorded case ID wins.
+        // If two case IDs are recorded for the same incoming message, the first one is kept.
         let late = ShardCommand.recordClaim(key: key, channel: channel, caseID: other.id)
         #expect(try fixture.apply(late) == .claimed(caseID: made.id))
         fixture.log.now = noon + .days(400)

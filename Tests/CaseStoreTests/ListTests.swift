@@ -137,7 +137,7 @@ import Testing
         }
     }
 
-    /// Checks counting the cases of several queues in one request, as the web UI does.
+    /// Checks the request that counts the cases of several queues at once, which the web UI uses.
     private func checkCounts(
         of query: CaseQuery,
         _ store: ShardStore,
@@ -186,8 +186,8 @@ import Testing
         #expect(page == CasePage())
     }
 
-    /// The dispatcher finds exactly the live cases, whether it starts with a full scan or from a
-    /// feed position.
+    /// The dispatcher's queries return exactly the new, escalated, assigned and open cases. This
+    /// holds both for a full scan and for a read of the change feed.
     @Test func dispatcherFindsExactlyTheLiveCases() throws {
         let log = RandomLog(seed: 9, count: 2_000)
         let (directory, store) = try store(log)

@@ -4,8 +4,8 @@ import Testing
 
 @testable import CaseStore
 
-/// Tests nightly runs and the archive's compact rows. Each case that closed before a run's cutoff
-/// time (`boundary`) is archived exactly once.
+/// Tests the nightly archiving job and the compact rows that it writes. Each case closed before the
+/// job's cutoff time (`boundary`) is archived exactly once.
 @Suite struct NightTests {
     private let fixture: ShardFixture
 
@@ -67,7 +67,9 @@ import Testing
         let boundary = noon + .seconds(30)
         #expect(try begin(1, boundary) == .swept(count: 0, more: true, nextDueAt: nil))
         #expect(fixture.store.shardTime == boundary)
-        // The shard's time has already reached `boundary`, although the leader's clock has not.
+        // Starting the nightly job moved the shard's time forward to the cutoff (`boundary`). A
+        // case closed now gets that time, so it is not before the cutoff and this run does not
+        // archive it.
         let late = try close()
         #expect(try fixture.record(late).closedAt == boundary)
         #expect(try archive(1, boundary) == .swept(count: 1, more: false, nextDueAt: nil))
@@ -85,7 +87,7 @@ import Testing
         let boundary = noon + .seconds(30)
         _ = try begin(1, boundary)
         _ = try archive(1, boundary, limit: 2)
-        // Beginning the same run again with another boundary keeps the first boundary.
+        // Starting the same nightly run again does not change its cutoff time (`boundary`).
         let moved = noon + .seconds(90)
         _ = try begin(1, moved)
         #expect(fixture.store.state.nightBoundary == boundary)
@@ -107,8 +109,8 @@ import Testing
             return
         }
         _ = try begin(2, boundary)
-        // An earlier run counts as done once a later one has begun. A request with the wrong
-        // boundary is refused.
+        // Nightly run 2 has begun, so a request for run 1 is reported as done. A request for run 2
+        // with the wrong cutoff time is refused.
         #expect(try archive(1, noon) == done)
         guard case .refused = try archive(2, boundary + .seconds(1)) else {
             Issue.record("archived with another boundary")

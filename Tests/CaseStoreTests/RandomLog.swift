@@ -66,7 +66,8 @@ struct RandomLog {
     }
 
     private mutating func onCase(_ command: CaseCommand) -> ShardCommand {
-        // The range is small enough that some keys are reused with different content.
+        // Choose idempotency keys from a small range, so that different commands sometimes share a
+        // key.
         let key = "k\(Int.random(in: 0..<5_000, using: &random))"
         var command = command
         if chance(of: 60) { command.mail = MailFacts(domain: "example.com", incarnation: 1) }
@@ -160,8 +161,8 @@ struct RandomLog {
         return .recordClaim(key: key, channel: People.mail.id, caseID: record.id)
     }
 
-    /// Returns a random delivery command. Most refer to a pending mail, and some to an outdated
-    /// attempt or one that never started.
+    /// Returns a random mail delivery command. Most refer to a mail that is waiting to be sent.
+    /// Some refer to a delivery attempt that is outdated or never started.
     private mutating func drawDelivery() -> ShardCommand {
         let address = pick([People.kim, People.lee]).id.rawValue
         guard !naive.deliveries.isEmpty, !chance(of: 15) else {

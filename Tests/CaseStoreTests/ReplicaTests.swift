@@ -129,8 +129,8 @@ import Testing
                 try store.close()
                 store = try open(directory, "copy\(copies)")
                 #expect(store.appliedIndex == info.index)
-                // Rename the copy to the original name, so that a later reopen continues from the
-                // copy.
+                // Replace the store file "second" with the snapshot, because later iterations
+                // reopen the store by that name.
                 let name = "second"
                 for suffix in ["", "-wal", "-shm"] {
                     try SystemFiles().remove(directory.location(name).path + suffix)
@@ -148,8 +148,8 @@ import Testing
         #expect(store.state == first.state, "SIM_SEED=\(seed)")
     }
 
-    /// A crash may leave any prefix of the write-ahead log. The store must open exactly at the end
-    /// of some batch, and then catch up from the Raft log.
+    /// A crash may truncate SQLite's write-ahead log at any point. The reopened store must contain
+    /// only whole batches of entries, and then catch up from the Raft log.
     @Test(arguments: UInt64(200)...215)
     func crashRecoversToABatchBoundary(seed: UInt64) throws {
         let directory = try TemporaryDirectory()
@@ -159,8 +159,8 @@ import Testing
         var checksums = [LogIndex.zero: try store.replicaChecksum()]
         var rest = log.entries[...]
         var checkpointed = LogIndex.zero
-        // A checkpoint syncs the write-ahead log, and the next write restarts that log. Only writes
-        // after the checkpoint can be lost.
+        // True if nothing was written since the last checkpoint. The write-ahead log is then fully
+        // synced, so the simulated crash must not truncate it.
         var isSynced = false
         let crashAfter = Int.random(in: 3...12, using: &random)
         for _ in 0..<crashAfter where !rest.isEmpty {

@@ -87,8 +87,8 @@ import Testing
             try fixture.applyPending()
         }
         let clock = ContinuousClock()
-        // Sven may see none of the cases. His search must therefore read every case that matches
-        // the words, but no other cases.
+        // Search for a rare word and a common word. Sven may not see any of these cases, so his
+        // search never fills a page and must go through all matches.
         for (words, actor, hits) in [
             ("rare", People.anna, 1), ("lamp", People.anna, 50), ("lamp", People.sven, 0),
         ] {

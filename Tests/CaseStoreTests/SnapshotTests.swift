@@ -17,7 +17,7 @@ import Testing
         let info = try store.snapshot(to: directory.location("copy"))
         #expect(info.index == LogIndex(120))
         #expect(info.term == store.appliedTerm)
-        // Later writes to the original do not affect the snapshot, which is a single file.
+        // The snapshot is a single file, and later writes to `store` do not affect it.
         _ = try store.apply(Array(entries.dropFirst(120)))
         let names = try SystemFiles().names(in: directory.path).filter { $0.hasPrefix("copy") }
         #expect(names == ["copy.sqlite"])
@@ -28,7 +28,7 @@ import Testing
         #expect(try copy.replicaChecksum() == store.replicaChecksum())
     }
 
-    /// The point at which an installation crashes.
+    /// The step of installing a snapshot at which the test simulates a crash.
     private enum Crash: Int, CaseIterable {
         case whileReceiving, received, prepared, named, walRemoved, swapped, never
     }
@@ -119,7 +119,8 @@ import Testing
         }
     }
 
-    /// The sender gets no response and resends the snapshot. Then the receiver loses power.
+    /// A snapshot that arrives twice must not roll the store back. The sender gets no response and
+    /// resends the snapshot, and then the receiver loses power.
     @Test func resentSnapshotDoesNotRollBackTheStore() throws {
         let directory = try TemporaryDirectory()
         let location = directory.location("shard-7")
@@ -135,7 +136,8 @@ import Testing
         try bytes.write(to: URL(fileURLWithPath: try installer.begin()))
         #expect(try installer.prepare(info, over: applied) == nil)
         try store.close()
-        // The log still names this snapshot as its newest, but recovery must not install it again.
+        // The Raft log still lists this snapshot as its newest. Recovery must not install it again,
+        // because that would roll the store back.
         #expect(try !installer.recover(named: info))
         let again = try ShardStore(at: location, shard: shardUnderTest)
         #expect(again.appliedIndex == applied)

@@ -4,7 +4,7 @@ import Testing
 
 @testable import CaseStore
 
-/// Goal: a split changes both cases atomically in one command.
+/// Goal: splitting a message off into a new case updates the old and the new case atomically.
 @Suite struct SplitTests {
     private let fixture: ShardFixture
     private let id: CaseID

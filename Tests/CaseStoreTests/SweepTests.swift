@@ -4,7 +4,8 @@ import Testing
 
 @testable import CaseStore
 
-/// The coordinator's paged sweeps never act early or twice, and are fenced by the epoch.
+/// Tests the coordinator's batch commands (sweeps), such as closing the cases that are due. They
+/// never act early or twice, and they are refused if they come from an outdated coordinator.
 @Suite struct SweepTests {
     private let fixture: ShardFixture
 
@@ -174,8 +175,8 @@ import Testing
         }
         #expect(try fixture.record(id).status == .resolved)
         #expect(fixture.store.state.epoch == newer)
-        // A restore from a backup increases the incarnation. Its epoch is therefore newer, even
-        // though its term is lower.
+        // Epochs are ordered by incarnation first, which increases with each restore from a backup.
+        // A restored cluster's epoch is therefore newer, even with a lower Raft term.
         let restored = Epoch(incarnation: 2, term: Term(1))
         #expect(try sweep(asOf: now, epoch: restored) != .refused(.staleEpoch))
         try fixture.reopen()

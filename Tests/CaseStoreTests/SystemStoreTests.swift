@@ -28,8 +28,8 @@ import Testing
         }
     }
 
-    /// Builds the model's key from bytes, so that composed and decomposed Unicode letters are
-    /// different keys.
+    /// Returns a record's key in the `model` dictionary. It spells out the UTF-8 bytes, because
+    /// `String` treats composed and decomposed letters as equal and the store does not.
     private func name(_ kind: UInt8, _ key: String) -> String { "\(kind):\(Array(key.utf8))" }
 
     @Test(arguments: UInt64(1)...12)

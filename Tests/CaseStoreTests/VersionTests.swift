@@ -5,8 +5,9 @@ import Testing
 
 @testable import CaseStore
 
-/// Goal: the rules and the schema change at the log entry that raises the cluster version. A
-/// program that does not support the new version stops at that entry.
+/// Goal: a store switches to a new version's behaviour and database schema exactly at the log entry
+/// that raises the cluster version. A program that does not support the new version stops at that
+/// entry.
 @Suite struct VersionTests {
     private func hasNewIndex(_ store: ShardStore) throws -> Bool {
         try store.read { reader throws(StoreError) in

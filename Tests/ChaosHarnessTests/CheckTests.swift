@@ -51,8 +51,8 @@ struct CheckTests {
         #expect(timers([(close, 13_000), ("archive", 12_000)]).count == 1)
         #expect(timers([(close, 13_000), ("release", 14_000), ("archive", 15_000)]).count == 1)
         #expect(timers([]).count == 2)
-        // The case closed on time according to the shard's timestamps, but far too early by the
-        // harness's clock.
+        // The shard's timestamps say that the case closed on time, but the test's own clock shows
+        // that it closed far too early. This must be reported as a violation.
         #expect(timers([(close, 13_000), ("archive", 15_000)], seenClosed: 1_500_000).count == 1)
     }
 

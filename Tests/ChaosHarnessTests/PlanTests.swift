@@ -45,8 +45,7 @@ struct PlanTests {
         for kind in FaultKind.allCases { #expect(counts[kind, default: 0] >= 10, "\(kind)") }
     }
 
-    /// A disk must be set to lose unsynced data before every power cut, but not before other faults
-    /// that stop the process.
+    /// `losesUnsynced` must be true exactly when the next fault that stops the node is a power cut.
     @Test(arguments: UInt64(1)...10)
     func onlyPowerCutsLoseUnsyncedData(seed: UInt64) {
         let plan = plan(seed)
@@ -58,7 +57,8 @@ struct PlanTests {
         }
     }
 
-    /// A replayed part of a plan contains the original faults, shifted to start at time zero.
+    /// Each excerpt in `KnownPiece.all` contains the same faults as that time window of the full
+    /// plan, shifted to start at time zero.
     @Test func replayedPlanSlicesKeepTheOriginalFaults() {
         for known in KnownPiece.all {
             let whole = FaultPlan(FaultPlan.Settings(seed: known.seed, lasts: known.lasts))

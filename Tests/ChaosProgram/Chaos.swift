@@ -200,10 +200,11 @@ struct Chaos: AsyncParsableCommand {
 
 extension ChaosHosts: ExpressibleByArgument {}
 
-/// Cancels the current run on the first termination signal. A second signal terminates the program.
+/// Cancels the current chaos run on the first termination signal. A second signal terminates the
+/// program.
 ///
-/// All runs share one instance. When each run created its own signal sources, only the first run
-/// received signals.
+/// All runs must share one instance. If each run creates its own signal sources, only the first run
+/// receives signals.
 private final class Interruption: Sendable {
     private struct State {
         var isInterrupted = false

@@ -1,7 +1,8 @@
 import ClusterPrimitives
 import Testing
 
-/// A case ID can be read out safely over the phone, and a shard never issues the same ID twice.
+/// Tests that misheard or mistyped case IDs are detected, and that a shard never issues the same ID
+/// twice.
 @Suite struct CaseIDTests {
     private static let alphabet = Array("0123456789ABCDEFGHJKMNPQRSTVWXYZ")
 

@@ -1,8 +1,8 @@
 import ClusterPrimitives
 import Testing
 
-/// Tests known vectors, and the parts that differ from the textbook algorithm: eight-byte steps,
-/// seeds and generic sequences.
+/// Tests the checksums against published test vectors. Also tests this implementation's additions:
+/// processing eight bytes at a time, seeding, and input from any sequence.
 @Suite struct ChecksumTests {
     /// The vectors come from RFC 3720, appendix B.4, plus the check value from the CRC catalogue.
     @Test func crc32cKnownAnswers() {

@@ -23,8 +23,8 @@ private final class Machine {
     }
 }
 
-/// Each transaction inserts one row, numbered by `n`. The rows that survive must be a prefix of the
-/// committed rows.
+/// Tests SQLite on the simulated disk. In the crash tests, each transaction inserts one row,
+/// numbered by `n`. A crash may lose the latest rows, but must leave no gaps.
 @Suite struct VFSTests {
     private func open(_ machine: Machine) throws -> DatabaseQueue {
         let uri = "file:/\(machine.name)/db.sqlite?vfs=\(SimulatedVFS.name)"

@@ -8,8 +8,8 @@ import Foundation
 import Logging
 import ServiceLifecycle
 
-/// Syncing stays enabled during startup. The test should lose acknowledged writes, not the whole
-/// log file.
+/// Used to turn off log syncs once the node has started. Syncs must work during startup, or a crash
+/// would lose the log file itself and not just the later writes.
 let faults = FileFaults()
 
 var configuration = NodeConfiguration()

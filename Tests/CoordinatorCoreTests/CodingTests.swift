@@ -120,8 +120,8 @@ import Testing
         #expect(try StampedSystemCommand(decoding: bare.encodedBytes) == bare)
     }
 
-    /// The tags must be consecutive from 1, which detects an enum case missing from the lists
-    /// above.
+    /// Checks that the sample commands and refusals cover every enum case, by comparing their
+    /// protobuf field numbers with the expected set.
     @Test func samplesCoverEveryEnumCase() {
         #expect(Self.commands.map(\.fieldNumber).sorted() == (1...28).map { UInt8($0) } + [33])
         #expect(Self.refusals.map(\.fieldNumber).sorted() == (1...18).map { UInt8($0) })

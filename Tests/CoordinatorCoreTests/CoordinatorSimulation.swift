@@ -163,8 +163,8 @@ struct CoordinatorSimulation {
         var ticks = Int64.random(in: 1...2, using: &random)
         let isTake = if case .take = delivery { true } else { false }
         if isFaulty, chance(isTake ? 30 : 5) {
-            // Shard commands expire, so their delay is bounded. Other messages may arrive much
-            // later.
+            // Delay this message. Shard commands expire, so delay them by only `tellTicksMax`.
+            // Other messages can be delayed much longer.
             switch delivery {
             case .tell: ticks = Self.tellTicksMax
             // Deliver the agent's request to take the case long after its reservation has expired.
@@ -231,8 +231,8 @@ struct CoordinatorSimulation {
             deliver(.event(.reservationUsed(reservation, wasAccepted: isTheirs)), to: term)
         case .propose(let command, let attemptID):
             var answer = ProposalAnswer.failed
-            // A proposal fails if there is no leader. With a newer leader, it commits in that
-            // leader's term.
+            // A proposal fails while there is no leader. Otherwise the current leader commits it,
+            // even if it comes from a deposed coordinator.
             if !isLeaderless, !(isFaulty && chance(5)) { answer = ProposalAnswer(apply(command)) }
             if !(isFaulty && chance(10)) {
                 deliver(.event(.proposalAnswered(attemptID, answer)), to: term)

@@ -5,8 +5,8 @@ import Testing
 @testable import CoordinatorCore
 
 @Suite struct SweepTests {
-    /// Goal: a sweep begins within 1 s of the due time, never early, and shards get no needless
-    /// requests.
+    /// Goal: the coordinator tells a shard to fire its timers (a "sweep") within 1 s of their due
+    /// time, never early, and sends no needless requests.
     /// Method: add cases with random due times, some earlier than the shard's first due time.
     /// Inject no faults.
     @Test(arguments: UInt64(1)...8)
@@ -22,7 +22,8 @@ import Testing
             }
             world.tick()
         }
-        // Make all shards due at the same time, which exceeds the limit on concurrent sweeps.
+        // Make cases due on all 40 shards at once. That is more shards than the coordinator may
+        // sweep concurrently.
         let together = world.now + .seconds(3)
         for position in 0..<40 {
             for _ in 0..<30 { world.addCase(to: position, dueAt: together) }
@@ -35,8 +36,9 @@ import Testing
                 let late = TestCluster.start.rawValue + closedAt - known.dueAt.rawValue
                 #expect((0...1_000).contains(late), "SIM_SEED=\(seed) late by \(late) ms")
             }
-            // The allowed empty sweeps are one at the start, one per minute, and a few for
-            // notifications that race with a sweep's response.
+            // A sweep (a request to fire due timers) should rarely find nothing to do. Allow one
+            // such sweep at startup, one per minute, and a few for due-time notifications that race
+            // with a sweep's response.
             #expect(shard.emptySweeps <= 1 + 2 + 3, "SIM_SEED=\(seed)")
         }
     }
@@ -134,8 +136,8 @@ import Testing
         }
         world.isFaulty = false
         world.elect()
-        // Use the first half of the fault-free period to clear the backlog. A nightly job that
-        // overruns causes the next one to be skipped.
+        // Run without faults for 50 s to clear the backlog before counting nightly jobs. With a
+        // backlog, a job can take so long that the next one is skipped.
         world.run(milliseconds: 50_000)
         let calm = world.cluster.state.nextNightNumber
         world.run(milliseconds: 50_000)
@@ -202,7 +204,7 @@ import Testing
         var coordinator = Coordinator(epoch: old, shardCount: 4)
         let tick = CoordinatorEvent.tick(now: cluster.now, state: cluster.state, zone: .utc)
         let effects = coordinator.step(tick)
-        // Each shard gets a sweep and a command that ends old reservations.
+        // The coordinator sends two commands to each shard: `sweep` and `endReservations`.
         #expect(effects.count == 8)
         guard case .tell(_, _, let attemptID)? = effects.first else {
             Issue.record("\(effects)")
@@ -277,7 +279,8 @@ import Testing
         }
     }
 
-    /// Goal: `ownerBack` is sent only when no `ownerGone` for that owner is still in flight.
+    /// Goal: if an agent is removed and then added again, the shard learns of this in the right
+    /// order. `ownerBack` is not sent while `ownerGone` is still in flight.
     @Test func ownerBackWaitsForInFlightOwnerGone() throws {
         var cluster = TestCluster.founded(shards: 1)
         let anna = PrincipalID("anna")
@@ -292,7 +295,8 @@ import Testing
         for _ in 1..<PlannerLimits.timeoutTicks {
             #expect(told(coordinator.step(tick(cluster))).isEmpty)
         }
-        // The `ownerGone` attempt has timed out, so it can no longer be proposed.
+        // `ownerGone` has timed out and can no longer reach the shard's log, so the coordinator now
+        // sends `ownerBack`.
         let later = (0..<3).flatMap { _ in told(coordinator.step(tick(cluster))) }
         #expect(
             later.map(\.command) == [.ownerBack(epoch: cluster.epoch, principal: anna)]
@@ -391,8 +395,8 @@ import Testing
         #expect(world.cluster.state.lastNight?.number == 1)
     }
 
-    /// Goal: after a failover, the next coordinator finishes the interrupted nightly job under its
-    /// original number.
+    /// Goal: after a failover, the new coordinator finishes the interrupted run of the nightly job.
+    /// The run keeps its sequence number and cutoff time.
     @Test func nightlyJobResumesAfterFailover() throws {
         var world = CoordinatorSimulation(seed: 3, shardCount: 30, schedule: "every 60s")
         world.pageMax = 1

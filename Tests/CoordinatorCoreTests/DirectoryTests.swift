@@ -46,8 +46,8 @@ import Testing
         )
     }
 
-    /// Every command carries the list of queues with `commentPends`. The list must therefore be up
-    /// to date and in the same order on all nodes.
+    /// The list of queues in which a reply makes a case pending (`commentPends`) is copied into
+    /// every command. It must therefore be up to date and in the same order on all nodes.
     @Test func queuesWithCommentPendsAreKeptSorted() {
         var cluster = TestCluster.founded()
         cluster.must(.putTeam(Team(id: TeamID("a"))))
@@ -67,7 +67,7 @@ import Testing
         #expect(kept == ["k", "z", "ö"])
     }
 
-    /// Each command of an AI agent carries the queues that it serves.
+    /// An AI agent may send replies without review only in queues that allow this.
     @Test func aiAgentMaySendOnlyInQueuesThatAllowIt() {
         var cluster = TestCluster.founded()
         let queues = ["a", "b"].map { QueueID($0) }
@@ -232,7 +232,8 @@ import Testing
         for (queue, refusal) in cases {
             #expect(cluster.apply(.putQueue(queue)).refusal == refusal)
         }
-        // A queue can change or remove its own recipients.
+        // A queue's mail addresses can be changed or removed. Another queue can then use a removed
+        // address.
         cluster.must(
             .putQueue(WorkQueue(id: QueueID("q"), team: team, recipients: ["c@d", "a@b"])),
             .putQueue(WorkQueue(id: QueueID("q"), team: team)),
@@ -275,7 +276,8 @@ import Testing
         #expect(cluster.apply(.putPrincipal(demoted)).refusal == .lastAdmin)
         let second = PrincipalID("root2")
         cluster.must(.putPrincipal(DirectoryEntry(id: second, role: .admin)))
-        // The first admin still counts as the last admin, because the second has no token yet.
+        // The first admin still cannot be demoted or removed, because the second admin has no token
+        // to sign in with yet.
         #expect(cluster.apply(.putPrincipal(demoted)).refusal == .lastAdmin)
         #expect(cluster.apply(.removePrincipal(root)).refusal == .lastAdmin)
         let token = NewToken(id: "t-2", secretHash: TestCluster.hash("2"), principal: second)
@@ -295,8 +297,8 @@ import Testing
         #expect(cluster.state.directoryVersion == version)
     }
 
-    /// Cases refer to users by name, so a new user with an old name would inherit the former user's
-    /// cases.
+    /// A removed user's name cannot be reused. Cases refer to users by name, so a new user with
+    /// that name would inherit the former user's cases.
     @Test func userNameIsNeverReused() throws {
         var cluster = TestCluster.founded()
         let anna = PrincipalID("anna")
@@ -311,7 +313,7 @@ import Testing
         }
         #expect(try cluster.reloaded() == cluster.state)
         #expect(cluster.state.hasKnown(anna))
-        // Unlike a name, an address can be reused.
+        // A removed user's mail address can be reused, although their name cannot.
         let other = DirectoryEntry(
             id: PrincipalID("anna2"),
             role: .requester,
@@ -378,7 +380,8 @@ import Testing
         cluster.must(.putPrincipal(.agent("anna")))
         let back = try #require(cluster.state.pendingNotices.first)
         #expect(back.kind == .back && back.generation > gone.generation)
-        // Ignored, because it confirms the superseded `gone` notice.
+        // A late confirmation of the agent's removal is ignored, because the agent has since been
+        // added again.
         cluster.must(done(gone, 0, cluster))
         #expect(cluster.state.pendingNotices == [back])
         for shard in 0..<UInt16(3) { cluster.must(done(back, shard, cluster)) }

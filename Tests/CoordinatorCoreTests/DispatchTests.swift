@@ -50,8 +50,8 @@ import Testing
             return id
         }
 
-        /// Advances time and accepts every offer, because an agent gets no second offer before
-        /// accepting the first.
+        /// Advances time, while the agents accept every case offered to them. An agent gets no
+        /// second offer before accepting the first.
         mutating func run(milliseconds: Int64) {
             for _ in 0..<(milliseconds / CoordinatorSimulation.tickMilliseconds) { tick() }
         }
@@ -92,7 +92,8 @@ import Testing
     @Test(arguments: UInt64(1)...60)
     func noAgentExceedsTheirCaseLimit(seed: UInt64) {
         var centre = Centre(seed: seed)
-        // With odd seeds the agents are away, so they only get the cases that they claim.
+        // With odd seeds, the agents are marked as away. No cases are offered to them, so they get
+        // only the cases that they take themselves.
         let presence = seed.isMultiple(of: 2) ? Presence.available : .away
         for agent in Self.agents { centre.world.cluster.must(.setPresence(agent, presence)) }
         centre.world.elect()
@@ -155,7 +156,8 @@ import Testing
         #expect(centre.waiting == 20 - Self.agents.count * Self.maximum - 1)
     }
 
-    /// An agent who has declined a case is not offered it again for a minute, and the board says why it waits.
+    /// A case is not offered again for a minute to an agent who declined it. The supervisors'
+    /// dashboard shows why the case is waiting.
     @Test func caseDeclinedByAllAgentsShowsWhyItWaits() throws {
         var centre = Centre(seed: 6)
         for agent in Self.agents.dropFirst() {
@@ -173,8 +175,8 @@ import Testing
         #expect(centre.waiting == 0)
     }
 
-    /// A case that no agent can take keeps waiting without blocking other cases, and the board
-    /// shows the reason.
+    /// A case that no agent can take keeps waiting without blocking other cases. The supervisors'
+    /// dashboard shows the reason.
     @Test func unassignableCaseShowsWhyItWaits() throws {
         var centre = Centre(seed: 5)
         let team = TeamID("default")
@@ -219,8 +221,8 @@ import Testing
         #expect(centre.waiting == 0 && centre.inHand(Self.agents[0]) == 1)
     }
 
-    /// An agent with a ringing call gets no other offers. Cases that are not calls are offered up
-    /// to the agent's maximum.
+    /// While a phone call is being offered to an agent, no other case is offered to them. Other
+    /// kinds of cases can be offered several at a time, up to the agent's case limit.
     @Test func oneCallRingsAtATime() throws {
         var centre = Centre(seed: 9)
         for agent in Self.agents.dropFirst() {
@@ -248,8 +250,8 @@ import Testing
         #expect(centre.waiting == 0 && centre.inHand(Self.agents[0]) == 3)
     }
 
-    /// A case released from an absent owner goes before all others of its priority. A case released
-    /// from an AI agent goes to a human.
+    /// A case that returns to its queue because its owner is absent is offered before other cases
+    /// of the same priority. A case returned by an AI agent goes to a human.
     @Test func releasedCaseIsOfferedFirst() throws {
         var centre = Centre(seed: 10)
         let early = centre.make()
@@ -263,8 +265,8 @@ import Testing
         #expect(centre.world.offers.map(\.id) == [back, early])
     }
 
-    /// An agent who misses an offer gets no other offer, even before the directory marks them as
-    /// away.
+    /// An agent who does not accept an offered case in time gets no further offers, even before
+    /// their status has changed to away.
     @Test func missedOfferBlocksFurtherOffers() {
         var centre = Centre(seed: 7)
         for agent in Self.agents.dropFirst() {

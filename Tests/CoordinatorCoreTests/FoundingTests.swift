@@ -113,7 +113,8 @@ import Testing
         )
     }
 
-    /// A wiped node that reused its old ID would have forgotten its votes.
+    /// A node ID is never reused. A wiped node with its old ID would have forgotten its Raft votes,
+    /// and could vote twice in one term.
     @Test func anIDIsNeverUsedAgain() {
         var cluster = TestCluster.founded(nodes: 1)
         cluster.must(.addMember(TestCluster.member(2)), .removeMember(NodeID(2)))

@@ -34,7 +34,7 @@ import Testing
         #expect(cluster.state.runningNight == nil)
         #expect(cluster.state.lastNight?.finishedAt == cluster.now)
         cluster.must(second)
-        // Repeating the previous night's commands has no effect.
+        // Repeating the commands of the previous nightly run has no effect.
         cluster.must(.nightShardDone(number: 1, shard: ShardID(0), epoch: cluster.epoch), finish)
         #expect(cluster.state.runningNight?.shardsDone.count == 0)
         #expect(try cluster.reloaded() == cluster.state)

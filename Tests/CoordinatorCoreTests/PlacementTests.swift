@@ -45,8 +45,8 @@ import Testing
         #expect(cluster.state.learnersWanted(of: first) == ids([2]))
         #expect(cluster.state.belongs(NodeID(2), to: first))
         #expect(Placement.systemVoters(cluster.state, voting: ids([1])) == ids([1]))
-        // The second node is already a learner. This must not prevent placing replicas on the third
-        // node.
+        // Make node 2 a learner of every shard. When node 3 joins, every shard must still be placed
+        // on all three nodes.
         for shard in UInt16(0)..<4 {
             cluster.must(
                 .reportShard(
@@ -67,8 +67,8 @@ import Testing
     }
 
     /// Goal: a node that was added but never started can be removed, even if shards were assigned
-    /// to it. No shard is left with two voters, which would tolerate no failure. A learner can be
-    /// removed, but a voter cannot.
+    /// to it. Of the two remaining nodes, one votes and the other is a learner, because two voters
+    /// tolerate no failure either. The learner can be removed too, but the voter cannot.
     @Test func nodeThatNeverStartedCanBeRemoved() {
         var cluster = TestCluster.founded(shards: 4, nodes: 1)
         cluster.must(.addMember(TestCluster.member(2)))
@@ -194,7 +194,8 @@ import Testing
         #expect((0..<5).map { again.firstVoters(of: ShardID($0)) } == first)
     }
 
-    /// A coordinator proposes a placement only once, and its successor continues the work.
+    /// A coordinator does not repeat a shard placement while its proposal is in flight. If the
+    /// proposal fails, a new coordinator proposes the placement again.
     @Test func placementIsProposedOnceAndSurvivesFailover() {
         var cluster = TestCluster.founded(shards: 2, nodes: 1)
         cluster.must(.addMember(TestCluster.member(2)), .addMember(TestCluster.member(3)))

@@ -157,7 +157,8 @@ import Testing
         #expect(centre.isThere())
         centre.wait(20)
         #expect(!centre.isThere())
-        // Activity just before a short outage is not lost either.
+        // An agent who was active just before a short node outage still counts as present
+        // afterwards.
         centre.act()
         centre.wait(200)
         centre.act()

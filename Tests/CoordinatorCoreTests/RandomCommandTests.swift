@@ -10,9 +10,11 @@ import Testing
     static let queues = ["default", "q", "r"]
     static let contacts = ["x@example.com", "+4612345678", "y@example.com"]
 
-    /// Goal: the state machine follows the rules, and its stored rows capture its whole state.
-    /// Method: apply random commands and compare with a naive directory and a second replica.
-    /// Occasionally reload the state from its rows and continue with that state.
+    /// Goal: the system state machine follows the directory's rules, and can be fully rebuilt from
+    /// its stored rows.
+    /// Method: apply random commands. Compare the results with a simple reference model
+    /// (`NaiveDirectory`) and with a second replica. Occasionally reload the state from its rows
+    /// before continuing.
     @Test(arguments: UInt64(1)...24)
     func agreesWithANaiveDirectory(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)

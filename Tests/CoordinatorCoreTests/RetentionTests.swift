@@ -28,7 +28,7 @@ import Testing
             cluster.must(.reportVersion(member.id, known: 4))
         }
         cluster.must(.raiseClusterVersion(4), Self.set("10y"))
-        /// Runs a night, and returns the age in days above which it erases cases.
+        /// Runs the nightly job. Returns the age in days above which the job erases cases.
         func night(after days: Int64 = 1) -> Int64? {
             cluster.now = cluster.now + .days(days)
             let (number, epoch, now) = (cluster.state.nextNightNumber, cluster.epoch, cluster.now)

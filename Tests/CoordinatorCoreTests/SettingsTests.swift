@@ -137,7 +137,7 @@ import Testing
             return
         }
         #expect(field == "team.id")
-        // Lookups compare bytes, so an equivalent spelling does not match the stored row.
+        // Lookups compare bytes, so "o" plus a combining diaeresis does not match the stored "ö".
         let missing = cluster.apply(.removeTeam(TeamID("ko\u{308}"))).refusal
         #expect(missing == .notFound(field: "team.id", id: "ko\u{308}"))
     }

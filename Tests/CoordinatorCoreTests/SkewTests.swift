@@ -12,7 +12,8 @@ import Testing
         var closedAsOf: Timestamp?
         var refusals = 0
 
-        /// Like a real shard, refuses to sweep for a time that its clock has not reached.
+        /// Fires the timers that are due at `asOf`. Like a real shard, it refuses if its own clock
+        /// has not reached that time.
         mutating func sweep(asOf: Timestamp, now: Timestamp) -> ShardResult {
             guard asOf <= now + TimeSpan(milliseconds: -skew.milliseconds) else {
                 refusals += 1
@@ -49,7 +50,7 @@ import Testing
         }
     }
 
-    /// Goal: clock skew never blocks a sweep forever.
+    /// Goal: a shard's due timers eventually fire, even if its clock is behind the coordinator's.
     @Test(arguments: [Int64(0), 5, 150, 3_000, 45_000])
     func shardWithALaggingClockIsSwept(skewMilliseconds: Int64) throws {
         var shard = SlowShard(
@@ -63,8 +64,8 @@ import Testing
         #expect(late.milliseconds <= 2 * skewMilliseconds + 3_000, "late by \(late)")
     }
 
-    /// Goal: a clock that was hours behind for two seconds does not delay cases that become due
-    /// afterwards.
+    /// Goal: if a shard's clock is hours behind for only two seconds, case timers that are due
+    /// afterwards still fire on time.
     @Test(arguments: [Int64(3), 4, 6, 10, 60])
     func pastClockSkewDoesNotDelayLaterCases(dueSeconds: Int64) throws {
         var shard = SlowShard(

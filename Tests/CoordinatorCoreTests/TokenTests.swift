@@ -67,7 +67,8 @@ import Testing
             cluster.state.authenticate(tokenHash: TestCluster.hash(id), at: at) != nil
         }
         #expect(works("t1", end + TimeSpan(milliseconds: -1)) && !works("t1", end))
-        // The token stays expired even for a caller whose clock is behind.
+        // Once the cluster's time has passed the expiry, the token is refused even if it is checked
+        // with an earlier time.
         cluster.advance(.seconds(11))
         cluster.must(.putTeam(Team(id: TeamID("later"))))
         #expect(!works("t1", TestCluster.start))
@@ -80,7 +81,8 @@ import Testing
         #expect(cluster.state.tokens.map(\.id) == ["t-root"])
     }
 
-    /// Rights taken away do not come back through an old token.
+    /// Changing a user's role invalidates their tokens, so an old token cannot restore lost
+    /// permissions.
     @Test func roleChangeInvalidatesTokens() {
         var cluster = cluster()
         cluster.must(
@@ -128,8 +130,8 @@ import Testing
         #expect(cluster.apply(.revokeToken("t-root")).refusal == .lastAdmin)
         let bo = PrincipalID("bo")
         cluster.must(.putPrincipal(DirectoryEntry(id: bo, role: .admin)))
-        // The last admin token stays protected if the only alternatives are sessions, or tokens
-        // that expire before the next morning.
+        // Give a second admin only a short-lived token and a session. Both will expire, so revoking
+        // the last permanent admin token is still refused.
         let brief = cluster.now + .seconds(3_600)
         for new in [
             NewToken(
@@ -207,7 +209,8 @@ import Testing
         cluster.must(.revokeToken("t1"))
         #expect(!works("s2") && !works("t1"))
         #expect(cluster.apply(.beginSession(first)).refusal != nil)
-        // A session cannot be started with another user's token or with another session.
+        // Signing in is refused with another user's token, and with a token that is itself a
+        // session token.
         cluster.must(.issueToken(token("t2")), .beginSession(session("s3", of: anna, with: "t2")))
         for wrong in [
             session("s4", of: TestCluster.admin, with: "t2"), session("s4", of: anna, with: "s3"),
@@ -229,8 +232,8 @@ import Testing
         cluster.must(.beginSession(first), .beginSession(first))
         let again = cluster.apply(.beginSession(session("s2", of: anna, with: "link"))).refusal
         #expect(again == .notFound(field: "token.begun_with", id: "link"))
-        // If the wrong person used the link first, the admin can end that session by revoking the
-        // link.
+        // If the wrong person used a one-time sign-in link first, the admin can end that session by
+        // revoking the link.
         cluster.must(.revokeToken("link"))
         let hashOfFirst = first.secretHash
         #expect(cluster.state.authenticate(tokenHash: hashOfFirst, at: cluster.now) == nil)

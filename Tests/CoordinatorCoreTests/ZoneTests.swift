@@ -189,13 +189,15 @@ func utc(
         let zone = try ZoneRules(tzif: bytes)
         #expect(zone.offset(at: 999) == 0 && zone.offset(at: 1_000) == 3_600)
         #expect(zone.offset(at: 4_999_999) == 3_600)
-        #expect(zone.offset(at: 5_000_000) == -7_200)  // The footer rule applies.
+        // From the last listed transition on, the offset comes from the zone file's footer: `XXX2`
+        // means UTC-2.
+        #expect(zone.offset(at: 5_000_000) == -7_200)
         let endless = ZoneFiles.build(offsets: [0, 60], changes: [(at: 9, type: 1)], footer: "")
         #expect(try ZoneRules(tzif: endless).offset(at: 1 << 40) == 60)
     }
 
-    /// RFC 8536, 3.3.1: permanent daylight saving time is expressed by rules whose end and start
-    /// meet at New Year.
+    /// A zone file expresses year-round daylight saving time as a period that ends at New Year,
+    /// exactly when the next one starts (RFC 8536, 3.3.1).
     @Test func permanentDaylightSavingTime() throws {
         let bytes = ZoneFiles.build(offsets: [0], footer: "XXX3EDT4,0/0,J365/23")
         let zone = try ZoneRules(tzif: bytes)
@@ -244,8 +246,8 @@ func utc(
         #expect(zone.instant(of: day, minute: 30)?.rawValue == gap * 1_000)
         #expect(zone.instant(of: day, minute: 60)?.rawValue == gap * 1_000)
         #expect(zone.instant(of: day, minute: 90)?.rawValue == (gap + 1_800) * 1_000)
-        // A clock change can also move the job to the next day: 23:45 on the 9th is skipped, so the
-        // job starts on the 10th.
+        // The clocks jump from 23:30 on the 9th to 00:30 on the 10th. A nightly job scheduled for
+        // 23:45 therefore starts on the 10th.
         let late = try #require(
             ZoneRules(initialOffset: 0, changes: [.init(at: gap - 1_800, offset: 3_600)])
         )

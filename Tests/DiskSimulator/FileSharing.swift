@@ -83,7 +83,8 @@ package final class FileSharing {
         return index < regions.count ? regions[index].baseAddress : nil
     }
 
-    /// Locks all slots in the range, or none if there is a conflict.
+    /// Takes all of SQLite's shared-memory locks (slots) in `range`. Takes none and returns false
+    /// if one conflicts with another holder.
     package func lockSlots(_ range: Range<Int>, exclusively: Bool, by holder: UInt64) -> Bool {
         for index in range {
             if let owner = slots[index].exclusive, owner != holder { return false }

@@ -21,8 +21,8 @@ package enum DiskFault: Error, Equatable, Sendable {
 ///
 /// Nothing depends on hash order, so a seed produces the same disk in every run.
 package final class SimulatedDisk {
-    /// The unit in which an unsynced write is kept or lost. This is the smallest real sector size,
-    /// so it also covers the outcomes of larger sizes.
+    /// The unit in which a power cut keeps or loses an unsynced write. It is the smallest sector
+    /// size of real disks, so the simulation also covers disks with larger sectors.
     package static let sectorBytes = 512
 
     enum Change {
@@ -95,9 +95,9 @@ package final class SimulatedDisk {
         guard !isOff, life == self.life else { throw .off }
     }
 
-    /// Counts a mutating operation.
-    /// - Returns: whether a power cut interrupts the operation. If so, the caller must apply the
-    ///   change and then fail.
+    /// Counts an operation that changes the disk.
+    /// - Returns: true if the simulated power cut happens during this operation. The caller must
+    ///   then still make its change before it throws.
     func begin(_ life: UInt64) throws(DiskFault) -> Bool {
         try check(life)
         operations += 1
@@ -145,8 +145,8 @@ package final class SimulatedDisk {
         if isCut { throw .off }
     }
 
-    /// Makes the entries of all directories durable, because a journaling file system has a single
-    /// journal.
+    /// Simulates a directory sync. As on a journaling file system, it makes the changes to all
+    /// directories durable at once.
     package func syncNames(_ life: UInt64) throws(DiskFault) {
         try beginSync(life)
         durableNames = names

@@ -54,7 +54,7 @@ package struct SimulatedLogFiles: LogFileSystem {
         }
     }
 
-    /// Acquires the lock. A crash releases it.
+    /// Locks the file at `path`. A simulated crash releases the lock.
     package func lock(_ path: String) throws(LogError) -> any LogFile {
         try translating(.open, path) { () throws(DiskFault) in
             try disk.check(life)

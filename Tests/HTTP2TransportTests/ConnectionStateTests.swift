@@ -80,7 +80,8 @@ import Testing
         #expect(machine.admitStream())
         #expect(machine.drain(now: Self.start))
         #expect(!machine.drain(now: Self.start))
-        // Streams that were already in flight are still admitted.
+        // A new stream is still admitted, because the peer may have opened it before learning of
+        // the drain.
         #expect(machine.admitStream())
         #expect(machine.pingAcknowledged())
         #expect(!machine.pingAcknowledged())
@@ -88,7 +89,8 @@ import Testing
         machine.streamEnded(now: Self.start)
         machine.streamEnded(now: Self.start)
         #expect(machine.isDrained)
-        // A peer that does not answer the PING gets the second GOAWAY after a timeout.
+        // Draining sends a first GOAWAY and a PING. If the peer does not answer the PING, the final
+        // GOAWAY is sent after a timeout.
         let mute = self.machine { $0.keepaliveInterval = nil }
         mute.prefaceReceived()
         #expect(mute.drain(now: Self.start))
@@ -120,8 +122,8 @@ import Testing
             #expect(server.resetSent(.cancel, now: Self.start))
             #expect(client.resetSent(.protocolError, now: Self.start))
         }
-        // Refused streams do not count toward the limit on resets. A legitimate client whose calls
-        // all timed out can cause hundreds of them in a burst.
+        // Refused streams do not count toward the limit on resets. A legitimate client can have
+        // hundreds of streams refused at once when it retries after all its calls have timed out.
         for _ in 0..<10 { #expect(server.resetSent(.refusedStream, now: Self.start)) }
         #expect(server.resetSent(.protocolError, now: Self.start))
         #expect(server.resetSent(.protocolError, now: Self.start))

@@ -4,7 +4,7 @@ import Testing
 
 @testable import HTTP2Transport
 
-/// Goal: a new connection always gets a slot, and unauthenticated connections do not displace
+/// Goal: a new connection is always admitted, and unauthenticated connections do not evict
 /// authenticated ones.
 @Suite struct ConnectionTableTests {
     /// A fake connection that records whether it was closed.
@@ -24,7 +24,8 @@ import Testing
         }
     }
 
-    /// Eight file descriptors allow seven connections.
+    /// This table holds seven connections. The eighth descriptor is reserved for a connection that
+    /// is still closing.
     private let table = ConnectionTable(descriptorsMax: 8)
 
     private func closed(_ connections: [Connection]) -> [Int] {
@@ -55,7 +56,8 @@ import Testing
         #expect(closed(customers).count == 97)
     }
 
-    /// When seven agents hold all slots, a new connection evicts the one with no request in flight.
+    /// When staff connections fill all seven slots, a new connection evicts the only one that has
+    /// no request in flight.
     @Test func idleConnectionsAreEvictedBeforeBusyOnes() {
         let staff = (0..<7).map { _ in Connection(table, .staff) }
         for busy in staff where busy !== staff[4] { table.keepsPlace(busy.channel, true) }
@@ -77,7 +79,8 @@ import Testing
         #expect(closed(all) == [0, 1], "whoever is being answered is not silent")
     }
 
-    /// The table's activity records do not grow with the number of requests.
+    /// The longest-idle connection is still the one evicted after thousands of requests on the
+    /// other connections.
     @Test func evictionOrderHoldsAfterManyRequests() {
         let strangers = (0..<7).map { _ in Connection(table) }
         for round in 0..<10_000 { table.heard(strangers[round % 6].channel) }

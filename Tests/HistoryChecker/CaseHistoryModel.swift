@@ -13,7 +13,7 @@ package enum CaseInput: Sendable {
     case resumeByTimer
     /// The coordinator reminds the customer.
     case reminded
-    /// The wait for a reply times out.
+    /// The time that the customer has to reply runs out.
     case noAnswer
     /// The system alerts supervisors because the case is urgent.
     case calledForHelp
@@ -21,7 +21,7 @@ package enum CaseInput: Sendable {
     case archive
     /// The coordinator offers the case to an agent.
     case offered(PrincipalID)
-    /// The offer expires without being accepted.
+    /// An agent does not accept an offered case in time.
     case offerEnded
     /// The case is released because its owner is absent or was removed from the directory.
     case released
@@ -139,8 +139,8 @@ package struct CaseHistoryModel: SequentialModel {
         case .released: return byTimer(state, .release(note: "gone"), output)
         case .delivered: return byTimer(state, .delivered(Self.report("")), output)
         case .deliveryFailed:
-            // The history does not say whether the failed mail was a reply, so try both
-            // possibilities.
+            // The recorded operation does not say whether the undelivered mail was a staff reply,
+            // so try both possibilities.
             return byTimer(state, .deliveryFailed(Self.report("no")), output)
                 ?? byTimer(state, .deliveryFailed(Self.report("no", isAnswer: false)), output)
         case .ownerGone(let owner):
@@ -191,9 +191,9 @@ package struct CaseHistoryModel: SequentialModel {
             assignment: AssignmentFacts(offerTime: .seconds(1))
         )
         let facts = facts(of: state, command)
-        // Run timers in the distant future, so that they are always due. Run delivery reports at
-        // `now` instead: they compute new deadlines from the current time, and no deadline can be
-        // later than the distant future.
+        // Apply timer commands at `distantFuture`, so that they are always due. Apply mail delivery
+        // reports at `now` instead. A report starts a new timer, which would never become due if it
+        // started at `distantFuture`.
         let isReport = [.delivered, .deliveryFailed].contains(action.name)
         let at = isReport ? Self.now : .distantFuture
         switch CaseMachine.step(record, command, at: at, facts: facts) {
@@ -214,8 +214,8 @@ package struct CaseHistoryModel: SequentialModel {
             ownerIsGone: owner.map { state.gone.contains($0) } ?? false,
             candidateIsGone: state.gone.contains(command.candidate),
             service: service,
-            // Use the rules of the first cluster version. Later versions differ only in firing
-            // fewer timers, and the model never requires a timer to fire.
+            // The rules of the first cluster version fit runs of every version. Later versions only
+            // fire fewer timers, and the model allows timers to fire but never requires it.
             version: .first
         )
     }

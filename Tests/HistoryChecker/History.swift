@@ -44,6 +44,7 @@ package protocol SequentialModel {
     /// `output` matches any result.
     func next(_ state: State, _ input: Input, _ output: Output?) -> State?
 
-    /// Returns whether an operation with this output leaves every state unchanged.
+    /// Returns true if an operation with this input and output never changes the state, as is the
+    /// case for a read.
     func isIdle(_ input: Input, _ output: Output) -> Bool
 }

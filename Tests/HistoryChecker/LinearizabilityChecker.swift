@@ -105,8 +105,9 @@ package struct LinearizabilityChecker<Model: SequentialModel> {
         return .violated(explained: best.map { order[$0] }.sorted())
     }
 
-    /// Builds the next search level. If a valid operation changes nothing, it becomes the only
-    /// candidate.
+    /// Returns the operations that the search should try next from `state`. If one of them is valid
+    /// now and never changes the state, such as a read, only that one is returned: taking it first
+    /// is always safe.
     private func level(_ state: Model.State, _ steps: [Step], _ explained: Explained) -> Level {
         let candidates = candidates(steps, explained)
         let idle = candidates.first { place in
@@ -124,8 +125,8 @@ package struct LinearizabilityChecker<Model: SequentialModel> {
     private func candidates(_ steps: [Step], _ explained: Explained) -> [Int] {
         var firstAnswer = Int64.max
         for index in steps.indices where !explained.contains(index) {
-            // Steps are sorted by request time, so no later step can have returned before
-            // `firstAnswer`.
+            // Stop at the first step that started after `firstAnswer`. Steps are sorted by start
+            // time, so the remaining ones cannot lower `firstAnswer`.
             guard steps[index].invokedAt <= firstAnswer else { break }
             firstAnswer = min(firstAnswer, steps[index].returnedAt ?? .max)
         }

@@ -55,8 +55,8 @@ typedef struct inode {
     dev_t device;
     ino_t number;
     int references;   // The number of descriptors open in this process.
-    // This library's own read-write descriptor. It is closed only with the last reference, because closing any
-    // descriptor drops the process's POSIX locks on the file.
+    // This library's own read-write descriptor. It stays open until `references` is zero, because closing any
+    // descriptor of a file drops all of the process's POSIX locks on it.
     int writer;     
     int is_unlinked;
     int is_dirty;
@@ -196,7 +196,7 @@ static void drop_pages(inode *i, uint64_t from) {
         }
 }
 
-// Reads [offset, offset + count) from the real file. Bytes past its visible length read as zeros.
+// Reads [offset, offset + count) from the file on disk. Bytes from offset `i->shown` onwards read as zeros.
 static int read_shown(inode *i, int fd, unsigned char *to, size_t count, off_t offset) {
     size_t done = 0;
     size_t visible = offset >= i->shown ? 0 : (size_t)(i->shown - offset);
@@ -399,7 +399,9 @@ static void copy_descriptor(int from, int to) {
 static void track(int fd, int flags, int truncates) {
     char path[PATH_MAX];
     struct stat status;
-    forget_descriptor(fd);  // The descriptor may have been closed by a call that is not intercepted.
+    // Forget any file that previously had this descriptor number. It may have been closed by a call that this library
+    // does not intercept.
+    forget_descriptor(fd);
     if (path_of(fd, path) || !is_below_root(path)) return;
     size_t length = strlen(path);
     if (length >= 4 && !strcmp(path + length - 4, "-shm")) return;
@@ -494,7 +496,8 @@ int close(int fd) {
 int fclose(FILE *stream) {
     start();
     int fd = fileno(stream);
-    // glibc writes the stream's remaining bytes directly to the file, bypassing this library.
+    // Flush the stream before untracking its descriptor. glibc writes the buffered bytes straight to the file,
+    // bypassing this library.
     if (tracked(fd)) {
         fflush(stream);
         forget_descriptor(fd);

@@ -13,7 +13,7 @@ KEY = ["--key-file", "backup.key"]
 
 
 def start():
-    # Frequent checkpoints would drop any entry that the backup does not hold on to.
+    # Checkpoint frequently, so that the test fails if log compaction drops entries that are not backed up yet.
     cluster.start(1, [f"{BIN}/casenode"], "--shards", "2", "--checkpoint-milliseconds", "200")
     cluster.await_node(1)
 
@@ -58,7 +58,8 @@ with Cluster() as cluster:
     assert "ends before" in restored(*KEY, "--at", "2100-01-01T00:00:00+01:00")
     assert "is not a time" in restored(*KEY, "--at", "2100-02-30T00:00:00Z")
 
-    # The target is away, and the node crashes meanwhile. Every moment stays within reach.
+    # The node crashes while the backup directory is unavailable. Afterwards, every point in time must still be
+    # restorable.
     place.rename(cluster.work / "away")
     three, four = create(), create()
     until("the problem is shown", lambda: backup("status")["problems"])
@@ -73,7 +74,8 @@ with Cluster() as cluster:
     assert restored(*KEY) == 4, "the copy before a damaged one was not used"
     newest.write_bytes(content)
 
-    # Entries that are gone from the log leave a gap, which a restore refuses and a drill accepts.
+    # Log entries that are compacted while the backup is stopped leave a gap in the backup. Restoring to a time in the
+    # gap fails, but `backup verify` passes.
     backup("stop")
     cluster.stop(1)
     shutil.copytree(cluster.work / "data-1", cluster.work / "snapshot")
@@ -121,7 +123,8 @@ with Cluster() as cluster:
     until("a new admin token", (cluster.work / "data-1/admin.token").exists)
     assert cluster.ctl("admin", "cluster", "open")[0]["stage"] == "open" and not backup("status")["target"]
 
-    # A machine that is reverted to an old snapshot must not write a second history into the backup.
+    # Revert the node's data to an old disk snapshot. It must refuse to write to the backup, which has changes that the
+    # node has lost.
     cluster.stop(1)
     shutil.rmtree(cluster.work / "data-1")
     (cluster.work / "snapshot").rename(cluster.work / "data-1")

@@ -33,7 +33,8 @@ NODES = (1, 2, 3)
 OPTIONS = ["--shards", wish.shards, "--initial-members", ",".join(f"{node}={peer(node)}" for node in NODES)]
 WRITERS = 16
 LAG_SECONDS_MAX = 10
-# Stamps have whole milliseconds, and follow the nodes' median clock.
+# The tolerance for comparing times. The cluster's timestamps are whole milliseconds and follow the median of the nodes'
+# clocks.
 CLOCK_SECONDS = 0.02
 written = []  # Each case's id, and the times at which it was sent and acknowledged.
 
@@ -141,7 +142,8 @@ with MailSystem() as post, Cluster() as cluster, target() as place, concurrent.f
         await_cases(wish.cases // 3)
         cluster.ctl("admin", "backup", "create", place, "--key-file", "backup.key")
         if place.startswith("s3:"):
-            # S3 lists 1,000 names at a time. These sort before the real segments, and push them onto a second page.
+            # Test pagination: S3 lists 1,000 names per page, so add 1,000 dummy objects that sort before the real log
+            # segments.
             assert s3_put(f"{place[5:]}/entries/{stamp(time.time())[:10]}/0x[1-1000]")
         await_cases(wish.cases * 2 // 3)
         leader = cluster.ctl("admin", "cluster", "status")[0]["coordinator"]
@@ -149,7 +151,8 @@ with MailSystem() as post, Cluster() as cluster, target() as place, concurrent.f
         start(leader)
         await_cases(wish.cases)
 
-        # At one mail a minute, each node sends one of these at most, and the rest wait.
+        # Limit sending to one mail per minute. Each node then sends at most one of the following replies, and the rest
+        # stay queued.
         cluster.ctl("admin", "settings", "set", "mail-rate", "1")
         for number in range(4):
             case("comment", early, "--text", f"Answer {number}")
@@ -202,7 +205,7 @@ with MailSystem() as post, Cluster() as cluster, target() as place, concurrent.f
     cluster.ctl("admin", "settings", "set", "mail-rate", "0")
     case("comment", early, "--text", "Written after the restore")
     cluster.await_equal_replicas(cluster.versions()[0])
-    time.sleep(3)  # Senders, readers and timers look for work every second, and must find none.
+    time.sleep(3)  # Mail and timer jobs poll every second. They must do nothing until the restored cluster is opened.
     held = cluster.ctl("admin", "cluster", "open", "--dry-run")[0]
     assert (held["stage"], held["new_mails"], held["held_timers"]) == ("closed", 1, 1) and held["waiting_mails"] > 0, held
     assert not post.files("ann") and post.files("help") and case("show", parked)["status"] == "parked"

@@ -68,8 +68,8 @@ package final class FakeClock: Sendable {
         )
     }
 
-    /// Returns the environment variables that make a node use this clock. They are valid for one
-    /// start only.
+    /// Returns the environment variables that make a node use this clock. Call it again for each
+    /// start of a node.
     package func environment() throws -> [String: String] {
         let number = starts.withLock { starts in
             starts += 1

@@ -1,14 +1,15 @@
 import Glibc
 import Synchronization
 
-/// Stays below the kernel's ephemeral ports (32,768 and up). An outgoing connection could take such
-/// a port between the check and its use.
+/// The ports to choose from. They are below the kernel's ephemeral range (32,768 and up), where an
+/// outgoing connection could take a free port before the test binds it.
 private let candidates = 12_000..<32_000
 
 /// The ports already returned. A process never returns the same port twice.
 private let handedOut = Mutex<Set<Int>>([])
 
-/// Returns a free loopback port that no outgoing connection will take.
+/// Returns a free loopback port. It is below the ephemeral range, so the kernel will not give it to
+/// an outgoing connection.
 package func freePort() -> Int {
     for _ in candidates {
         let port = Int.random(in: candidates)

@@ -39,7 +39,7 @@ package final class NodeProcess: Sendable {
         self.options = options
         let words = options.wrapper + ["\(Self.programs)/\(options.program)"]
         var start = ChildProcess.Options(words[0], words.dropFirst() + options.commandLine)
-        // Disable the console, so that the node opens only ports that the test chose.
+        // Disable the web UI, so that the node opens only ports that the test chose.
         start.environment["CASENODE_CONSOLE_LISTEN_PORT"] = "off"
         start.environment.merge(options.environment) { $1 }
         start.environment["SWIFT_BACKTRACE"] = "enable=no"
@@ -121,8 +121,9 @@ package final class NodeProcess: Sendable {
     /// A new client with the first admin's token.
     package func admin() throws -> CaseClient { try client(token: adminToken) }
 
-    /// Returns a client for this node. One attempt may use the whole deadline, because there is no
-    /// other node to try and a retry would see the first attempt's effects.
+    /// Returns a client for this node. It waits the whole deadline for a slow attempt instead of
+    /// retrying. There is no other node to try, and the slow attempt could still take effect and
+    /// change the retry's result.
     package func client(token: String, deadline: Duration = .seconds(20)) throws -> CaseClient {
         try CaseClient(
             CaseClientConfiguration(

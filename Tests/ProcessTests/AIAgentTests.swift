@@ -81,8 +81,8 @@ struct AIAgentTests {
             #expect(drafted.firstResponseAt == 0 && drafted.lastMessage.customers)
             #expect(try await !kim.get(known).hasDraft)
             for try await entry in kim.entries(of: known) { #expect(entry.kind == .created) }
-            // The draft causes no version conflict for a command that expects the earlier version.
-            // Sending a reply removes the draft.
+            // A command that expects the case version from before the AI agent's draft still
+            // succeeds. Sending a reply removes the draft.
             try await anna.execute(.assignToMe, on: known, expecting: 1)
             try await anna.execute(.comment("Is the router's light on?"), on: known)
             #expect(try await !anna.get(known).hasDraft)
@@ -92,8 +92,8 @@ struct AIAgentTests {
             )
             let again = try await scene.wait(for: known) { $0.hasDraft }
             #expect(again.owner == "anna" && again.status == .open)
-            // One matching keyword identifies the topic but not the question, so the agent
-            // escalates.
+            // Only "router" matches a prepared reply. One keyword is not enough, so the AI agent
+            // escalates the case.
             let refund = try await scene.ask("I want a refund for my router.")
             let handed = try await scene.wait(for: refund) { $0.status == .escalated }
             #expect(handed.escalation.reason == "No text answers this." && !handed.hasDraft)
@@ -130,8 +130,8 @@ struct AIAgentTests {
         }
     }
 
-    /// A crashed AI agent cannot give up its cases. They are released once a customer has waited
-    /// too long.
+    /// A crashed AI agent cannot release its cases. The cluster releases each one once its customer
+    /// has waited too long for a reply.
     @Test func casesOfACrashedAIAgentAreReleased() async throws {
         let adjust: (inout QueueEntry) -> Void = {
             $0.aiSendsUnseen = true

@@ -10,15 +10,15 @@ import Testing
 /// event.
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct CalendarTests {
-    /// The maximum size of one clock jump, in hours. The default skips the nights that the test
-    /// does not check. With a value of 12, every nightly job runs.
+    /// The furthest that the test moves the clocks in one jump, in hours. The default jumps over
+    /// nights that the test does not check. Set it to 12 to run the nightly job for every night.
     static let stepHours = Int64(TestSize.number("CASECLUSTER_CLOCK_STEP_HOURS", else: 24 * 7))
     static let casesOfABatch = 16
     /// The test moves the clocks to this long before an expected event. Nodes need two seconds to
     /// accept the jump. The remaining time is for checking that the event did not happen early.
     static let lead = TimeSpan(milliseconds: 6_000)
-    /// How late an event may be. Work starts within 1 s of the due time. The rest is tolerance for
-    /// a busy machine.
+    /// The maximum delay allowed for closing or archiving a case. The cluster starts such work
+    /// within 1 s of the due time. The rest is tolerance for a busy machine.
     static let late = TimeSpan(milliseconds: 5_000)
     static let zone = "Europe/Stockholm"
 
@@ -37,11 +37,12 @@ struct CalendarTests {
         let nodes = try await LocalCluster { _ in try clock.environment() }
         let journey = try await Journey(nodes, clock)
         let first = try await ResolvedCases.make(Self.casesOfABatch, journey.agent)
-        // The next batch becomes due on the night of the clock change, just after the nightly job
-        // has started.
+        // These cases will be due to close in the night when daylight saving time begins, just
+        // after that night's archiving job has started.
         try await journey.night(Self.nights[0])
         let late = try await ResolvedCases.make(Self.casesOfABatch, journey.agent)
-        // Resolve this batch at 16:00 local time. After the clock change, it is due at 17:00.
+        // Resolve these cases at 16:00 local time. They are due to close seven days later at 17:00,
+        // because daylight saving time begins in between.
         try await journey.travel(to: Self.begin + TimeSpan(milliseconds: 30 * 3_600_000))
         let second = try await ResolvedCases.make(Self.casesOfABatch, journey.agent)
         for batch in [first, late, second] {

@@ -77,7 +77,8 @@ struct ClockStepTests {
         #expect(asked.clockStep.time < solved.firstDue.rawValue)
         #expect(abs(asked.clockStep.aheadMs - Self.step.milliseconds) < 60_000)
         #expect(try await casectl("cluster", "status").contains("casectl clock accept"))
-        // Neither the agent's two-day token nor the case's seven-day window has expired.
+        // The node ignored the clock jump: the agent's two-day token still works, and the resolved
+        // case has not reached its seven-day deadline for closing.
         #expect(try await solved.now(agent).map(\.status) == [.resolved])
         let new = try await ResolvedCases.make(1, agent)
         #expect(new.firstDue < solved.firstDue + TimeSpan.days(1))
@@ -93,8 +94,8 @@ struct ClockStepTests {
         #expect(try await casectl("clock", "refuse").contains("set the machine's clock right"))
         #expect(try await admin.clusterStatus().clockStep.refused)
 
-        // Correct the clock. Then make a jump too small for the startup check to detect, and
-        // restart the node before the jump is confirmed.
+        // Correct the clock, then jump ten days ahead and restart the node. The jump must still
+        // need an admin's confirmation. The node must not mistake it for ten days of downtime.
         try clock.jump(to: clock.now + TimeSpan(milliseconds: -Self.step.milliseconds))
         _ = try await status(admin) { !$0.hasClockStep }
         try clock.jump(to: clock.now + TimeSpan.days(10))

@@ -66,8 +66,8 @@ final class CommentLoad: Sendable {
         while workers.count < count {
             let caseID = try await client.create(.entered("a worker's case", asOwner: true)).caseID
             let shard = Int(try CaseID(parsing: caseID).shard.rawValue)
-            // The cluster chooses the shard. Leave the case unused if that shard already has enough
-            // workers.
+            // The cluster chooses each new case's shard. To spread the load evenly, skip this case
+            // if its shard already has enough workers.
             guard workers.count(where: { $0.shard == shard }) * shards < count else { continue }
             let worker = Worker(number: workers.count, caseID: caseID, shard: shard)
             state.withLock { $0.workers.append(worker) }
@@ -79,7 +79,7 @@ final class CommentLoad: Sendable {
     var workers: [Worker] { state.value.workers }
     var total: Counts { state.value.counts }
 
-    /// Paused workers wait before their next attempt.
+    /// Pauses or resumes the workers. A paused worker waits before its next attempt.
     func pause(_ isPaused: Bool) { state.withLock { $0.isPaused = isPaused } }
 
     /// Makes the workers stop after their current comment.
@@ -99,8 +99,8 @@ final class CommentLoad: Sendable {
     /// measurement ends when `fault` has returned and every worker has received a new
     /// acknowledgement.
     ///
-    /// The time to the first acknowledgement would be misleading, because a node's last responses
-    /// can arrive after it was killed.
+    /// Measuring only until the first acknowledgement would understate the outage, because a node's
+    /// last responses can arrive after it was killed.
     func silences(during fault: () async throws -> Void) async rethrows -> [Duration] {
         state.withLock { state in
             state.silences = [:]
@@ -179,8 +179,8 @@ final class CommentLoad: Sendable {
                 }
                 if try await !client.verify(id).valid { audit.fail("\(id): a broken chain") }
             } catch {
-                // The case and the token were acknowledged writes too, so a missing one counts as
-                // data loss.
+                // A missing case or access token also counts as data loss, because the cluster had
+                // acknowledged creating both.
                 guard [.notFound, .unauthenticated].contains(error.code) else { throw error }
                 audit.fail("\(id): \(error.code)")
             }

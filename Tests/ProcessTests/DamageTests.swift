@@ -53,12 +53,12 @@ struct DamageTests {
 
     // MARK: Torn writes
 
-    /// A crash can leave any part of the last writes on disk.
+    /// A node must recover from a log write that a crash left incomplete.
     ///
-    /// To simulate this, kill a node, restart it, add one comment and kill it again. Then append
-    /// only part of the new log bytes to the log from the first kill. The result looks like an
-    /// interrupted, unacknowledged write. `log.meta` also comes from the first kill, so it does not
-    /// mark the appended bytes as durable.
+    /// The test kills a node and saves its files. It restarts the node, adds one comment and kills
+    /// it again. It then appends only part of the new log bytes to the saved log, which looks like
+    /// an interrupted, unacknowledged write. The saved `log.meta` does not mark these bytes as
+    /// durable.
     @Test(arguments: [UInt64(1)])
     func tornWriteLosesNoAcknowledgedData(seed: UInt64) async throws {
         let (scene, first) = try await prepare(comments: 60)
@@ -195,14 +195,15 @@ struct DamageTests {
         ) async throws {
             let options = try scene.copy(of: scene.options.dataDirectory)
             try damage(options.dataDirectory)
-            // Start twice: the second start must not mistake files left by the first for a new
-            // node.
+            // Start the node twice and expect a refusal each time. This checks that the first
+            // attempt leaves no files that make the damaged directory look like a new node's.
             for attempt in 1...2 {
                 try await options.expectRefusal(status, saying: words, "\(name), start \(attempt)")
             }
         }
         let files = FileManager.default
-        // Use the store of the shard whose log has certainly been compacted.
+        // Choose a shard whose log has certainly been compacted, so that its store cannot be
+        // rebuilt from the log.
         let shard = try CaseID(parsing: scene.caseID).shard
         let store = "shard-000\(shard.rawValue).sqlite"
         try await expect("a shard's store", Self.damagedCode, ["the store has lost"]) { path in

@@ -21,7 +21,7 @@ final class DirectoryWatch: Sendable {
         (UInt32(IN_CREATE), .created), (UInt32(IN_MODIFY), .written),
         (UInt32(IN_MOVED_TO), .movedHere), (UInt32(IN_DELETE), .removed),
     ]
-    /// The buffer holds a few hundred events.
+    /// The size of the read buffer, enough for a few hundred inotify events.
     private static let bufferBytes = 1 << 16
 
     private let descriptor: Int32
@@ -40,7 +40,7 @@ final class DirectoryWatch: Sendable {
         Thread.detachNewThread { Self.read(descriptor, handler) }
     }
 
-    /// Ends the thread, which closes the descriptor.
+    /// Stops watching. The thread that reads events then closes the inotify descriptor and exits.
     func stop() { inotify_rm_watch(descriptor, watch) }
 
     private static func read(_ descriptor: Int32, _ handler: (Event) -> Void) {

@@ -3,10 +3,10 @@ import Foundation
 import ProcessSupport
 import Testing
 
-/// Goal: cases are assigned automatically to available agents, and no agent exceeds their maximum,
-/// even when nodes crash.
-/// Method: agents list and close their cases while nodes are killed. Only the owner closes a case,
-/// so a list never shows more cases than the agent held at one time.
+/// Goal: cases are assigned automatically to available agents, and no agent exceeds their case
+/// limit, even when nodes crash.
+/// Method: agents list and close their cases while nodes are killed. An agent closes no case while
+/// listing, so a list longer than the limit proves that the limit was exceeded.
 @Suite(.serialized, .timeLimit(.minutes(5)))
 struct DistributionTests {
     static let cases = TestSize.number("CASECLUSTER_DISPATCHED", else: 150)
@@ -59,7 +59,7 @@ struct DistributionTests {
         #expect(done.withLock { $0 } == Self.cases)
         let live = CaseFilter.with { $0.statuses = [.new, .escalated, .assigned, .open] }
         #expect(try await boss.count([live]) == [0])
-        // The coordinator learns of the last closed cases with a short delay.
+        // Poll, because the coordinator learns with a short delay that the last cases were closed.
         var board = try await boss.board()
         while !board.lines.isEmpty || board.agents.contains(where: { $0.inHand > 0 }) {
             try await Task.sleep(for: Self.pace)
@@ -144,7 +144,8 @@ struct DistributionTests {
             let holder = owner == "agent-1" ? one : other
             try await holder.execute(.close(notes: "Helped."), on: made.caseID)
         }
-        // Both agents can still take exactly their maximum number of cases.
+        // The refused claims used up no capacity: each agent can still take cases up to exactly
+        // their limit.
         for client in [one, other] {
             for number in 0..<Self.maximum {
                 try await client.execute(

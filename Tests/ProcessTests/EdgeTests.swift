@@ -3,7 +3,7 @@ import Foundation
 import ProcessSupport
 import Testing
 
-/// Tests unauthenticated connections to a node's listeners, and certificate renewal for the desk.
+/// Tests unauthenticated connections to a node's listeners, and certificate renewal for the web UI.
 @Suite(.serialized, .timeLimit(.minutes(2)))
 struct EdgeTests {
     /// Goal: idle and slow connections do not lock users out, break the node's log or crash the
@@ -13,7 +13,8 @@ struct EdgeTests {
     /// IP address as an agent. Meanwhile, check that the agent's pages and API calls and the health
     /// probes still work.
     @Test func idleAndSlowConnectionsDoNotLockUsersOut() async throws {
-        // Allow the descriptors that the node needs itself, plus a few connections per listener.
+        // The node's file descriptor limit. It covers the node's internal needs, plus only a few
+        // connections per listening port.
         let descriptors = 330 + 6 * ProcessInfo.processInfo.processorCount
         let desk = freePort()
         var options = try NodeProcess.Options(["--shards", "1", "--console-listen-port", "\(desk)"])
@@ -55,8 +56,8 @@ struct EdgeTests {
         #expect(await cast.node.stop() == 0)
     }
 
-    /// Browsers get a renewed certificate without a restart. The web server can still connect to
-    /// its own node, whose certificate was also renewed.
+    /// The web server presents a renewed certificate to browsers without a restart. Its calls to
+    /// the node's API also keep working after the renewal.
     @Test func webUIReloadsARenewedCertificate() async throws {
         let (open, local) = (freePort(), freePort())
         func start(_ host: String, _ desk: Int) async throws -> NodeProcess {
@@ -64,7 +65,8 @@ struct EdgeTests {
             return try await NodeProcess.start(.init(["--shards", "1"] + console, hasTLS: true))
         }
         let nodes = try await [start("0.0.0.0", open), start("127.0.0.1", local)]
-        // The second desk speaks plain HTTP to browsers, and TLS to its node.
+        // Check the certificate on the first node's web port and on the second node's API port. The
+        // second node's web port has no certificate, because it uses plain HTTP.
         let ports = [open, nodes[1].options.port]
         var before: [String] = []
         for port in ports { before.append(try await certificate(port: port)) }
@@ -78,7 +80,8 @@ struct EdgeTests {
                 try await Task.sleep(for: .milliseconds(200))
             }
         }
-        // This is the desk's first call to its node, so it opens a new connection.
+        // This is the web server's first call to the node's API, so it opens a new connection and
+        // sees the renewed certificate.
         let admin = try Browser(port: local, token: try nodes[1].adminToken)
         #expect(try admin.status("/people") == "200")
         for node in nodes { #expect(await node.stop() == 0) }

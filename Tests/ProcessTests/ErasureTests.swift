@@ -8,7 +8,8 @@ import Testing
 /// data directories.
 @Suite(.serialized, .timeLimit(.minutes(5)))
 struct ErasureTests {
-    /// Text that appears in the mail's header, subject and body, and in staff messages.
+    /// Strings that must be gone after the erasure. They appear in the mail's header, subject and
+    /// body, and in staff messages.
     private static let words = ["Zweifel", "q.zweifel@clinic", "glioblastoma", "born in 1961"]
     private static let kept = "a lamp that flickers"
     private static let timeMax = Duration.seconds(60)

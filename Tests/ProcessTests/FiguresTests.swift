@@ -64,7 +64,8 @@ struct FiguresTests {
         try await nodes.stopAll()
     }
 
-    /// Recomputes the statistics from an export during which no case changed.
+    /// Recomputes the statistics from an export of all cases, and compares them with the cluster's.
+    /// The export is used only if no case changed while it ran.
     private func compare(_ nodes: LocalCluster, _ token: String) async throws {
         let folder = nodes.directory.path
         let environment = [

@@ -23,8 +23,8 @@ struct GracefulRestartTests {
         var random = SeededGenerator(seed: seed)
         let nodes = try await LocalCluster(["--shards", "\(Self.shards)"])
         let client = try nodes.client(token: await nodes.admin().add("load", .agent)) {
-            // Restrict retries only if `gapMax` is set. Three attempts are then enough, because
-            // they span more than `gapMax`. Otherwise the machine may be busy, so keep the default
+            // If the test limits the outage to `gapMax`, also limit the client to three attempts,
+            // which outlast such an outage. Otherwise the machine may be busy, so keep the default
             // retry policy.
             guard Self.gapMax != nil else { return }
             $0.deadline = .seconds(2)

@@ -136,7 +136,8 @@ struct HostileWireTests {
             let cast = scene.cast
             let sven = cast.supervisor.token
             let known = try CaseID(parsing: scene.caseID)
-            // The cluster has four shards, but an ID can refer to any of 1,024.
+            // A well-formed case ID can name any of 1,024 shards. Use a shard that this four-shard
+            // cluster does not have.
             let strange = CaseID(tick: known.tick, shard: ShardID(1_000), sequence: 0)
             let never = CaseID(tick: 1, shard: known.shard, sequence: 7)
             // Replace the check character with a different valid character.
@@ -277,7 +278,7 @@ struct HostileWireTests {
                 socket.send((seed % 2 == 0 ? preface : []) + noise)
                 // The socket closes here, without waiting for the node's response.
             }
-            // Silent connections must use no resources other than their sockets.
+            // Idle connections must not keep the node from serving other clients.
             let silent = try (0..<64).map { _ in try RawSocket(port: port) }
             #expect(try await scene.cast.kim.get(scene.caseID).title == "a case")
             #expect(silent.count == 64)

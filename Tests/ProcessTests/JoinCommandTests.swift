@@ -77,9 +77,9 @@ struct JoinCommandTests {
         return outcome.errors
     }
 
-    /// Goal: an address that peers cannot use is refused with a suggestion. A mistyped address can
-    /// be corrected permanently. A join that never completes can be cancelled without any node
-    /// losing its vote.
+    /// Goal: an admin can recover from mistakes in `node join`. An unusable peer address is refused
+    /// with a suggestion. A mistyped address can be corrected permanently. An unfinished join can
+    /// be cancelled, and all voters remain voters.
     @Test func wrongJoinCanBeCorrectedOrCancelled() async throws {
         let node = try await NodeProcess.start(first)
         let join = ["node", "join", "--no-wait", "--id"]
@@ -117,7 +117,8 @@ struct JoinCommandTests {
         )
         let done = try await casectl("node", "join", "--id", "2", "--peer-address", address)
         #expect(done.output.contains("node 2 holds all 17 groups"), "\(done.errors)")
-        // The node's own configuration still has the old address.
+        // Restart the node. The corrected address must stay in effect, although the node's
+        // configuration file still has the old one.
         #expect(try await starting.stop() == 0)
         let second = try await NodeProcess.start(options)
 

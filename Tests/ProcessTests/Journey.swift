@@ -16,8 +16,8 @@ final class Journey {
     private var latestClose = TimeSpan(milliseconds: 0)
     private var latestArchive = TimeSpan(milliseconds: 0)
 
-    /// Uses the default settings except for the time zone, because the default zone has no daylight
-    /// saving time.
+    /// Creates the clients and switches the cluster to a time zone with daylight saving time. All
+    /// other settings keep their defaults.
     init(_ nodes: LocalCluster, _ clock: FakeClock) async throws {
         self.clock = clock
         each = try nodes.ids.map { try nodes.admin([$0]) }
@@ -35,8 +35,8 @@ final class Journey {
         """
     }
 
-    /// Advances the clock through every nightly job before `end`. Does nothing if the test advances
-    /// the clock by a day or more per step.
+    /// Advances the clock to each nightly job before `end` and checks that the job runs. Does
+    /// nothing if the test moves the clock in steps of a day or more.
     func nights(before end: Timestamp) async throws {
         guard CalendarTests.stepHours < 24 else { return }
         for night in CalendarTests.nights where night > clock.now && night < end {
@@ -47,7 +47,8 @@ final class Journey {
     /// Checks that the nightly job starts at `begin` and archives exactly these cases.
     func night(_ begin: Timestamp, archives batches: [ResolvedCases] = []) async throws {
         try await travel(to: begin)
-        // Check that nothing happens early. On a busy machine this loop may not run at all.
+        // Check that the job does not start early. On a busy machine, `begin` may already have
+        // passed, which skips this check.
         var last = try await admin.nights(count: 1).first
         while clock.now < begin {
             #expect(last?.boundary ?? 0 < begin.rawValue, "a night began early")

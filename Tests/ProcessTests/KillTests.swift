@@ -5,9 +5,9 @@ import ProcessSupport
 import Testing
 
 /// Goal: every acknowledged write survives `kill -9`, exactly once and in order.
-/// Method: 64 workers each keep one comment in flight while the node is killed repeatedly. The
-/// node's phase counters let the test kill it during a specific operation, such as a sync. Finally,
-/// every case is read and compared with the acknowledged writes.
+/// Method: 64 workers each keep one comment in flight while the node is killed repeatedly. The node
+/// reports its current operation in a shared file, so the test can kill it during a sync, for
+/// example. Finally, every case is read and compared with the acknowledged writes.
 @Suite(.serialized)
 struct KillTests {
     /// Sets very small limits, so that the node constantly starts new log segments, discards old
@@ -18,11 +18,12 @@ struct KillTests {
     static let workers = 64
     /// The number of kills. The test that discards unsynced data uses half as many.
     static let kills = TestSize.number("CASECLUSTER_KILLS_ALONE", else: 20)
-    /// The phases during which the test tries to kill the node. These are the phases that change
-    /// files.
+    /// The storage operations during which the test tries to kill the node. These are the
+    /// operations that change files.
     static let targets = ["sync", "roll", "retire", "checkpoint", "store checkpoint"]
         .compactMap { PhaseFile.names.firstIndex(of: $0) }
-    /// The maximum number of extra kills used to hit phases that the planned kills missed.
+    /// The maximum number of extra kills. They are used if the planned kills did not interrupt
+    /// every operation in `targets`.
     static let extraKillsMax = 40
 
     struct Outcome {
@@ -61,8 +62,8 @@ struct KillTests {
         #expect(outcome.refusals.isEmpty, "KILL_SEED=\(seed) \(outcome.refusals)")
     }
 
-    /// Negative control: a node that does not sync must lose data. Otherwise the test above proves
-    /// nothing.
+    /// Negative control: a node that does not sync must lose data. This proves that the other kill
+    /// tests can detect a missing sync.
     @Test func aNodeThatDoesNotSyncLosesData() async throws {
         let outcome = try await Self.run(kills: 1, seed: 1, losesUnsynced: true, expectsLoss: true)
         print("the control lost \(outcome.lost), refused \(outcome.refusals.count) starts")
@@ -118,8 +119,8 @@ struct KillTests {
             }
             load.pause(false)
         }
-        // Do not wait for progress if loss is expected, because comments on lost cases never
-        // succeed.
+        // If the test expects data loss, do not wait for more comments to succeed. A comment on a
+        // lost case never does.
         if expectsLoss {
             outcome.lost = try await load.lost()
         } else {
@@ -131,8 +132,8 @@ struct KillTests {
         return outcome
     }
 
-    /// Spins until the node enters the phase. The wait is bounded, because the load determines how
-    /// often a phase occurs.
+    /// Busy-waits until the node starts the given storage operation, such as a checkpoint. Gives up
+    /// after two seconds, because the operation may be rare under the current load.
     private static func aim(at phase: Int, _ file: PhaseFile) {
         let begun = file.begun(phase)
         let deadline = ContinuousClock.now + .seconds(2)

@@ -46,7 +46,8 @@ struct LifecycleProcessTests {
         let id = try await script.create(.saying("the door is stuck"), by: kim)
         try await script.act(sven, .assign(to: "anna", reason: mark), on: id, to: .assigned)
         let accepted = try await script.act(anna, .accept, on: id, to: .open)
-        // Leave enough time for the next calls, even on a slow machine.
+        // Park the case for three seconds, so that the next calls finish before it resumes, even on
+        // a slow machine.
         let soon = accepted.at + 3_000
         try await script.act(anna, .park(reason: mark, until: soon), on: id, to: .parked)
         let resumed = try await events(of: id, until: .open, version: 4, by: sven).last
@@ -64,16 +65,16 @@ struct LifecycleProcessTests {
         let solution = CaseOperation.proposeSolution(note: mark, message: "oiled")
         try await script.act(anna, solution, on: id, to: .resolved)
         try await script.act(kim, .rejectSolution(reason: "still stuck"), on: id, to: .open)
-        // Shorten the window only now. Otherwise the case could have closed before the rejection
-        // above.
+        // Shorten `reopen-window` only now. Otherwise the case could have closed automatically
+        // before the customer rejected the first solution.
         try await cast.admin.setSetting("reopen-window", to: "1s")
         let resolved = try await script.act(anna, solution, on: id, to: .resolved)
         try await cast.admin.setSetting("reopen-window", to: "7d")
         let closed = try await events(of: id, until: .closed, by: sven).last
         #expect(closed?.action == "close-by-timer" && closed?.version == resolved.version + 1)
         let late = (closed?.at ?? 0) - resolved.at - 1_000
-        // The sweep starts within a second of the due time. The rest is tolerance for a busy
-        // machine.
+        // The cluster starts closing a case within a second of its due time. The rest is tolerance
+        // for a busy machine.
         #expect((0...3_000).contains(late), "closed \(late) ms after it was due")
         let archived = try await events(of: id, until: .archived, by: sven).last
         #expect(archived?.action == "archive")
@@ -143,7 +144,8 @@ struct LifecycleProcessTests {
 
     private func noRequesterSeesWhatStaffWrite(_ cast: Cast) async throws {
         let staff = try await everything(cast.supervisor)
-        // Control: staff do see the marker.
+        // Control: the supervisor must see `mark`, which tags staff-only text. Otherwise its
+        // absence from the requester's view would prove nothing.
         #expect(staff.count { $0.contains(Self.mark) } > 20)
         let seen = try await everything(cast.kim)
         #expect(seen.count > 30)
@@ -169,8 +171,8 @@ struct LifecycleProcessTests {
         }
         var request = WatchRequest()
         request.fromStart = true
-        // Create a sentinel case. When it appears in the feed, all earlier events have been
-        // delivered. Both requesters and staff can create one.
+        // Create a case to mark the end of the feed: once it appears, all earlier events have been
+        // delivered. This works whether `client` is a requester or staff.
         let end = try await client.create(.entered("the end of the feed")).caseID
         for try await event in try client.watch(request, includesHeartbeats: true) {
             if event.caseID == end { break }
@@ -273,8 +275,8 @@ struct LifecycleProcessTests {
             var request = WatchRequest()
             request.resumeToken = token
             request.fromStart = token.isEmpty
-            // Stop before the end of the round, so that the next watch receives the rest after the
-            // kill.
+            // Leave the last seven events unread. The next watch must deliver them after the node
+            // has been killed and restarted.
             let wanted = (round + 1) * perRound * ids.count - 7
             for try await event in try sven.watch(request) where pieces.count < wanted {
                 pieces.append(event)

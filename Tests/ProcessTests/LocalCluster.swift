@@ -186,8 +186,7 @@ final class LocalCluster: Sendable {
     ) async throws -> (leaderOfMost: UInt64, leaderOfFewest: UInt64, coordinator: UInt64) {
         let status = try await status(at: id)
         let coordinator = max(1, status.coordinator)
-        // If nodes lead equally many groups, rank the coordinator higher, so that another node
-        // becomes `leaderOfFewest`.
+        // Break ties so that the coordinator is not chosen as `leaderOfFewest`.
         func rank(_ id: UInt64) -> (Int, Int) {
             (status.groups.count { $0.leader == id }, id == coordinator ? 1 : 0)
         }

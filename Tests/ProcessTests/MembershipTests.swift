@@ -66,8 +66,8 @@ struct MembershipTests {
         let after = try cluster.client(token: before.token)
         #expect(try await after.get(made.caseID).version == 1)
         _ = try await after.execute(.comment("read after it"), on: made.caseID)
-        // Wait until the cluster has recorded the new addresses. A node that restarts with its
-        // original options needs them to find its peers.
+        // Wait until the cluster has recorded the new addresses. A node whose options still list
+        // the old addresses relies on that record to find its peers.
         var addresses: Set<String> = []
         while addresses.count < 5 {
             addresses = Set(try await cluster.status().nodes.filter(\.alive).map(\.address))
@@ -106,14 +106,15 @@ struct MembershipTests {
         try FileManager.default.moveItem(atPath: disk, toPath: disk + ".kept")
         await load.advance(by: 300)
         try await cluster.admit(4, replacing: 2)
-        // The node lost its votes with its disk, so it must not restart as the same member.
+        // The node lost its record of Raft votes with its disk. It must not restart under the same
+        // ID, because it could vote twice in one term.
         let wiped = try await #require(throws: NodeProcess.DidNotStart.self) {
             try await cluster.start(2)
         }
         #expect(wiped.errors.contains("node 2 has taken part in this cluster"), "\(wiped)")
         try await cluster.start(4)
-        // With one node lost, killing the coordinator breaks the quorum. The replacement resumes
-        // when the coordinator restarts.
+        // One node is already down, so killing the coordinator leaves no quorum. Replacing the lost
+        // node must continue once the coordinator has restarted.
         let coordinator = try await cluster.status().coordinator
         try await cluster.kill(coordinator)
         try await cluster.start(coordinator)

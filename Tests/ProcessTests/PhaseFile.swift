@@ -2,7 +2,8 @@ import Foundation
 import Glibc
 import ReplicationLog
 
-/// A node's phase counters, memory-mapped from a file that outlives the process.
+/// Reads the counters that show which storage operation (phase) a node is in, such as a sync. They
+/// are in a memory-mapped file, which stays readable after the node is killed.
 final class PhaseFile: @unchecked Sendable {
     // `@unchecked` is safe, because this class only reads counters that another process writes. At
     // worst, an inconsistent read makes a test kill the node at the wrong moment.

@@ -6,7 +6,7 @@ import ProcessSupport
 
 /// Snapshots of cases taken right after they were resolved, keyed by ID.
 struct ResolvedCases: Sendable {
-    /// The default reopen window.
+    /// How long a customer can reopen a resolved case by default.
     static let window = TimeSpan.days(7)
     private static let workers = 64
 

@@ -27,7 +27,8 @@ final class Script {
         return receipt.caseID
     }
 
-    /// Sends an action twice, then checks that a different action with the same key is refused.
+    /// Sends an action twice with one idempotency key. Then checks that a different action with
+    /// that key is refused.
     @discardableResult
     func act(
         _ client: CaseClient,
@@ -60,8 +61,8 @@ final class Script {
     }
 }
 
-/// Collects a case's feed events until it reaches `status`. Only the suite's time limit bounds the
-/// wait.
+/// Collects a case's feed events until the case reaches `status`. There is no timeout other than
+/// the test suite's time limit.
 func events(
     of caseID: String,
     until status: CaseState,

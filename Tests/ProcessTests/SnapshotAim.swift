@@ -10,8 +10,8 @@ final class SnapshotAim: Sendable {
         case swap = "when the old store's log had been removed"
         case installed = "when it was in the store's place"
 
-        /// A kill during this step leaves a file whose name contains this text. Nil if the step may
-        /// end too quickly to check that.
+        /// Part of the name of the file that is left behind if the node is killed during this step.
+        /// Nil if the step is too short to reliably leave such a file.
         var leaves: String? {
             switch self {
             case .transfer: ".incoming."

@@ -20,13 +20,14 @@ struct SnapshotCrashTests {
     ]
     /// Uses large comments, so that a snapshot is sent in several chunks.
     static let textBytes = 4_000
-    /// The number of comments written before the first pause. They put a few megabytes in each
-    /// store.
+    /// The number of comments written before the test starts to disrupt the follower. They put a
+    /// few megabytes in each store.
     static let commentsBefore = 600
-    /// How many entries the other nodes' checkpoints must be ahead of the follower. This is several
-    /// times more than they retain for lagging followers.
+    /// How many log entries the follower must fall behind the other nodes' checkpoints. They keep
+    /// far fewer entries than this, so the follower will need a snapshot.
     static let entriesAhead: UInt64 = 64
-    /// The maximum number of snapshot chunks received before the kill. A full snapshot has more.
+    /// The node is killed after receiving at most this many snapshot chunks. A full snapshot has
+    /// more, so the transfer is always incomplete.
     static let piecesMax = 6
     /// The number of kills at each step of the installation.
     static let rounds = TestSize.number("CASECLUSTER_SNAPSHOT_KILLS", else: 1)
@@ -144,8 +145,8 @@ private final class Scene {
         let there = try await shards(others[0]).map(\.appliedIndex)
         while !zip(try await shards(follower).map(\.appliedIndex), there).allSatisfy({ $0 >= $1 }) {
         }
-        // Wait, because another thread updates `aim.installed`. If no snapshot is installed, the
-        // suite's time limit ends this loop.
+        // Wait until another thread has counted the snapshot installation in `aim.installed`. If
+        // that never happens, the suite's time limit fails the test.
         while aim.installed <= before { await Task.yield() }
     }
 

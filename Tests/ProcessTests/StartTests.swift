@@ -124,7 +124,7 @@ struct StartTests {
         let before = try FileTree(options.dataDirectory)
         try await options.expectRefusal(Self.configurationCode, saying: ["is not this node's log"])
         #expect(before.changes(to: try FileTree(options.dataDirectory)) == [])
-        // Control: the node starts once its identity is restored.
+        // Sanity check: the node starts again once the original identity file is restored.
         try Data(text.utf8).write(to: URL(filePath: identity))
         #expect(await (try NodeProcess.start(options)).stop() == 0)
     }
@@ -140,7 +140,8 @@ struct StartTests {
         )
         let client = try node.admin()
         #expect(try await client.clusterStatus().shardCount == 1)
-        // A port in use is not a configuration error. The message names the port.
+        // If the port is in use, the node exits with code 1 instead of the code for configuration
+        // errors. The error message includes the port.
         var third = try NodeProcess.Options()
         third.port = options.port
         try await third.expectRefusal(1, saying: ["127.0.0.1:\(options.port)"])

@@ -24,8 +24,8 @@ struct SupportTests {
         }
     }
 
-    /// Children must not inherit other descriptors. An inherited pipe would stay open after its
-    /// writer exits.
+    /// A child process must inherit only standard input, output and error. If it inherited an
+    /// unrelated pipe, that pipe would stay open after its real writer exits.
     @Test func childGetsOnlyStdioAndItsWorkingDirectory() async throws {
         let directory = try TemporaryDirectory()
         let pipe = Pipe()
@@ -45,8 +45,9 @@ struct SupportTests {
         #expect(await other.end() == -SIGKILL)
     }
 
-    /// A killed process leaves a libfaketime semaphore named after its PID. A later process with
-    /// the same PID must still start. The shell creates such a leftover and then execs the program.
+    /// libfaketime creates a semaphore named after the PID, and leaves it behind if the process is
+    /// killed. A later process with the same PID must still start. To simulate this, a shell
+    /// creates the semaphore and then runs the program with `exec`, which keeps the PID.
     @Test func fakeClockWorksDespiteALeftoverSemaphore() async throws {
         let clock = try FakeClock(startingAt: Self.start)
         let left = "/dev/shm/sem.faketime_sem_"

@@ -16,8 +16,8 @@ import Testing
         try await options.casectl(arguments, without: variable)
     }
 
-    /// The first command for a new cluster can wait for the node to start. Other commands fail
-    /// immediately if no node is running.
+    /// `cluster status --wait` waits for the node to start. Other commands fail immediately if no
+    /// node is running.
     @Test func firstCommandWaitsForTheNodeAndOthersFailFast() async throws {
         let clock = ContinuousClock()
         let begin = clock.now

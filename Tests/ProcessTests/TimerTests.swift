@@ -4,28 +4,31 @@ import Foundation
 import ProcessSupport
 import Testing
 
-/// Tests the coordinator's timers on three real nodes, one of which is killed during a sweep.
+/// Tests the coordinator's timers on three real nodes. One node is killed while overdue cases are
+/// being closed.
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct TimerTests {
     /// The number of cases that become due together.
     private static let dueCases = TestSize.number("CASECLUSTER_DUE_CASES", else: 2_000)
-    /// A sweep is short, so the kill may come too late on a busy machine. The test then retries
-    /// with new nodes, up to this many attempts.
+    /// The maximum number of attempts to kill the coordinator while it is closing cases. On a busy
+    /// machine the kill may come after it has finished, and the test then starts over with new
+    /// nodes.
     private static let attemptsMax = 5
     /// 2026-03-08 20:00 UTC.
     private static let begin = Timestamp(millisecondsSince1970: 1_773_000_000_000)
 
-    /// Goal: when many cases become due together, each is closed exactly once and never early. This
-    /// holds even if the coordinator is killed after closing 10% to 90% of them.
-    /// Method: use the default reopen window of seven days, and keep all three nodes down until the
-    /// last case is due.
+    /// Goal: when many resolved cases are due to close together, each is closed exactly once and
+    /// never early. This holds even if the coordinator is killed after closing 10% to 90% of them.
+    /// Method: resolve the cases and stop all three nodes. Move the clock seven days ahead, when
+    /// all cases are due, and restart the nodes.
     @Test func eachCaseClosesOnceDespiteACoordinatorKill() async throws {
         for _ in 0..<Self.attemptsMax where try await killsInTime() { return }
         Issue.record("each kill came too late to prove anything")
     }
 
-    /// - Returns: whether the coordinator was killed while 10% to 90% of the cases were closed. All
-    ///   other checks apply either way.
+    /// Runs the scenario and its checks once.
+    /// - Returns: true if the coordinator was killed after closing 10% to 90% of the cases, as the
+    ///   test requires.
     private func killsInTime() async throws -> Bool {
         let clock = try FakeClock(startingAt: Self.begin)
         let nodes = try await LocalCluster { _ in try clock.environment() }
@@ -54,8 +57,8 @@ struct TimerTests {
         try await nodes.startAll()
         try await nodes.expectEqualReplicas()
         try await nodes.stopAll()
-        // Use the count before the kill. Shards finish the sweeps they already received, so the
-        // later count may be higher.
+        // Use the number of cases that were closed just before the kill. The number can still grow
+        // afterwards, because shards finish the commands that they have already received.
         return atKill.lowerBound <= Self.dueCases * 9 / 10
     }
 
@@ -103,7 +106,8 @@ struct TimerTests {
         #expect(seen.count == Self.dueCases)
     }
 
-    /// Kills the coordinator's node while 10% to 90% of the cases are closed.
+    /// Kills the coordinator's node partway through closing the due cases, once at least 10% are
+    /// closed.
     /// - Returns: the number of closed cases just before and just after the kill.
     private func killCoordinatorAmid(_ nodes: LocalCluster) async throws -> ClosedRange<Int> {
         var status = ClusterStatus()

@@ -25,7 +25,7 @@ struct TopTests {
         let nodes: [Node]
         let groups: [Group]
 
-        /// Whether every group had a node that reported itself as leader in this sample.
+        /// Whether every Raft group has a leader in this sample.
         var hasEveryLeader: Bool {
             nodes.reduce(0) { $0 + $1.leads } == groups.count
                 && groups.allSatisfy { $0.leader != nil && $0.lag_entries != nil }
@@ -65,7 +65,8 @@ struct TopTests {
         let load = try await nodes.load(workers: 8, shards: 4)
         await load.advance(by: 50)
         var samples: [Sample] = []
-        // Retry, because leadership may change while the nodes are queried in turn.
+        // Retry until the sample is consistent. The nodes are queried one after another, and
+        // leadership may change in between.
         repeat {
             let shown = try await top(
                 nodes,

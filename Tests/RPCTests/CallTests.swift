@@ -54,8 +54,8 @@ struct CallTests {
         }
     }
 
-    /// Most clients accept only 8 KiB of headers, so a longer error message would make them lose
-    /// the whole status.
+    /// A long error message is truncated. Most clients accept only 8 KiB of headers, and would
+    /// otherwise not receive the status at all.
     @Test func longErrorMessageIsTruncated() async throws {
         try await Harness.run { harness in
             let failed = await status { try await harness.client.unary(Echo.talk, []) }
@@ -166,7 +166,8 @@ struct CallTests {
         }
         let server = limits()
         let client = limits()
-        // Use small messages with small windows, which need a round trip every few bytes.
+        // If the flow-control window is small, keep the messages small too. Every few bytes then
+        // need a round trip, so large messages would make the test slow.
         let bytesMax =
             switch min(server.0.streamWindowBytes, client.0.streamWindowBytes) {
             case 1: 50
@@ -220,8 +221,8 @@ struct CallTests {
         try await Harness.run { harness in
             let first = harness.client.stream(Echo.stuck)
             first.writer.write([1])
-            // A later response on the same connection proves that the server has started the
-            // streaming call.
+            // Make a unary call on the same connection. Once it returns, the server must have
+            // started the earlier streaming call too.
             _ = try await harness.client.unary(Echo.unary, [])
             first.cancel()
             await harness.echo.waitCancelled(1)

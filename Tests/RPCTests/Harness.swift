@@ -203,7 +203,8 @@ final class Echo: Sendable {
             }
             call.context.onCancel { task.cancel() }
         }
-        // Ignores backpressure and writes either 30 messages or an unlimited number.
+        // Writes without regard to backpressure: 30 messages if the request is `[0]`, otherwise
+        // until the stream closes.
         router.stream(Self.overrun) { call in
             let piece = [UInt8](repeating: 7, count: 10_000)
             call.messages.receive { inbound in
@@ -272,7 +273,7 @@ final class Echo: Sendable {
     /// Waits until `count` handlers have been notified of cancellation.
     func waitCancelled(_ count: Int) async { await cancelledCalls.wait { $0 >= count } }
 
-    /// The number of calls currently held.
+    /// The number of calls to `hold` that are waiting for `releaseHeld`.
     var heldCount: Int { held.withLock { $0.count } }
 
     /// Completes each held call by echoing its message.

@@ -62,8 +62,8 @@ struct HostileClientTests {
         }
     }
 
-    /// A small header block that decompresses to tens of megabytes is counted against the limit but
-    /// not stored.
+    /// Tests an HPACK bomb: a small header block that decompresses to tens of megabytes. The server
+    /// must enforce its header size limit without keeping the headers in memory.
     @Test func headerBomb() async throws {
         try await run { peer, _ in
             // Add one long field to the HPACK table (0x40), then refer to it many times with one
@@ -199,9 +199,9 @@ struct HostileClientTests {
         }
     }
 
-    /// A client whose calls all time out can retry them. The timed-out streams immediately stop
-    /// counting toward the stream limit. If the server refuses streams above that limit, it does
-    /// not treat them as abuse.
+    /// The connection must stay open when all of a client's calls time out and are retried.
+    /// Timed-out streams immediately stop counting toward the concurrent stream limit. Streams
+    /// refused because of that limit do not count as an attack.
     @Test func callTimeoutsDoNotCloseTheConnection() async throws {
         try await run(server: { $0.http2.concurrentStreamsMax = 100 }) { peer, harness in
             peer.send(RawPeer.hello())
@@ -211,7 +211,8 @@ struct HostileClientTests {
                 stream += 1_000
                 for stream in streams {
                     peer.send(RawPeer.call(stream, Echo.hold))
-                    // Standard gRPC clients also send a WINDOW_UPDATE before the response arrives.
+                    // Imitate standard gRPC clients, which send a WINDOW_UPDATE before the response
+                    // arrives.
                     peer.send(
                         RawPeer.frame(RawFrame.windowUpdate, stream: stream, RawPeer.bytes(1))
                     )
@@ -226,7 +227,8 @@ struct HostileClientTests {
         }
     }
 
-    /// Handlers of reset streams keep running and count against a separate limit until they finish.
+    /// When a client resets a stream, its handler may keep running. Such handlers count toward
+    /// `abandonedHandlersMax` until they finish.
     @Test func resetStreamsStillCount() async throws {
         try await run(server: { $0.http2.abandonedHandlersMax = 3 }) { peer, harness in
             var bytes = RawPeer.hello()
@@ -247,7 +249,8 @@ struct HostileClientTests {
         }
     }
 
-    /// A streaming handler ends when its caller resets the stream, which frees its slot.
+    /// A streaming handler ends when the client resets its stream, so it no longer counts toward
+    /// `abandonedHandlersMax`.
     @Test func resettingAStreamingCallFreesItsSlot() async throws {
         try await run(server: { $0.http2.abandonedHandlersMax = 3 }) { peer, _ in
             peer.send(RawPeer.hello())
@@ -259,8 +262,8 @@ struct HostileClientTests {
         }
     }
 
-    /// Retries a call until it is accepted, because the connection may read a request before it
-    /// learns that handlers have finished.
+    /// Retries a call until the server accepts it. The server may refuse it at first, if it has not
+    /// yet noticed that earlier handlers have finished.
     private func call(_ path: String, _ peer: RawPeer, _ stream: inout UInt32) async -> RawFrame? {
         while true {
             stream += 2
@@ -320,7 +323,8 @@ struct HostileClientTests {
         }
     }
 
-    /// New connections evict silent ones, while an authenticated connection stays open.
+    /// At the connection limit, new connections evict connections that have sent nothing. An
+    /// authenticated connection stays open.
     @Test func newConnectionsEvictSilentOnes() async throws {
         let table = ConnectionTable(descriptorsMax: 8)
         try await run(server: { $0.connections = table }) { known, harness in
@@ -337,7 +341,8 @@ struct HostileClientTests {
                 _ = await peer.next(RawFrame.settings)
                 silent.append(peer)
             }
-            // The oldest silent connections are closed until the remaining ones fit in the table.
+            // The server closes the oldest idle connections until it is within its connection
+            // limit.
             for peer in silent.prefix(13 - table.placesMax) { await peer.closed() }
             known.send(
                 RawPeer.request(3, Echo.gated, adding: [("who", "anna")])
@@ -370,8 +375,8 @@ struct HostileClientTests {
                 peers.append(peer)
                 peer.send(RawPeer.hello())
                 _ = await peer.next(RawFrame.settings)
-                // After this SETTINGS acknowledgement, a stream may use the window that the server
-                // announced.
+                // Acknowledge the server's SETTINGS, so that its announced flow-control window
+                // takes effect.
                 peer.send(RawPeer.frame(RawFrame.settings, flags: 1))
                 peer.send(RawPeer.request(1, Echo.unary))
                 peer.send(RawPeer.frame(RawFrame.data, stream: 1, [0, 0, 0x3F, 0, 0]))
@@ -392,8 +397,8 @@ struct HostileClientTests {
         }
     }
 
-    /// The server returns flow-control credit for unread streams, so that they cannot exhaust the
-    /// connection's window.
+    /// The server replenishes the connection's flow-control window even for data that no handler
+    /// reads. Otherwise such data would block all other streams.
     @Test(arguments: ["/test.Echo/Nothing", Echo.stuck, Echo.unary])
     func unreadStreamsReturnFlowControlCredit(path: String) async throws {
         try await run(server: { $0.http2.connectionWindowBytes = 100_000 }) { peer, _ in
@@ -486,8 +491,8 @@ struct HostileClientTests {
         }
     }
 
-    /// If a writer ignores backpressure while a message is partly sent, the server can only reset
-    /// the stream.
+    /// If a handler ignores backpressure while a message is only partly sent, the server resets the
+    /// stream. It can't send a gRPC status in the middle of a message.
     @Test func ignoringBackpressureMidMessageResetsTheStream() async throws {
         try await run { peer, _ in
             peer.send(
@@ -522,7 +527,8 @@ struct HostileClientTests {
 
     /// Draining sends two GOAWAY frames. Calls that arrive between them are still served.
     @Test func drain() async throws {
-        // Use a long timeout, so that only the PING acknowledgement triggers the second GOAWAY.
+        // The server sends its final GOAWAY when its PING is acknowledged or `drainNoticeTime`
+        // expires. Make that time long, so that the test exercises the acknowledgement.
         try await Harness.run(server: { $0.http2.drainNoticeTime = .seconds(60) }) { harness in
             let peer = try await RawPeer.connect(to: harness)
             peer.send(RawPeer.hello() + RawPeer.call(1, Echo.hold))

@@ -20,7 +20,7 @@ import Testing
 
     private final class Link: PoolLink {
         let slot: Int
-        /// The unfinished calls assigned to this link.
+        /// The unfinished calls assigned to this connection.
         var calls: [Int] = []
         var capacity: Int
 

@@ -100,8 +100,9 @@ struct DurabilityTests {
         #expect(replica.core.storage.term(at: LogIndex(1)) == Term(2))
     }
 
-    /// A replica writes a new term, then its vote in that term. The disk confirms both writes with
-    /// identical receipts. The replica may send the vote only after the second receipt.
+    /// A replica makes two disk writes: first a new term, then its vote in that term. The two write
+    /// confirmations (receipts) are identical. The replica must wait for the second one before it
+    /// sends the vote.
     @Test func identicalReceiptsConfirmWritesOneAtATime() throws {
         var replica = try DrivenReplica()
         replica.receive(.voteResponse, from: 3, term: 4) { $0.reject = true }
@@ -116,7 +117,7 @@ struct DurabilityTests {
         #expect(replica.takeSent(.voteResponse).count == 1)
     }
 
-    /// The receipt for a write also confirms all earlier writes.
+    /// When the disk confirms a write as durable, all earlier writes count as durable too.
     @Test func receiptConfirmsAllEarlierWrites() throws {
         var replica = try DrivenReplica()
         for index: UInt64 in 1...3 {

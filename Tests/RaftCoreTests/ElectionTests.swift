@@ -65,9 +65,8 @@ struct ElectionTests {
         #expect(replica.core.role == .preCandidate)
     }
 
-    /// A replica that may not campaign (`holdBack`) must still vote for other candidates once its
-    /// leader is silent. This must hold even if its election timeout is as short as the leader's
-    /// lease.
+    /// A replica that may not campaign (`holdBack`) must still grant votes once its leader stops
+    /// responding. This must hold for every random election timeout, including the shortest.
     @Test(arguments: UInt64(1)...20)
     func heldBackReplicaVotesOnceItsLeaderIsSilent(seed: UInt64) throws {
         var replica = try DrivenReplica {
@@ -251,10 +250,12 @@ struct ElectionTests {
         #expect(replica.core.status.commit == .zero)
     }
 
-    /// Two removed replicas have longer logs than the candidate, so they refuse to vote for it.
-    /// Their responses show that their removal is committed, so the candidate can win without them.
-    /// This must also work for responses from an older term, because removed replicas miss later
-    /// elections.
+    /// Two removed replicas have longer logs than the candidate, so they refuse to vote for it. The
+    /// commit index in their responses tells the candidate that their removal is committed, so it
+    /// no longer needs their votes.
+    ///
+    /// This must also work if the responses have an older term, because removed replicas do not
+    /// hear of later elections.
     @Test(arguments: [UInt64(1), 2])
     func candidateWinsWithoutRemovedVoters(term: UInt64) throws {
         let joint = Configuration(

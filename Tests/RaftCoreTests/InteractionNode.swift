@@ -130,7 +130,8 @@ struct InteractionNode {
                 snapshot.reference += entry.payload
             }
             history.append(snapshot)
-            // Update the snapshot now, because later entries in the batch may need it.
+            // Store the snapshot after every entry. The Raft core may read it while the next entry
+            // is applied.
             core.storage.snapshot = snapshot
         }
     }

@@ -22,7 +22,8 @@ struct MembershipTests {
         var replica = try DrivenReplica()
         replica.lead()
         #expect(isUnfit(replica.run(change(.init(.addVoter, NodeID(4))))))
-        // The refused change left an empty entry in the log.
+        // Acknowledge up to index 2, because the leader appended an empty entry in place of the
+        // refused change.
         replica.acknowledge(2, from: 2)
         #expect(replica.run(change(.init(.addVoter, NodeID(4)))) == nil)
     }
@@ -35,8 +36,8 @@ struct MembershipTests {
         #expect(isUnfit(replica.run(change(.init(.addVoter, NodeID(5))))))
     }
 
-    /// A joint configuration requires both majorities until the leader leaves it, which happens
-    /// automatically.
+    /// During joint consensus, a commit needs a majority of both the old and the new voters. The
+    /// leader ends the joint configuration automatically.
     @Test func jointChangeNeedsBothMajorities() throws {
         var replica = try DrivenReplica()
         replica.lead()
@@ -57,9 +58,9 @@ struct MembershipTests {
         )
     }
 
-    /// Removed members may still be needed until a quorum of the remaining members has durably
-    /// recorded that the joint configuration has ended. To inform the remaining members, the leader
-    /// appends an extra entry after the leave-joint entry.
+    /// Removed members must keep their data until a quorum of the remaining members has durably
+    /// stored that the membership change is complete. The leader ensures this by committing one
+    /// more entry after the entry that ends the joint configuration.
     @Test func membershipSettlesOnceTheNewQuorumHasStoredIt() throws {
         var replica = try DrivenReplica()
         replica.lead()
@@ -90,8 +91,8 @@ struct MembershipTests {
         #expect(replica.core.status.isMembershipSettled)
     }
 
-    /// Until a new leader commits an entry, it cannot know whether the other members have also left
-    /// the joint configuration.
+    /// A new leader treats the membership as settled only after it commits its first entry. Until
+    /// then, other members might still be in a joint configuration.
     @Test func membershipSettlesOnANewLeadersFirstCommit() throws {
         let now = Configuration(voters: [1, 2, 4].map { NodeID($0) })
         var replica = try DrivenReplica(storage: MemoryLog(configuration: now))
@@ -151,8 +152,8 @@ struct MembershipTests {
         #expect(zip(asked, asked.dropFirst()).allSatisfy { $0 != $1 }, "\(asked)")
     }
 
-    /// The entry that ends a joint configuration is empty. A size limit can therefore never reject
-    /// it and leave the group stuck in that configuration.
+    /// The change that leaves joint consensus is encoded as zero bytes. Otherwise a size limit
+    /// could reject it, and the group would be stuck in joint consensus.
     @Test func leaveJointEntryIsEmpty() throws {
         #expect(ConfigurationChange.leaveJoint.encodedBytes.isEmpty)
         let change = ConfigurationChange(

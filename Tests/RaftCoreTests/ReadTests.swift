@@ -47,7 +47,8 @@ struct ReadTests {
         #expect(replica.reads == [ReadState(index: LogIndex(3), context: [1])])
     }
 
-    /// A heartbeat round confirms leadership only for reads that arrived before it was sent.
+    /// A heartbeat can confirm leadership only for reads that arrived before the heartbeat was
+    /// sent.
     @Test func readJoinsOnlyARoundSentAfterIt() throws {
         var replica = try DrivenReplica()
         replica.lead()
@@ -67,7 +68,8 @@ struct ReadTests {
         #expect(replica.reads.map(\.context) == [[1], [2]])
     }
 
-    /// A read repeated with the same context gets the current commit index.
+    /// A read index request that reuses an earlier request's ID (`context`) gets the current commit
+    /// index, not the earlier result.
     @Test func repeatedReadGetsANewerIndex() throws {
         var replica = try DrivenReplica()
         replica.lead()

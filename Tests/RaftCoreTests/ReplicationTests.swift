@@ -66,8 +66,8 @@ struct ReplicationTests {
         #expect(replica.core.storage.term(at: LogIndex(2)) == Term(1))
     }
 
-    /// A heartbeat with a commit index beyond the log means that the log lost entries. The follower
-    /// then commits nothing.
+    /// If a heartbeat's commit index is beyond the end of the follower's log, the follower has lost
+    /// entries. It must not advance its commit index.
     @Test func heartbeatBeyondTheLogCommitsNothing() throws {
         var replica = try DrivenReplica()
         replica.receive(.append, from: 2, term: 1) { $0.entries = [Entry(1, 1)] }
@@ -91,8 +91,8 @@ struct ReplicationTests {
         #expect(appends.flatMap(\.entries).payloadBytes == 200, "the window's bytes, no more")
         let member = try #require(replica.core.progress[NodeID(2)])
         #expect(member.isInflightFull && member.isPaused)
-        // An acknowledgement frees space in the window. The waiting entries are sent in messages of
-        // at most three entries.
+        // The acknowledgement brings the follower below the limit on in-flight appends. The leader
+        // then sends the waiting entries, at most three per message.
         replica.acknowledge(12, from: 2)
         let more = replica.takeSent(.append).filter { $0.to == NodeID(2) }
         #expect(more.contains { $0.entries.count == 3 })

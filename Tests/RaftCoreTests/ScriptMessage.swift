@@ -104,7 +104,8 @@ struct ScriptMessage {
         return request
     }
 
-    /// Builds an apply request, including its response.
+    /// Builds the message that asks the apply thread to apply `entries`. It carries the response
+    /// that the thread sends back when done.
     static func apply(_ entries: [Entry], node: NodeID) -> ScriptMessage {
         var request = ScriptMessage(
             .work,

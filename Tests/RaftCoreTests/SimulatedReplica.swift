@@ -97,8 +97,8 @@ struct SimulatedReplica {
                 || (durable.term == message.term && durable.vote == message.to)
             if !kept { faults.append("a vote for \(message.to) left before it was durable") }
         case .appendResponse where !message.reject && durable.term <= message.term:
-            // This check is skipped in a later term, because the acknowledged entries may have been
-            // overwritten since.
+            // An acknowledged entry must be on disk. This is checked only within the same term,
+            // because a later leader may have overwritten the entry.
             if message.index > disk.log.lastIndex {
                 faults.append("an acknowledgement of \(message.index) left too early")
             }
@@ -184,7 +184,8 @@ struct SimulatedReplica {
         let snapshot = Snapshot(id: checkpoint.last, configuration: checkpoint.configuration)
         core.storage.snapshot = snapshot
         core.storage.compact(through: checkpoint.last.index)
-        // The disk may lag, so compact its log only if it already contains the checkpoint's entry.
+        // The log on disk may be behind the log in memory. Compact it only if it already contains
+        // the checkpoint's last entry.
         if disk.log.term(at: checkpoint.last.index) == checkpoint.last.term {
             disk.log.compact(through: checkpoint.last.index)
             disk.log.snapshot = snapshot

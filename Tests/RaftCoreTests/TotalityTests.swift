@@ -59,7 +59,8 @@ struct TotalityTests {
         )
         let terms: [UInt64] = [term.rawValue, term.rawValue, term.rawValue + 1, number()]
         message.term = Term(terms[Int.random(in: 0..<terms.count, using: &random)])
-        // Avoid a huge term, which would make the rest of the run useless.
+        // Avoid a huge but valid term. The replica would adopt it, and the remaining random
+        // messages would test little.
         if message.term.rawValue > 1 << 40, message.term.rawValue <= 1 << 62 {
             message.term = term
         }

@@ -84,7 +84,8 @@ import Testing
         leader.carryOut(try #require(leader.next([1, 3, 4])))
         leader.acknowledge(3)
         #expect(leader.replica.driver.membership.learners == [NodeID(4)])
-        // Neither the lost node nor its replacement has responded.
+        // Node 4 is meant to replace node 2. The leader proposes that change only once node 4 has
+        // caught up. It does not wait for node 2.
         #expect(leader.next([1, 3, 4]) == nil)
         leader.acknowledge(4)
         let joint = try #require(leader.next([1, 3, 4]))

@@ -150,13 +150,15 @@ import Testing
             limits.heldBytesMax = 40
         }
         replica.leadThree()
-        for ticket in 1...20 { replica.propose(ticket) }  // Four bytes each: indexes 2 to 21.
+        // Each proposal has four bytes. They get log indexes 2 to 21.
+        for ticket in 1...20 { replica.propose(ticket) }
         replica.settle()
         acknowledge(&replica)
-        // Node 3 has never responded, so only the default amount of log is retained.
+        // Node 3 has never responded, so no extra log is kept for it. Only `retainedBytes` (four
+        // entries) remain.
         var silent = replica
         #expect(silent.driver.compact(through: LogIndex(21)) == LogIndex(17))
-        // Node 3 is active at index 14, so the later entries are retained for it.
+        // Node 3 now acknowledges index 14, so the leader keeps the later entries for it.
         replica.receive(.appendResponse, from: 3, term: 1, index: 14)
         #expect(replica.driver.compact(through: LogIndex(21)) == LogIndex(14))
         for ticket in 21...30 { replica.propose(ticket) }
@@ -167,10 +169,10 @@ import Testing
         #expect(replica.driver.compact(through: LogIndex(99)) == LogIndex(21), "applied ends it")
     }
 
-    /// Goal: entries appended during a snapshot transfer are retained for the receiver while the
-    /// transfer makes progress. Otherwise it would need one snapshot after another.
-    /// Method: set the retention limit for lagging members to a tenth of the limit for snapshot
-    /// receivers.
+    /// Goal: while a snapshot transfer makes progress, the leader keeps all log entries after the
+    /// snapshot. Otherwise the follower would immediately need another snapshot.
+    /// Method: let the leader keep ten times as much log for a snapshot's receiver as for an
+    /// ordinary lagging follower.
     @Test func logIsRetainedWhileASnapshotTransferProgresses() throws {
         var replica = try leaderWithSomebodyBehind { limits in
             limits.heldForSnapshotBytesMax = 80
@@ -183,7 +185,8 @@ import Testing
         for ticket in 21...30 { replica.propose(ticket) }
         replica.settle()
         acknowledge(&replica)
-        // While chunks keep arriving, no entry after the snapshot's index is compacted.
+        // While the snapshot transfer makes progress, the leader keeps all log entries after the
+        // snapshot.
         for _ in 0..<5 {
             #expect(replica.driver.compact(through: LogIndex(31)) == LogIndex(21))
             for _ in 0..<8 { replica.driver.tick() }
@@ -195,7 +198,7 @@ import Testing
         arrived.driver.snapshotSent(id, to: NodeID(3), arrived: true)
         arrived.receive(.appendResponse, from: 3, term: 1, index: 21)
         #expect(arrived.driver.compact(through: LogIndex(31)) == LogIndex(21))
-        // If the transfer stalls instead, the leader stops retaining entries for it.
+        // If the snapshot transfer stalls, the leader stops keeping log entries for the follower.
         for _ in 0..<11 { replica.driver.tick() }
         replica.receive(.heartbeatResponse, from: 3, term: 1)
         #expect(replica.driver.compact(through: LogIndex(31)) == LogIndex(29))
@@ -217,8 +220,9 @@ import Testing
         #expect(Set(asked) == [NodeID(2), NodeID(3)], "\(asked)")
     }
 
-    /// `handOver` returns false if no follower is known to be active yet, so that the caller can
-    /// retry soon. This is the state right after each quorum check.
+    /// `handOver` returns false if no follower is known to be active, so that the caller can retry
+    /// soon. This happens right after each quorum check, which resets the followers' activity
+    /// flags.
     ///
     /// Regression test: a leader with a full disk once tried to transfer leadership only at those
     /// moments, and so never succeeded.
@@ -258,7 +262,7 @@ import Testing
         var replica = try DrivenDriver.leadingAlone()
         replica.propose(1)
         replica.driver.flush()
-        replica.persist()  // Committed, not applied.
+        replica.persist()  // The entry is now committed but not yet applied.
         replica.driver.readIndex(ticket: 2)
         replica.driver.waitUntilApplied(LogIndex(2), ticket: 3)
         replica.driver.waitUntilApplied(LogIndex(1), ticket: 4)

@@ -48,8 +48,9 @@ import Testing
         var returns = returns()
         let waits = (1...4).map { _ in ticks(&returns) }
         #expect(waits == [3, 6, 12, 12])
-        // If the preferred leader is briefly unhealthy near the end of the backoff, it must be
-        // healthy for `fitTicks` again. The backoff itself does not restart.
+        // The preferred leader becomes unhealthy just before leadership would return to it. It must
+        // then be healthy for `fitTicks` (3) ticks again, but does not have to repeat the whole
+        // backoff.
         let early = (1...11).map { _ in returns.tick(.fit) } + [returns.tick(.unfit)]
         #expect(!early.contains(true))
         let next = ticks(&returns)
@@ -59,7 +60,8 @@ import Testing
     @Test func stableLeadershipResetsTheBackoff() {
         var returns = returns()
         for _ in 1...3 { _ = ticks(&returns) }
-        // Time during which other nodes lead does not reset the backoff.
+        // Time under a leader other than the preferred one does not reset the backoff between
+        // leadership transfers.
         let others = (1...30).map { _ in returns.tick(nil) }
         let first = ticks(&returns)
         #expect(first == 3)

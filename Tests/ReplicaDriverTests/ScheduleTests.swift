@@ -66,8 +66,7 @@ import Testing
                     #expect(index <= replica.ports.durable.index, place)
                     acknowledged = max(acknowledged, index)
                 case .readable:
-                    // The applied index never decreases, so it is enough to check it in the step in
-                    // which the read became ready.
+                    // A read may be served only once the store has applied the index in `mustSee`.
                     #expect(applied >= mustSee[ticket] ?? .zero, place)
                 case .failed(.overloaded), .index: break
                 case .failed(let failure): Issue.record("\(failure) \(place)")

@@ -30,8 +30,8 @@ struct SimulatedDisk {
     var entries: [Entry] = []
     var hardState = HardState()
     var store = SimulatedStore()
-    /// A received snapshot that is verified and synced. It replaces the store once the log records
-    /// it.
+    /// A received snapshot that has been verified and synced. It replaces the store once the
+    /// snapshot is recorded in the log.
     var prepared: SimulatedStore?
     var isNamed = false
     var truncations = 0

@@ -4,7 +4,7 @@ import RaftCore
 import ReplicationLog
 import Testing
 
-/// Tests a full disk, failed syncs and files that belong to another owner.
+/// Tests a full disk, failed syncs and log files that belong to another node or cluster.
 @Suite struct FaultTests {
     private let group = GroupID(rawValue: 1)
 
@@ -59,7 +59,7 @@ import Testing
         #expect(failing > 60)
     }
 
-    /// Fills the disk with entries until they are refused.
+    /// Appends log entries until the disk is full. Returns the last index written.
     private func fill(_ log: ReplicationLog) throws -> UInt64 {
         var last = log.lastIndex(group).rawValue
         do {
@@ -81,8 +81,8 @@ import Testing
         let last = try fill(log)
         #expect(last > 50)
         #expect(log.stoppedBy == nil && log.lastIndex(group) == LogIndex(last))
-        // A full log is still readable. It also accepts writes that free space or that Raft's
-        // safety requires.
+        // With a full disk, the log can still be read and compacted, and can still record terms and
+        // votes.
         #expect(
             try log.entries(group, from: LogIndex(1), through: LogIndex(9), bytesMax: .max).count
                 == 9

@@ -88,7 +88,8 @@ struct LogWorkload {
 
     init(seed: UInt64) { random = SeededGenerator(seed: seed) }
 
-    /// Returns the writes of the next call, after applying them to the model.
+    /// Generates the writes for one random call to the log, applies them to the model and returns
+    /// them.
     mutating func next() -> [LogWrite] {
         var number = UInt32.random(in: 0..<groupCount, using: &random)
         if number == groupCount - 1, Int.random(in: 0..<8, using: &random) > 0 { number = 0 }

@@ -12,7 +12,7 @@ import Testing
         /// produce one of them.
         var candidates = [LogModel()]
         var phases: Set<LogPhase> = []
-        /// The operations that wrote or synced metadata.
+        /// The sequence numbers of the disk operations that wrote or synced the log's metadata.
         var checkpoints: [Int] = []
         var didEnd = false
     }
@@ -108,7 +108,8 @@ import Testing
                 let promised = run(disk, seed: seed)
                 disk.tear(seed: UInt64(first))
                 disk.operationsUntilCut = second
-                // Recovery may finish before the power cut, which makes this a normal restart.
+                // Ignore the result. Opening fails if the second power cut interrupts recovery, and
+                // succeeds if recovery finishes first.
                 _ = try? LogFixture.open(disk)
                 disk.tear(seed: UInt64(second))
                 try verify(disk, promised, "SIM_SEED=\(seed) first=\(first) second=\(second)")

@@ -43,7 +43,7 @@ package final class ChildProcess: Sendable {
         }
     }
 
-    /// The process ID. It cannot be reused until the child's exit has been recorded.
+    /// The process ID. The system cannot give it to another process before `status` is set.
     package let pid: pid_t
     /// The exit code, or the negated signal number.
     private let status = Locked<Int32?>(nil)

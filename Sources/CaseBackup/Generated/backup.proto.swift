@@ -8,7 +8,8 @@ import ShardRuntime
 
 /// Identifies a backup and its cluster. It is written once.
 package struct BackupManifest: Hashable, Sendable, ProtoMessage {
-    /// Distinguishes this backup from a deleted one in the same place.
+    /// The time at which the backup was created. It distinguishes this backup from a deleted one at
+    /// the same location.
     package var begunAt: Timestamp
     package var cluster: [UInt8]
     /// Distinguishes clusters that were bootstrapped with the same options, and so have the same ID.
@@ -42,7 +43,8 @@ package struct BackupManifest: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A leader's statement that no entry above `index` was acknowledged before `time`.
+/// A point up to which a backup is complete. The leader guarantees that every log entry acknowledged
+/// before `time` has an index of at most `index`.
 package struct BackupMark: Hashable, Sendable, ProtoMessage {
     package var index: LogIndex
     package var time: Timestamp
@@ -66,13 +68,14 @@ package struct BackupMark: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// One node's knowledge of how far the backup has got. It is the only object that is overwritten.
+/// The backup's progress, as known to one node. This is the only kind of backup object that is
+/// overwritten.
 package struct BackupHead: Hashable, Sendable, ProtoMessage {
     /// The manifest's `begun_at`.
     package var begunAt: Timestamp
-    /// Indexed by group number.
+    /// The progress of each Raft group, indexed by group number.
     package var groups: [GroupProgress]
-    /// The time in the name of the newest segment.
+    /// The timestamp in the name of the newest `BackupSegment` object.
     package var segmentAt: Timestamp
     /// True once a leader had fewer entries than the backup. Nothing more may be added then.
     package var isForked: Bool
@@ -104,18 +107,20 @@ package struct BackupHead: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Every field only grows, so two heads merge by taking the greater values.
+/// The backup progress of one Raft group. Values never decrease, so the records of two nodes are
+/// merged by taking the maximum of each field.
 package struct GroupProgress: Hashable, Sendable, ProtoMessage {
-    /// The target has all entries above `base` and up to `shipped`.
+    /// The backup contains all log entries after index `base`, up to and including index `shipped`.
     package var base: LogIndex
     package var shipped: LogIndex
-    /// The latest state that a copy and the entries after it can restore.
+    /// The latest point to which the group can be restored, by loading a copy of its store and
+    /// replaying later log entries.
     package var mark: BackupMark
-    /// The applied index and the time of the newest copy.
+    /// The applied index and the time of the newest store copy in the backup.
     package var copied: LogIndex
     package var copiedAt: Timestamp
     package var oldestCopyAt: Timestamp
-    /// The target lists all erasures before this time of the shard.
+    /// The backup lists every case that was erased before this time, measured by the shard's clock.
     package var erasuresBefore: Timestamp
     /// The last period whose entries were lost before they could be shipped.
     package var gapFrom: Timestamp
@@ -168,7 +173,7 @@ package struct GroupProgress: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The entries that one node shipped in one request.
+/// The log entries that one node uploaded to the backup in one request.
 package struct BackupSegment: Hashable, Sendable, ProtoMessage {
     package var runs: [EntryRun]
 
@@ -216,7 +221,8 @@ package struct EntryRun: Hashable, Sendable, ProtoMessage {
     package var group: UInt32
     /// The index before the first entry.
     package var after: LogIndex
-    /// The group's `base`. A missing entry above it means that the backup is damaged.
+    /// The group's `GroupProgress.base`. If a log entry after this index is missing, the backup is
+    /// damaged.
     package var base: LogIndex
     package var entries: [EntryRun.Item]
 
@@ -251,9 +257,11 @@ package struct EntryRun: Hashable, Sendable, ProtoMessage {
 package struct BackupCopy: Hashable, Sendable, ProtoMessage {
     /// The last entry that the copy holds.
     package var index: LogIndex
-    /// All later entries were shipped after this time.
+    /// All log entries after `index` were uploaded after this time, so a restore can skip older
+    /// uploads.
     package var startedAt: Timestamp
-    /// The group's mark before this copy. If entries were lost, the earlier copy reaches up to it.
+    /// The group's latest restorable point before this copy was made. If log entries are missing
+    /// between two copies, the earlier copy can still be replayed up to this point.
     package var previous: BackupMark
     package var dump: StoreDump
 
@@ -284,7 +292,8 @@ package struct BackupCopy: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Cases that stay erased, whatever time is restored.
+/// The cases that have been erased. A restore erases them again, even if it returns to a time before
+/// their erasure.
 package struct ErasedCases: Hashable, Sendable, ProtoMessage {
     package var ids: [CaseID]
 

@@ -20,7 +20,8 @@ function markTitle() {
 }
 if (tabs) tabs.onmessage = markTitle;
 
-// Visible tabs hold a shared lock, so the tab that owns the event stream can check whether any tab is visible.
+// Each visible tab holds a shared Web Lock. The tab that receives server events queries the lock to find out whether
+// any tab is visible.
 let hide = () => {};
 function watchSight() {
   if (document.hidden) return hide();
@@ -63,7 +64,8 @@ export async function tell(news) {
   notification.onclick = () => { focus(); location.assign(`/desk/mine/${id}`); };
 }
 
-// The alert settings. Notification permission is requested only on a click, never on page load.
+// Sets the alert checkboxes to the user's saved choices. The browser's notification permission is not requested here,
+// but only when the user ticks that checkbox.
 export function showSwitches() {
   for (const field of document.querySelectorAll("[data-alert]")) field.checked = wishes[field.dataset.alert];
 }

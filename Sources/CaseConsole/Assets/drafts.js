@@ -24,7 +24,8 @@ const valueOf = field => field.type === "checkbox" && !field.checked ? "" : fiel
 const valuesOf = form => Object.fromEntries(
   fieldsOf(form).filter(field => field.type !== "radio" || field.checked).map(field => [field.name, valueOf(field)]));
 
-// True if the user has typed in the form. Such a form keeps the case version that the user saw at that time.
+// True if the user has typed in the form. Such a form keeps its case version during live updates, so that the server
+// can detect changes made while the user was typing.
 export const isBegun = form => "begun" in form.dataset;
 
 // Generates a new idempotency key. The server stores one result per key, so the next submission needs its own.
@@ -78,8 +79,8 @@ const unstored = new Map();
 let isStoring = false;
 async function store(name, text) {
   unstored.set(name, text);
-  // An empty string marks the draft as deleted. If the user leaves before the IndexedDB copy is deleted, the next page
-  // finishes the deletion.
+  // Save to sessionStorage first, because the user may leave before the IndexedDB write finishes. An empty string tells
+  // the next page to delete the draft from IndexedDB.
   sessionStorage.setItem(windowName(name), text ?? "");
   if (!secret || isStoring) return;
   isStoring = true;
@@ -89,9 +90,9 @@ async function store(name, text) {
       await seal(next, latest);
       if (unstored.get(next) === latest) sessionStorage.removeItem(windowName(next));
     } catch {
-      // The browser's storage is full, so keep the copy in sessionStorage.
+      // The draft could not be saved to IndexedDB, probably because it is full. The draft stays in sessionStorage.
     }
-    // The draft may have changed during the write.
+    // If the draft changed during the write, leave it in `unstored` so that it is written again.
     if (unstored.get(next) === latest) unstored.delete(next);
   }
   isStoring = false;
@@ -139,7 +140,6 @@ if (reader) {
   }
 }
 
-// Forms and their drafts.
 
 // The forms whose draft is still loading. Text typed in the meantime is appended to the draft.
 const awaited = new Set();
@@ -180,7 +180,8 @@ if (tabs) tabs.onmessage = ({ data: { name, text } }) => {
   for (const field of fieldsOf(form).filter(isText)) field.value = field.defaultValue;
   forget(form);
 };
-// Compare only text fields. Another tab may already show the updated case, which can have different checkboxes.
+// Serializes the form's text fields, to compare drafts between tabs. Checkboxes are left out, because a tab that shows
+// a newer version of the case may have different ones.
 export const textOf = form => JSON.stringify(fieldsOf(form).filter(isText).map(field => [field.name, field.value]));
 
 function fill(form, { values, version, seen, key }) {
@@ -229,7 +230,7 @@ export async function showKept() {
   }
 }
 
-// Copies form contents from a region to its replacement.
+// Copies the user's form input from the `old` part of the page into the `fresh` markup that replaces it.
 export function carry(old, fresh) {
   const next = formsIn(fresh);
   for (const form of formsIn(old).filter(isBegun)) {
@@ -237,7 +238,7 @@ export function carry(old, fresh) {
     if (place) pass(form, place);
     else goHome(form);
   }
-  // A newly available form may have a draft that was saved earlier.
+  // The update may have added a form to the page. Restore any saved draft for that form.
   const before = formsIn(old).map(nameOf);
   if (next.some(form => !before.includes(nameOf(form)))) restore(fresh);
 }

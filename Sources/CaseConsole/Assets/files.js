@@ -9,7 +9,8 @@ const make = (tag, properties) => Object.assign(document.createElement(tag), pro
 // the form. They are uploaded when the message is sent.
 const chosen = new Map();
 
-// "Solve" takes over the files of a reply, as it does the text, but never those of a note or a forward.
+// Returns the files selected for a form. The "Solve" form shares its files with the reply form. Notes and forwarded
+// messages each have their own files.
 export function filesOf(form) {
   if (!form?.querySelector(".attach")) return [];
   return listOf(form.elements.kind?.value ?? (form.elements.to ? "forward" : "reply"));
@@ -48,7 +49,7 @@ function add(event, added = []) {
 
 addEventListener("change", event => {
   const { name, value } = event.target;
-  // Files follow their text when it changes between reply and note.
+  // When the user switches between reply and note, keep the selected files attached.
   if (name === "kind") listOf(value).push(...listOf(value === "note" ? "reply" : "note").splice(0));
   if (!event.target.files) return showFiles();
   add(event, event.target.files);
@@ -78,7 +79,7 @@ addEventListener("click", event => {
   document.querySelector("#viewer")?.remove();
   const viewer = make("div", { id: "viewer", popover: "manual" }), title = link.textContent;
   const close = make("button", { textContent: `${title} ×`, onclick: () => viewer.remove() });
-  // A PDF viewer's thumbnails would take most of the width.
+  // `navpanes=0` hides the PDF viewer's page thumbnails, which would take most of the width.
   viewer.append(close, make(link.querySelector("img") ? "img" : "iframe", { src: `${link.href}#navpanes=0`, title }));
   document.querySelector("main").append(viewer);
   viewer.showPopover();

@@ -3,7 +3,7 @@ import { composer } from "./drafts.js";
 import { showWaiting } from "./list.js";
 
 function step(by) {
-  // Show newly arrived rows first, because the next case may be one of them.
+  // Reveal any new cases that the list still hides, so that keyboard navigation can reach them.
   if (!document.activeElement.closest("#cases")) showWaiting();
   const links = [...document.querySelectorAll("#cases li:not(.gone) a")];
   const focused = links.indexOf(document.activeElement);

@@ -10,8 +10,8 @@ const openedCase = () => document.querySelector("#moves")?.dataset.case;
 // The rows of newly arrived cases that are not shown yet, keyed by ID.
 const waiting = new Map();
 
-// Updates the list with a row that the server sent. The row element belongs to a separately parsed document. An empty
-// row means that the user can no longer see the case.
+// Updates the list with a row that the server sent. `row` is not yet part of this page's DOM. An empty row means that
+// the user can no longer see the case.
 export function take(row) {
   enter(row);
   const section = list();
@@ -19,7 +19,7 @@ export function take(row) {
   if (section?.dataset.last && rowsOf(section).children.length < 10) refresh();
 }
 
-// `isFound` is true if the row comes from a fetched page of this list.
+// `isFound` is true if the row was fetched as part of this list, rather than pushed as a live update.
 function enter(row, isFound = false) {
   row.remove();
   const section = list();
@@ -33,8 +33,8 @@ function enter(row, isFound = false) {
   tellWaiting(section);
 }
 
-// A row that sorts before the first or after the last row belongs to another page. The exception is a case that entered
-// a queue after the page loaded, which is shown at the end.
+// Returns whether a row belongs on the displayed page of the list. Its sort key must be between `first` and `last`. As
+// an exception, a case that entered the queue after the page loaded is accepted beyond `last`.
 function belongs(row, { dataset: { list, order, first, last, now } }, isKnown) {
   const rank = row.dataset[order], hasCome = order === "turn" && rank?.slice(2) > now;
   if (!row.firstElementChild || !rank || (first && rank < first) || (last && rank > last && !hasCome)) return false;
@@ -77,7 +77,8 @@ function place(row, section) {
 
 function tellWaiting(section) {
   const button = section.querySelector("#arrived");
-  // In an empty list no rows can shift, so show new cases immediately.
+  // New cases are normally hidden at first, so that existing rows do not move. If the list is empty, show them
+  // immediately.
   if (!rowsOf(section).querySelector("li[id]")) return showWaiting();
   button.hidden = waiting.size === 0;
   button.textContent = `${waiting.size} ${button.dataset.word}`;
@@ -115,7 +116,8 @@ export function merge(fresh) {
     const rank = old.dataset[order];
     if (!ids.has(old.id) && !(first && rank < first) && !(last && rank > last)) leave(old, section);
   }
-  // Rows beyond the old end of the list are appended directly, because they shift no visible row.
+  // Immediately show new rows that belong at the end of the list, because appending them does not move the rows on
+  // screen.
   const end = section.dataset.last;
   if (end && (!last || last > end)) section.dataset.last = last;
   for (const row of rows) {
@@ -135,8 +137,8 @@ export async function searchOn() {
     // No node responded. The user can continue the search with the page's button.
   }
   if (!fresh || !next.isConnected) return;
-  // Do not use `merge` here. Cases with equal timestamps can span a page boundary, and `merge` would drop or defer
-  // some.
+  // Add the new rows directly. `merge` would drop or delay some of them if cases with equal timestamps are split across
+  // two pages.
   section.dataset.last = fresh.dataset.last;
   for (const row of fresh.querySelectorAll("li[id]")) if (!document.getElementById(row.id)) place(dress(row, section), section);
   for (const part of ["ul + p", "#reach"]) section.querySelector(part).replaceWith(fresh.querySelector(part));

@@ -13,8 +13,9 @@ export const parse = text => new DOMParser().parseFromString(text, "text/html");
 export const pause = milliseconds => new Promise(done => setTimeout(done, milliseconds));
 export const opened = root => root.querySelector("#moves")?.dataset ?? {};
 
-// A region is not replaced while the user is interacting with it. An empty field may be replaced, because its focus is
-// restored.
+// A page region is not replaced while it contains an element that matches these selectors, because the user is
+// interacting with it. A focused but empty textarea does not count: it has no text to lose, and its focus is restored
+// afterwards.
 const work = [
   ".move[open]", ":active", "[data-under-way]", ":is(input, select, button, summary):focus",
   "textarea:focus:not(:placeholder-shown)",
@@ -37,7 +38,8 @@ function isInSight() {
   return last.getBoundingClientRect().bottom < Math.min(log.getBoundingClientRect().bottom, innerHeight) + 40;
 }
 
-// `sent` is the submitted form that `page` responds to. Its region is replaced even if it is busy.
+// Updates the document from `page`. If `page` is the response to a form, `sent` is that form. The form's region is
+// replaced even if the user is interacting with it.
 export function show(page, sent) {
   const before = opened(document).version, { version } = opened(page), wasInSight = isInSight();
   const next = page.querySelector("#composer");
@@ -76,8 +78,8 @@ function replace(old, fresh, isOwn) {
   }
 }
 
-// A draft keeps the case version at which typing began. `seen` separately tracks the latest version that the user has
-// seen.
+// Updates a form after the case's version changed from `before` to `now`. An untouched form gets the new version. If
+// the user has started typing, the form keeps its version, and `seen` records the latest one that they have seen.
 function follow(form, before, now, isSeen) {
   const field = form.elements.version;
   if (!field) return;
@@ -125,7 +127,8 @@ export async function refresh(part = "page") {
       const answer = await fetch(address), page = parse(await answer.text());
       // The user may have opened another case in the meantime.
       if (answer.ok && !answer.redirected && opened(page).case === opened(document).case) show(page);
-      // The user can no longer see the case. Show only a notice, so that their typed text stays on screen.
+      // A 404 means that the user can no longer see the case. Show a notice instead of replacing the page, so that
+      // their typed text stays on screen.
       if (answer.status === 404) say(page.querySelector("h1").textContent);
     } catch {
       // Ignore the error. The event stream triggers a refresh when it reconnects.
@@ -139,8 +142,8 @@ export async function refresh(part = "page") {
 }
 document.addEventListener("visibilitychange", () => { const [next] = wanted; if (next) refresh(next); });
 
-// Tracks page loads in flight. Events that arrive during a load are applied again afterwards, because the loaded page
-// may be older.
+// Counts page loads in flight. Live updates that arrive during a load are applied again afterwards, because the loaded
+// page may not include them.
 let underWay = 0, isOver = () => {};
 export const isUnderWay = () => underWay > 0;
 export const whenOver = body => { isOver = body; };

@@ -113,10 +113,10 @@ function refused({ form }, answer, page) {
   const told = [...page.querySelectorAll("h1, h1 + p")].map(part => part.textContent).join(" ");
   const words = notice ? [...notice.childNodes] : [told || answer.status];
   if (isHere(page)) show(page);
-  // The user has opened another case and assumes that the text was sent, so link back to the original case.
+  // Sending failed after the user had opened another case. Add a link to the original case to the error message.
   if (!form.isConnected) words.unshift(link(form, page));
-  // The notice shows the user all changes up to this case version, so the form can be submitted again with this
-  // version.
+  // The error message lists the changes that the user had missed. Update the form's case version, so that a second
+  // submission is not rejected for the same changes.
   if (version && form.elements.version) form.elements.version.value = form.dataset.seen = version;
   keep(form);
   say(...words);

@@ -10,7 +10,8 @@ const { reader } = document.documentElement.dataset;
 const tabs = new BroadcastChannel(`cases ${reader}`);
 const parseOne = text => parse(`<ul>${text}</ul>`).querySelector("ul").firstElementChild;
 
-// Events that arrive during a page load are applied again afterwards, because the loaded page may be older.
+// Events that arrive during a page load are applied again afterwards, because the server may have rendered the page
+// before they happened.
 const repeated = new Map(), news = [];
 whenOver(() => {
   news.push(...repeated.values());
@@ -20,7 +21,8 @@ whenOver(() => {
 
 function take(kind, data) {
   if (kind === "page") return refresh();
-  // The first attribute of each HTML fragment is its ID.
+  // During a page load, remember the latest event per element, to apply it again afterwards. The map key is the HTML
+  // fragment's first attribute, which is its ID.
   if (isUnderWay()) repeated.set(data.split(" ", 2)[1], [kind, data]);
   news.push([kind, data]);
   showNews();
@@ -42,7 +44,7 @@ function showCase(row) {
     const isGone = !row.firstElementChild, isNewer = Number(row.dataset.version) > Number(opened.version);
     if (row.id === `case-${opened.case}` && (isGone || isNewer)) refresh(isGone ? "page" : "case");
   };
-  // The response to a form brings the new version of the case, which usually makes a refresh needless.
+  // If a form is being submitted, wait before refreshing. Its response usually contains the updated case already.
   if (document.querySelector("[data-under-way]")) setTimeout(check, 2000);
   else check();
   if (document.querySelector("#board")) refresh();

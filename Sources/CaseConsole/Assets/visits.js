@@ -24,7 +24,7 @@ export async function visit(href, isBack = false) {
   const address = new URL(href, location), loading = pressed.href === address.href ? pressed.page : load(address);
   pressed = {};
   if (!isHere(address)) return isBack ? location.reload() : location.assign(address);
-  // Keep the list's current page in the URL.
+  // Keep the `from` parameter, so that the case list stays on the same page.
   const from = new URLSearchParams(location.search).get("from");
   if (from) address.searchParams.set("from", from);
   if (!isBack) history.pushState(null, "", address);

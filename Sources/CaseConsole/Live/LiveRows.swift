@@ -2,17 +2,17 @@ import CaseClient
 import NIOCore
 import Synchronization
 
-/// Caches the list rows of changed cases, so that each row is read and rendered once for all
-/// viewers.
+/// Caches the HTML list rows of changed cases, so that each case is read and rendered once for all
+/// users.
 ///
-/// A user gets a cached row only if their own watch reported exactly that version of the case. This
-/// proves that they may see it. If the cached version is newer, the user gets the row later, when
-/// their watch reports that version.
+/// A user gets a cached row only if their own event stream reported exactly that version of the
+/// case, which proves that they may see it. If the cached version is newer, the row is sent when
+/// their stream reports that version.
 final class LiveRows: Sendable {
     /// The maximum number of cached cases. The cache is cleared when it would exceed this.
     static let casesMax = 4_096
 
-    /// Identifies a group of users who get identical markup for a row.
+    /// The properties of a user that affect a row's HTML. Used as the cache key for rendered rows.
     private struct Readers: Hashable {
         let language: String
         let isOwner: Bool
@@ -21,8 +21,8 @@ final class LiveRows: Sendable {
 
     private struct Known {
         let version: UInt64
-        /// The case, or nil if the user had lost access to it by the time of the read. Nil implies
-        /// that the case changed after the requested version.
+        /// The case, or nil if the user could no longer read it. In that event, a change after
+        /// `version` must have removed their access.
         let record: CaseDetails?
         var rows: [Readers: ByteBuffer] = [:]
     }
@@ -49,8 +49,8 @@ final class LiveRows: Sendable {
         }
     }
 
-    /// Returns the row at the event's version. Returns nil if the case has a newer version, which a
-    /// later event reports.
+    /// Returns the rendered list row for the case that `event` changed. Returns nil if the case has
+    /// changed again since, because a later event will update the row.
     func row(
         of event: WatchEvent,
         _ reading: Task<CaseDetails?, any Error>?,
@@ -61,8 +61,8 @@ final class LiveRows: Sendable {
             do {
                 record = try await reading.value
             } catch {
-                // The shared read may have used another user's expired token. Retry with this
-                // user's token.
+                // `reading` is shared between users and may have failed because another user's
+                // token expired. Retry with this user's token.
                 record = try await get(event.caseID, session)
             }
             remember(record, event)

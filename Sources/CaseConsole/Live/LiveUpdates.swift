@@ -18,7 +18,8 @@ struct LiveUpdates: Sendable {
     private let connections: WatchConnections
     private let places = RecentPlaces()
     private let rows: LiveRows
-    /// Shared reads of queue counts. All users who have a view of a queue get the same count.
+    /// Lets users share one read of a queue's case count. The count is the same for all users who
+    /// can see the queue.
     private let counts = SharedReads<DeskView, UInt64>(pause: .milliseconds(100))
 
     init(client: CaseClient) {
@@ -46,8 +47,9 @@ struct LiveUpdates: Sendable {
         }
     }
 
-    /// Runs one watch and returns true when it ends. Returns false if the browser has missed too
-    /// many changes; the caller then starts a new watch, which makes the browser reload its page.
+    /// Streams case changes to the browser, and returns true when the watch ends. Returns false if
+    /// the browser is too far behind. The caller then starts a new watch, which makes the browser
+    /// reload its page.
     private func hasEnded(
         _ client: CaseClient,
         _ session: Session,
@@ -85,7 +87,8 @@ struct LiveUpdates: Sendable {
 
     private func tell(_ news: [WatchEvent], _ session: Session) async throws -> ByteBuffer {
         guard !news.isEmpty else { return ByteBuffer() }
-        // Customers simply reload their page, which is small because they have few cases.
+        // For a customer, reload the whole page instead of updating single rows. This is cheap,
+        // because a customer has few cases.
         guard session.me.role != .requester else {
             return ServerEvent("page", "\(news.last?.caseID ?? "")").bytes
         }
@@ -114,8 +117,8 @@ struct LiveUpdates: Sendable {
             do {
                 number = try await count.value
             } catch {
-                // The shared read may have used another user's expired token. Retry with this
-                // user's token.
+                // Users share one request per count, so it may have failed because another user's
+                // token expired. Retry with this user's token.
                 number = try await self.count(view, session)
             }
             let markup = Navigation.count(view, number)

@@ -7,12 +7,13 @@ import Synchronization
 /// Users can safely share resume tokens, because each watch is authorized by its own user's access
 /// token.
 final class RecentPlaces: Sendable {
-    /// How far in the past a new event stream starts. A page that loads within this time misses no
-    /// changes.
+    /// A new event stream starts at least this far in the past, so that it includes the changes
+    /// made while the page was loading.
     static let wayMax = Duration.seconds(3)
-    /// The maximum age of a token. Replaying more changes would cost more than reloading the page.
+    /// The maximum age of a resume token. Replaying the changes since an older token would cost
+    /// more than reloading the page.
     static let ageMax = Duration.seconds(60)
-    /// The minimum interval between two stored tokens.
+    /// At most one resume token is stored per this interval.
     private static let step = Duration.seconds(1)
 
     private struct Place {
@@ -31,7 +32,8 @@ final class RecentPlaces: Sendable {
         }
     }
 
-    /// Returns the resume token for a new page's stream. Empty if there was no recent watch.
+    /// Returns the resume token from which a newly loaded page starts its live updates. Empty if no
+    /// recorded token has a suitable age.
     func start(at now: ContinuousClock.Instant = .now) -> String {
         places.withLock { places in
             places.last { now - $0.at >= Self.wayMax && now - $0.at <= Self.ageMax }?.token ?? ""

@@ -11,7 +11,8 @@ final class SharedReads<Key: Hashable & Sendable, Value: Sendable>: Sendable {
     /// `pause` is how long the first caller waits for others to join.
     init(pause: Duration) { self.pause = pause }
 
-    /// Joins the next read of a key. Only the first caller's `read` closure runs.
+    /// Schedules `read` to run after a short pause. If a read of `key` is already scheduled,
+    /// returns that task instead.
     func begin(
         _ key: Key,
         _ read: @escaping @Sendable () async throws -> Value

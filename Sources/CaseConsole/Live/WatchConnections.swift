@@ -1,14 +1,14 @@
 import CaseClient
 import Synchronization
 
-/// A connection pool for browsers' watches. It grows on demand and is separate from the connections
-/// for page requests.
+/// A connection pool for the watch streams that keep browsers up to date. It grows on demand, and
+/// the node closes its unused connections.
 ///
-/// A connection carries at most 256 streams, so watches on a shared connection could block all page
-/// requests. The node closes unused connections.
+/// Page requests use separate connections. A connection carries at most 256 streams, so long-lived
+/// watches could otherwise leave none for page requests.
 final class WatchConnections: Sendable {
-    /// The maximum number of watches per connection. It is below the limit of 256 streams, because
-    /// a reopened watch briefly overlaps the one it replaces.
+    /// The maximum number of watches per connection. It leaves some of the 256 streams free,
+    /// because a watch briefly uses two streams while it is reopened.
     static let watchesMax = 200
 
     private struct Line {
@@ -16,14 +16,15 @@ final class WatchConnections: Sendable {
         var watches = 0
     }
 
-    /// The client for page requests. The pool's connections share its certificates.
+    /// The cluster client that serves page requests. The watch connections reuse its TLS
+    /// certificates.
     private let pages: CaseClient
     private let lines = Mutex<[Line]>([])
 
     init(_ pages: CaseClient) { self.pages = pages }
 
-    /// Reserves a slot for a watch on the first connection with spare capacity, or on a new
-    /// connection.
+    /// Returns a client for a new watch, and counts the watch against that client's limit. Opens a
+    /// new connection if all existing ones are full.
     func take() throws(CaseClientError) -> CaseClient {
         let result: Result<CaseClient, CaseClientError> = lines.withLock { lines in
             if let place = lines.firstIndex(where: { $0.watches < Self.watchesMax }) {
@@ -41,7 +42,8 @@ final class WatchConnections: Sendable {
         return try result.get()
     }
 
-    /// Releases the slot of a watch that has ended.
+    /// Records that a watch on `client` has ended, so that the connection has room for another
+    /// watch.
     func giveBack(_ client: CaseClient) {
         lines.withLock { lines in
             guard let place = lines.firstIndex(where: { $0.client === client }) else { return }

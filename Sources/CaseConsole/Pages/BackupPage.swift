@@ -1,9 +1,10 @@
 import CaseClient
 import Foundation
 
-/// Shows an admin how far the backup reaches, and when a restore was last rehearsed.
+/// Shows an admin how up to date the backup is, and when a restore was last tested.
 struct BackupPage {
-    /// A backup that is further behind is shown as a fault.
+    /// The page reports a problem if the backup lags behind the cluster by more than this many
+    /// seconds.
     private static let lagSecondsMax = 60.0
 
     let session: Session

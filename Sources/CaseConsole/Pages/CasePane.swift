@@ -173,8 +173,7 @@ struct CasePane {
             """
     }
 
-    /// An AI agent's suggested reply. It is added to the text in the reply field only when the user
-    /// presses its button.
+    /// Shows an AI agent's suggested reply, with a button that adds it to the reply field.
     private var suggestion: HTML {
         let draft = record.draft
         guard record.hasDraft else { return #"<div id="suggestion" hidden></div>"# }

@@ -16,8 +16,8 @@ struct CaseRow {
     /// An empty row for a case that the user can no longer see.
     static func gone(_ caseID: String) -> HTML { #"<li id="case-\#(caseID)"></li>"# }
 
-    /// Renders the row for `view`. When the script inserts a row into a list, it sets the view and
-    /// the selection itself.
+    /// Renders the row for the list `view`, highlighted if `isOpen`. Live updates can use the
+    /// defaults, because the browser's script sets both when it inserts the row.
     func html(in view: DeskView = .mine, isOpen: Bool = false) -> HTML {
         guard !record.isOutline else { return outline }
         let last = record.lastMessage
@@ -78,7 +78,8 @@ struct CaseRow {
             let own = record.unread ? [DeskView.owner(record.owner).address] : []
             return promised + own + [Self.solved(by: record.owner)]
         case .archived where record.unread: return [DeskView.owner(record.owner).address]
-        // An erased case has no due time. It cannot be restored, so the bin omits it.
+        // The recycle bin lists only cases that can be restored. A deleted case without a due time
+        // has been permanently erased.
         case .deleted: return record.dueAt > 0 ? [DeskView.bin.address] : []
         default: return promised
         }
@@ -98,7 +99,8 @@ struct CaseRow {
         }
     }
 
-    /// The heading above the cases of a stage. It is hidden while the stage is empty.
+    /// The heading above one group of an agent's cases, such as those that need a reply. It is
+    /// hidden while the group is empty.
     static func heading(_ stage: Stage, _ phrases: Phrases, of view: DeskView) -> HTML {
         let title =
             switch stage {
@@ -111,8 +113,8 @@ struct CaseRow {
         return #"<li class="group" data-stage="\#(stage.rawValue)">\#(title)</li>"#
     }
 
-    /// The name of the list of cases that `owner` has solved. Only the owner has a URL for this
-    /// list.
+    /// The internal name of the list of cases that `owner` has solved. No URL lets other users open
+    /// this list.
     static func solved(by owner: String) -> String { "solved.\(DeskView.owner(owner).address)" }
 
     /// Returns the case's sort key (smallest first), or nil if the case cannot appear in a list
@@ -139,8 +141,8 @@ struct CaseRow {
         }
     }
 
-    /// The sort key at which ended cases begin in search results. Their heading is hidden while
-    /// there are none.
+    /// The sort key of the heading above ended cases in search results. The heading is hidden if no
+    /// ended case was found.
     static let endedRank = "1"
 
     static func ended(_ phrases: Phrases) -> HTML {
@@ -230,7 +232,8 @@ extension CaseDetails {
 }
 
 extension Phrases {
-    /// Returns the display text for a help reason, given its label in a history entry.
+    /// Returns the display text for the reason why a case needs a supervisor's help. `label` is
+    /// that reason as stored in a history entry.
     func reason(ofHelp label: String) -> String {
         CaseHelpReason.allCases.first { $0.label == label }.map(word) ?? label
     }

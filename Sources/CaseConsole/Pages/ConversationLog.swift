@@ -9,7 +9,8 @@ struct ConversationLog {
     let customer: String
     /// Returns a colleague's display name, given their principal.
     let name: (String) -> String
-    /// The queues. Their addresses identify mail that the help desk sent itself.
+    /// The help desk's queues. A mail from a queue's address is recognized as sent by the help desk
+    /// itself.
     let queues: [QueueEntry]
     var senders: SenderButtons?
 
@@ -136,7 +137,7 @@ struct ConversationLog {
         switch entry.role {
         case .requester: return customer
         case .intake:
-            // The first mail of a case is attributed to the customer, however it arrived.
+            // Show the customer as the author of the incoming message that created the case.
             if entry.kind == .created, side(of: entry) == .theirs { return customer }
             let address = entry.from.isEmpty ? fact("from") : entry.from
             guard let name = fact("from-name") else { return address ?? phrases.byItself }
@@ -234,14 +235,16 @@ struct ConversationLog {
         case (.assignment, "queue"):
             let queue = queues.first { $0.name == entry.to }?.title ?? entry.to
             return by("\(phrases.movedTo) \(queue)", entry.text)
-        // Changing the requester also changes name and address, which get their own lines.
+        // Hide the change of the requester's ID. The history already shows the changes of name and
+        // address that come with it.
         case (.field, "requester"): return nil
         case (.field, "sender"):
             let kind = CaseSenderKind(label: entry.to)
             let words = phrases.words(for: kind, sender: entry.from, customer: customer)
             return by(kind == .participant ? "\(words)," : "\(entry.from): \(words),")
         case (.field, let field):
-            // Links are shown separately, before and after the conversation.
+            // Skip links to other cases. They are shown separately, before and after the
+            // conversation.
             return CaseLinkKind(label: field) == nil ? by(change(entry)) : nil
         case (.erased, _): return by(phrases.erasedStep, entry.text)
         default: return nil

@@ -19,8 +19,8 @@ struct CustomerDesk: Sendable {
     }
 
     private func page(_ title: String, _ content: HTML) -> HTML {
-        // A session opened by a mail link has access to one case only, so it gets no link to the
-        // list.
+        // A customer who signed in through the link in a mail can access only one case, so omit the
+        // link to the case list.
         let cases: HTML =
             session.me.onlyCase.isEmpty
             ? #"<a class="button bare" href="/my">\#(phrases.yourCases)</a>"# : .nothing
@@ -95,8 +95,9 @@ struct CustomerDesk: Sendable {
         // The first message is the customer's if it arrived through a channel, but not if staff
         // created the case.
         let isMine = entry.role == .requester || (entry.kind == .created && !entry.isByStaff)
-        // True if the author signed in through the link in a mail. That mail's recipient may be a
-        // different person from the current user.
+        // True if the message should be attributed to the address that a sign-in link was mailed
+        // to, instead of to "you". The person who wrote through that link may not be the current
+        // user.
         let isLinks = !entry.linkSentTo.isEmpty && session.me.onlyCase.isEmpty
         let author =
             isMine

@@ -103,8 +103,9 @@ struct DeskPage {
             let place = markup.firstIndex { $0.rank >= CaseRow.endedRank } ?? markup.endIndex
             markup.insert((CaseRow.endedRank, CaseRow.ended(phrases)), at: place)
         }
-        // The range of sort keys on this page. Live updates must not insert rows outside this
-        // range. A page of search results can be empty and still have a next page.
+        // Record the first and last sort key on this page, so that live updates insert no rows
+        // outside that range. A search can return an empty page. The bounds are then "~" and "0",
+        // which no row satisfies.
         let first =
             content.isFirstPage || isByStage ? nil : rows.first?.rank(in: view.order) ?? "~"
         let last =
@@ -120,8 +121,8 @@ struct DeskPage {
             """
     }
 
-    /// The link to the next page. If a search has few results so far, the link has `data-on` and
-    /// the script follows it automatically.
+    /// The link to the next page. If a search has few results so far, the link gets the attribute
+    /// `data-on`, which makes the browser script follow it automatically.
     private var more: HTML {
         guard !content.nextPage.isEmpty else { return .nothing }
         let isShort = content.reach != nil && content.cases.count < Desk.listRows
@@ -141,8 +142,8 @@ struct DeskPage {
         return "<p class=\"soft\">\(words) \(Frame.time(reach.since, .short))</p>"
     }
 
-    /// The name by which rows refer to this view in `data-lists`. Empty for a search, which gains
-    /// new cases only when reloaded.
+    /// The name by which live updates find this view's rows: a row belongs here if its `data-lists`
+    /// attribute contains the name. Empty for a search, which shows new cases only after a reload.
     private var list: String {
         switch content.view {
         case .mine: DeskView.owner(session.me.name).address

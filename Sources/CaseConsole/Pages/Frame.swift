@@ -82,9 +82,9 @@ enum SolutionAnswer: String, CaseIterable {
 }
 
 enum SignInPage {
-    /// The page behind the two links in a solution mail. The customer must confirm with a button,
-    /// because mail scanners also open links. The script retries until a node responds, so the
-    /// typed text is not lost.
+    /// Renders the page that opens when a customer clicks the link in a mail to accept or reject a
+    /// solution. The customer must confirm with a button, because mail scanners also open links.
+    /// The browser resubmits the form until a node responds, so the typed text is not lost.
     static func html(_ phrases: Phrases, key: String, _ answer: SolutionAnswer) -> HTML {
         Frame.page(
             phrases,
@@ -99,8 +99,9 @@ enum SignInPage {
         )
     }
 
-    /// Renders the sign-in page. A link carries its token in the URL fragment, which browsers do
-    /// not send; the script copies it into the form. `key` is the session's idempotency key.
+    /// Renders the sign-in page. A sign-in link carries its token in the URL fragment, which
+    /// browsers do not send, so a script copies the token into the form. `key` is the idempotency
+    /// key for creating the session.
     static func html(
         _ phrases: Phrases,
         key: String,
@@ -128,8 +129,8 @@ enum SignInPage {
 }
 
 enum ErrorPage {
-    /// Renders an error. If `reader` has a draft for a case that they can no longer see, the draft
-    /// appears below the error.
+    /// Renders an error page. If the user (`reader`) has lost access to a case while writing on it,
+    /// their unsent draft appears below the error.
     static func html(
         _ phrases: Phrases,
         _ error: CaseClientError,

@@ -23,7 +23,8 @@ struct MessageBody {
                 entry.html.contains("<img data-src=")
                 ? #"<small><a class="link" href="\#(path)/pictures" data-beside>\#(phrases("Load pictures from the internet (the sender may notice)", "Hämta bilder från internet (avsändaren kan märka det)"))</a></small>"#
                 : .nothing
-            // AI agents and forwards use the plain text, which a sender can make differ.
+            // Let staff see the mail's plain-text version too, because it may say something
+            // different from the HTML. AI agents and forwarded mails use the plain text.
             let plain = entry.hasRaw_p ? fold(phrases("As plain text", "Som ren text")) : .nothing
             return
                 #"<section class="text rich">\#(formatted())</section>\#(plain)\#(remote)\#(files)"#
@@ -34,7 +35,7 @@ struct MessageBody {
         return #"<p class="text">\#(entry.text)</p>\#(quotation)\#(files)"#
     }
 
-    /// A fold that loads the mail's whole plain text when it is opened.
+    /// Renders a collapsed section that loads the mail's full plain text when it is expanded.
     private func fold(_ title: String) -> HTML {
         #"<details class="quoted" id="text-\#(entry.number)" data-source="\#(path)/text"><summary>\#(title)</summary><p></p></details>"#
     }

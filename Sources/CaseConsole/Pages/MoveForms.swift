@@ -41,10 +41,12 @@ struct MoveForms {
         return owner.role == .aiAgent || owner.presence == .offline
     }
 
-    /// Renders the hidden fields of every form. The idempotency key makes resubmitting safe.
+    /// Renders the hidden fields of a case's forms, including the idempotency key that makes
+    /// resubmitting safe.
     ///
-    /// A form with a message includes the case version, to detect concurrent changes. A form that
-    /// edits a property omits the version, so it succeeds even if the case has changed.
+    /// A form that sends a message also includes the case version (`hasVersion`), to detect
+    /// concurrent changes. A form that edits a property omits the version, so it succeeds even if
+    /// the case has changed.
     static func frame(
         _ record: CaseDetails,
         _ view: DeskView,

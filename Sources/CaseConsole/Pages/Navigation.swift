@@ -112,8 +112,8 @@ struct Navigation {
 
     // MARK: The reader
 
-    /// The settings for alerts about cases that arrive while the desk is not visible. The browser
-    /// stores them.
+    /// The notification settings for cases that arrive while this browser tab is hidden. The
+    /// browser stores the settings.
     private var alerts: HTML {
         func field(_ name: String, _ title: String) -> HTML {
             #"<label class="row"><input type="checkbox" data-alert="\#(name)">\#(title)</label>"#

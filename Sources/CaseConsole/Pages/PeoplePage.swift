@@ -15,7 +15,7 @@ struct PeopleDesk: Sendable {
     struct Access {
         let name: String
         let secret: String
-        /// The sign-in URL, or nil for a program's token.
+        /// The sign-in URL for a person. Nil if the credential is an API token for a program.
         let link: String?
     }
 
@@ -77,8 +77,8 @@ struct PeopleDesk: Sendable {
         return given
     }
 
-    /// Returns the valid tokens that nodes generated and store on disk, except the current admin's
-    /// own.
+    /// Returns the valid tokens that nodes have generated and saved in their data directories.
+    /// Omits those of the signed-in admin.
     private func tokensOnDisk() async throws -> [TokenEntry] {
         let now = Int64(session.now.timeIntervalSince1970 * 1_000)
         return try await client.tokens(options: options).filter {
@@ -87,7 +87,7 @@ struct PeopleDesk: Sendable {
         }
     }
 
-    /// Converts a title to a directory name: `Customer Service` becomes `customer-service`.
+    /// Converts a display name to an identifier: `Customer Service` becomes `customer-service`.
     private static func name(from title: String) -> String {
         title.lowercased().split(separator: " ").joined(separator: "-")
     }
@@ -161,8 +161,8 @@ struct PeopleDesk: Sendable {
                 $0.requester.address = sample.address
                 $0.priority = sample.isUrgent ? .urgent : .normal
             }
-            // The fixed key prevents duplicate cases if the form is resubmitted, for example by a
-            // reload.
+            // Derive the idempotency key from the title, so that resubmitting the form, for example
+            // by a reload, creates no duplicate cases.
             let key = "sample \(sample.title)"
             let call = CaseCallOptions(idempotencyKey: key, token: supervisor.secret)
             try await client.create(new, options: call)
@@ -229,14 +229,14 @@ struct PeopleDesk: Sendable {
         """
     }
 
-    /// Formats a timestamp including the year, which the script omits from other timestamps.
+    /// Formats a timestamp with its year. The usual timestamp format of the web UI omits the year.
     private static func day(_ milliseconds: Int64) -> String {
         let date = Date(timeIntervalSince1970: Double(milliseconds) / 1_000)
         return date.ISO8601Format().prefix(16).replacing("T", with: " ") + " UTC"
     }
 
-    /// Asks the admin whether the machine's clock is right. Once the clock is marked as wrong, the
-    /// warning stays but the "wrong" button is hidden.
+    /// Renders the warning that the machine's clock has jumped ahead, with buttons to mark the
+    /// clock as right or wrong. After an admin marks it as wrong, only the "right" button remains.
     private func clock(_ step: ClockStep) -> HTML {
         """
         <section class="links" id="clock" role="alert"><h2>\(phrases.clockAhead)</h2>
@@ -255,8 +255,8 @@ struct PeopleDesk: Sendable {
         """
     }
 
-    /// The form for how a queue handles customers who do not reply. Its URL includes the queue
-    /// name, so each queue's form has its own draft.
+    /// The form that sets how a queue handles customers who do not reply. The browser saves unsent
+    /// input per form URL, so the URL includes the queue name.
     private func silence(_ queue: QueueEntry) -> HTML {
         func field(_ name: String, _ title: String, _ value: String) -> HTML {
             #"<label>\#(title)<input name="\#(name)" value="\#(value)"></label>"#
@@ -280,7 +280,7 @@ struct PeopleDesk: Sendable {
     }
 }
 
-/// A sample case for trying out the desk.
+/// A sample case for trying out the web UI.
 private struct SampleCase {
     let name: String
     let address: String

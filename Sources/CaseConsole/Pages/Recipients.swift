@@ -6,18 +6,19 @@ struct Recipients {
     let record: CaseDetails
     let view: DeskView
     let client: CaseClient
-    /// The values of a rejected form, so that added and removed recipients are preserved.
+    /// The submitted values, if the form is shown again after an error. They preserve the agent's
+    /// changes to the recipients.
     var typed: FormValues?
 
-    /// The name prefixes of the form fields that remove or add a Cc recipient. Each field name ends
-    /// with the recipient's address. A saved draft therefore still refers to the same people after
-    /// the Cc list has grown.
+    /// The name prefixes of the form fields that remove or add a Cc recipient. They are followed by
+    /// the recipient's address rather than a list position, so a saved draft stays correct if the
+    /// Cc list grows.
     static let without = "without-"
     static let copy = "cc-"
 
-    /// Renders the customer and the Cc recipients. A click includes or excludes a Cc recipient. A
-    /// checkbox is checked only if the agent changed the default, so a draft stores only those
-    /// changes.
+    /// Renders the customer and the Cc recipients. The agent can click a Cc recipient to include or
+    /// exclude them. Each checkbox starts unchecked and reverses that recipient's default, so a
+    /// saved draft holds only the agent's changes.
     func html(id: HTML) -> HTML {
         guard !record.answersTo.isEmpty else {
             return

@@ -15,8 +15,8 @@ struct SenderButtons {
             return
                 #"<small>\#(own): <a class="link" href="\#(link.caseID)">\#(link.caseID)</a></small>"#
         }
-        // Show the address on the button that adds a Cc recipient, because display names can be
-        // forged.
+        // The button that adds the sender to Cc shows their mail address, because display names can
+        // be forged.
         func words(for kind: CaseSenderKind) -> String {
             phrases.words(for: kind, sender: entry.from, customer: phrases.customer(of: record))
         }

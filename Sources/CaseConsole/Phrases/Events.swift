@@ -24,8 +24,8 @@ extension Phrases {
             case .resume: ("Taken up again", "Återupptaget")
             case .thanks: ("Taken as a thank-you", "Bedömt som ett tack")
             case .withdraw: ("Withdrawn", "Återtaget")
-            // Other actions either do not change the status or have their own line with the text,
-            // new owner, queue or reason.
+            // The remaining actions need no label. Either they do not change the status, or another
+            // line of the history shows their effect.
             default: nil
             }
         return words.map { isSwedish ? $0.1 : $0.0 }

@@ -5,20 +5,22 @@ import Foundation
 import ShardRuntime
 import Synchronization
 
-/// Runs this node's part of the backup: it ships entries and copies stores where it leads, and
-/// runs drills while it coordinates.
+/// Runs this node's backup jobs. The node uploads log entries and full store copies for the Raft
+/// groups that it leads. If it is the coordinator, it also runs drills (test restores).
 package final class BackupJobs: Sendable {
     private enum Job: CaseIterable {
         case entries, copies, drill
     }
 
-    /// How often each job looks for work. A look reads only memory.
+    /// How often each job polls for work. Polling is cheap, because it reads only in-memory state.
     private static let lookInterval = Duration.milliseconds(250)
-    /// Rounds follow each other at once for this long after `backup create`, while an admin waits.
+    /// For up to this long after `backup create`, uploads run without the usual pause, because an
+    /// admin is waiting for the first backup.
     private static let eagerTime = TimeSpan.seconds(30)
-    /// The pause after a failed copy, which has cost a snapshot.
+    /// The delay before retrying a failed copy of a store. Each attempt is expensive, because it
+    /// takes a snapshot.
     private static let copyRetry = Duration.seconds(30)
-    /// How long a stopping node waits for its last round.
+    /// How long a node waits for its final backup upload during shutdown.
     private static let lastRoundTime = Duration.seconds(5)
 
     private struct State {
@@ -40,16 +42,18 @@ package final class BackupJobs: Sendable {
         [context.system.replica] + context.shards.compactMap { $0.local }
     }
 
-    /// Call this before the shards start, so that they keep the entries that a crash left unshipped.
+    /// Create this object before the shards start. Otherwise they could discard log entries that
+    /// were not yet backed up when the node crashed.
     init(accounts: MailAccounts, scratchPath: String, log: SparseLog) {
         (self.accounts, self.scratchPath, self.log) = (accounts, scratchPath, log)
         keepUnshipped()
     }
 
-    /// The progress of all nodes, as this node last read it from the target.
+    /// The backup progress of all nodes, as last read from the backup storage.
     var head: BackupHead? { shipper?.head }
 
-    /// The seconds since the latest time that this node knows to be restorable. Nil without a backup.
+    /// The age in seconds of the newest restore point that this node knows of. Nil if no backup is
+    /// configured.
     package var ageSeconds: Int64? {
         record.map {
             max(
@@ -76,13 +80,14 @@ package final class BackupJobs: Sendable {
                     while await pause(Self.lookInterval) { await look(for: job) }
                 }
             }
-            // This has a task of its own, because a round hangs as long as its target does.
+            // Call `keepUnshipped` in its own loop. It must keep running even while the jobs above
+            // hang on unresponsive backup storage.
             while await pause(BackupLimits.interval) { keepUnshipped() }
             state.withLock { $0.isStopped = true }
         }
     }
 
-    /// Ships the last entries of a node that stops while it leads.
+    /// Uploads the remaining log entries during shutdown, if this node still leads any Raft group.
     package func finish() async {
         guard shipper != nil, replicas.contains(where: \.leads) else { return }
         await withTaskGroup { group in
@@ -129,7 +134,7 @@ package final class BackupJobs: Sendable {
             try await body()
             state.withLock { $0.problems[job] = nil }
         } catch is CancellationError {
-            // The node stops, or the plan has changed.
+            // This is not a failure: the node is stopping, or the backup configuration has changed.
         } catch {
             log.notice(
                 "the backup has a problem",
@@ -139,7 +144,8 @@ package final class BackupJobs: Sendable {
         }
     }
 
-    /// Records a changed problem in the system group, since the target may be out of reach.
+    /// Publishes this node's backup error whenever it changes. The error is stored in the system
+    /// group, because the backup storage itself may be unreachable.
     private func reportProblem() async {
         let reason = state.withLock { $0.problems[.entries] ?? $0.problems[.copies] ?? "" }
         guard let record,
@@ -175,7 +181,8 @@ package final class BackupJobs: Sendable {
         try await onThread { [replicas] in try shipper.ship(replicas, members: members) }
     }
 
-    /// Copies the groups that are due. A group that fails does not hold up the others.
+    /// Uploads a full copy of each store that is due for one. If one copy fails, the others still
+    /// run.
     private func copy(_ shipper: Shipper) async {
         let due = shipper.copiesDue(replicas)
         await attempt(.copies) {
@@ -200,7 +207,8 @@ package final class BackupJobs: Sendable {
     }
 
     private func drill(_ shipper: Shipper, after record: BackupRecord) async throws {
-        // The group's time may be ahead of this clock, and an earlier drill would not count.
+        // A drill (test restore) counts only if its start time is not before the request for it.
+        // This node's clock may be behind, so use the latest of these times as the start.
         var drill = BackupDrill(
             startedAt: max(
                 context.clock.now(),
@@ -227,7 +235,8 @@ package final class BackupJobs: Sendable {
                 drill.foundDamage = error is Damage
                 log.notice("the backup failed its drill", metadata: ["reason": "\(error)"])
             }
-            // Cancellation also ends the stream, and must not count as a passed drill.
+            // Cancellation also ends the `shards` stream. Check for it, so that a cancelled test
+            // restore is not reported as successful.
             try Task.checkCancellation()
             try await context.proposeSystem(.reportDrill(drill))
         }
@@ -239,8 +248,11 @@ package final class BackupJobs: Sendable {
 }
 
 extension BackupRecord {
-    /// A drill is due on request, once a week, and if a former coordinator left one unfinished.
-    /// The week is measured by the backup's own `end`, so that it can catch up after a long stop.
+    /// Returns whether a drill (test restore) is due: one was requested, the last one never
+    /// finished, or a week has passed.
+    ///
+    /// The week is measured up to `end`, the latest restorable time, instead of up to now. After a
+    /// long outage, the drill therefore waits for the backup to catch up.
     fileprivate func needsDrill(at end: Timestamp) -> Bool {
         drillRequestedAt > drill.startedAt || drill.startedAt > .zero && drill.finishedAt == .zero
             || max(drill.startedAt, plan.begunAt) + BackupLimits.drillInterval <= end
@@ -248,7 +260,7 @@ extension BackupRecord {
 }
 
 /// Runs `body` on a new thread, and streams the values that it reports. A cancelled caller does not
-/// wait for the thread, so a hanging target can't keep a node from stopping.
+/// wait for the thread, so unresponsive backup storage can't block the node's shutdown.
 private func onThread<Value: Sendable>(
     of _: Value.Type,
     _ body: @escaping @Sendable (_ report: (Value) throws -> Void) throws -> Void
@@ -263,7 +275,7 @@ private func onThread<Value: Sendable>(
     }
 }
 
-/// Like the other `onThread`, for work that reports nothing.
+/// Runs `body` on a new thread and waits for it to finish.
 private func onThread(_ body: @escaping @Sendable () throws -> Void) async throws {
     for try await _ in onThread(of: Void.self, { _ in try body() }) {}
     try Task.checkCancellation()

@@ -10,7 +10,7 @@ import ShardRuntime
 /// Implements `casecluster.v1.Backups`.
 struct BackupService: Sendable {
     static let name = "casecluster.v1.Backups"
-    /// The size limit of a target with its secret.
+    /// The maximum combined size in bytes of a backup target's settings and its secret.
     private static let targetBytesMax = 4 << 10
 
     let jobs: BackupJobs
@@ -34,7 +34,8 @@ struct BackupService: Sendable {
     private var status: PBBackupStatus {
         let (state, head) = (state, jobs.head)
         guard var record = state.backup else { return PBBackupStatus() }
-        // A node that is down can't withdraw its report.
+        // Hide problems reported by nodes that are down. Such a node can't clear its report, so it
+        // may be outdated.
         record.problems.removeAll { !context.isAlive($0.node) }
         var status = PBBackupStatus(record)
         status.target = PBBackupTarget(record.plan.target)

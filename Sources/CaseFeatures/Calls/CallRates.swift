@@ -17,9 +17,9 @@ final class CallRates: Sendable {
     /// The maximum number of tracked principals. When the table is full, idle principals are
     /// evicted.
     static let principalsMax = 16_384
-    /// The number of ordinary calls that one expensive call counts as. Queries to all shards and
-    /// sign-ins are expensive. Each sign-in writes to the system group, and no other limit
-    /// restricts these writes.
+    /// An expensive call counts as this many ordinary calls toward the rate limit. Queries to all
+    /// shards are expensive. So are sign-ins, because each one causes a replicated write that
+    /// nothing else throttles.
     static let dearCost: Int64 = 10
 
     /// For each principal, the monotonic time in nanoseconds at which its allowance is fully
@@ -83,7 +83,8 @@ extension ServiceContext {
     }
 
     private func admit(_ actor: Actor, _ call: RPCContext) throws(WireError) {
-        // An intake channel may only submit contacts and receive the results.
+        // A caller with the intake role may only call `Submit`, which delivers an incoming mail,
+        // chat or call.
         guard actor.role != .intake || call.path == IntakeMethods.submit.path else {
             throw .forbidden(actor.role, needs: "a token that does not belong to an intake channel")
         }

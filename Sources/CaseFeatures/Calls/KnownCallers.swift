@@ -3,14 +3,13 @@ import ClusterPrimitives
 import ShardRuntime
 import Synchronization
 
-/// Caches authenticated callers by `authorization` header, until the token expires or the directory
-/// changes.
+/// Caches authenticated callers by `authorization` header until their token expires. Any directory
+/// change clears the cache, so that revoked tokens stop working.
 ///
-/// Without the cache, authentication took 10% of the time from receiving a call to proposing its
-/// command. Any directory change clears the cache, so that a revocation takes effect. The cache
-/// holds tokens in memory as plain text, as calls in flight also do.
+/// Without the cache, authentication took 10% of the time between receiving a call and proposing
+/// its command. Cached tokens are in memory as plain text, just like the tokens of running calls.
 final class KnownCallers: Sendable {
-    /// The maximum number of cached headers, enough for thousands of web UI sessions on one node.
+    /// The maximum number of cached callers, enough for thousands of web UI sessions on one node.
     /// The cache is cleared when it overflows.
     static let callersMax = 8_192
 

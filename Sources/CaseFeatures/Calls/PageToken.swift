@@ -51,8 +51,8 @@ enum PageToken {
 /// learn nothing from them.
 final class TokenSeal: Sendable {
     private let key: @Sendable () -> [UInt8]
-    /// A random value per process. It is hashed with `counter`, so that nonces do not reveal the
-    /// counter.
+    /// A random value per process. Each encryption nonce is the hash of this value and `counter`,
+    /// so a nonce does not reveal how many tokens were issued.
     private let salt = ServiceContext.randomBytes(32)
     private let counter = Atomic<UInt64>(0)
 
@@ -78,17 +78,17 @@ final class TokenSeal: Sendable {
     }
 }
 
-/// A consumer's position in the change feed of every shard.
+/// A client's position in the change feed of every shard.
 ///
-/// Clients receive it as an encrypted token of fixed length, because the positions would reveal how
-/// busy the help desk is.
+/// Clients receive it as an encrypted token of fixed length. Plain positions would let them count
+/// the changes and learn how busy the help desk is.
 struct FeedPosition: Equatable, BinaryCodable {
     private static let formatVersion: UInt8 = 2
 
     /// Increases with each restore from backup. Positions from before a restore are invalid,
     /// because they would refer to different changes.
     var incarnation: UInt64
-    /// The last delivered position, indexed by shard.
+    /// For each shard, the position of the last change feed item sent to the client.
     var positions: [UInt64]
 
     init(incarnation: UInt64, positions: [UInt64]) {

@@ -34,7 +34,8 @@ extension ServiceContext {
                 return .linearizable
             }
             oldest = max(oldest, age)
-            // Apply deferred entries now, so that the next read sees them.
+            // The replica may have committed entries that it has not applied yet. Apply them now,
+            // so that the next read sees them.
             shard.local?.ports.bringStoreUp()
         }
         return .stale(milliseconds: oldest)

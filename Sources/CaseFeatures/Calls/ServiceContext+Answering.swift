@@ -7,8 +7,9 @@ import ShardRuntime
 
 /// Authentication of callers, and redirection to the leader.
 extension ServiceContext {
-    /// How long this node keeps authorising calls without hearing from the system group's leader.
-    /// With a shorter time, a failover of the system group would also stop the shards.
+    /// How long this node keeps using its local copy of the permissions without hearing from the
+    /// system group's leader. The time must outlast a leader election. Otherwise every election in
+    /// that group would block calls to all shards.
     package static let directoryAgeMillisecondsMax: Int64 = 10_000
     /// The request header that a caller sets to `1` to be redirected to the leader instead of
     /// having its call forwarded.

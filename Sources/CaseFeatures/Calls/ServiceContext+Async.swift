@@ -18,7 +18,8 @@ extension ServiceContext {
         }
     }
 
-    /// Proposes to the system group on behalf of the cluster itself, and waits for the result.
+    /// Proposes a command to the system group and waits for the result. Without `actor`, the
+    /// command comes from the cluster itself.
     func proposeSystem(_ command: SystemCommand, by actor: Actor? = nil) async throws {
         _ = try await withCheckedThrowingContinuation { continuation in
             proposeSystem(command, by: actor, scope: nil) { continuation.resume(with: $0) }

@@ -51,7 +51,8 @@ extension ServiceContext {
         }
     }
 
-    /// Like `serve`, for a method of admins. The handler sees an up-to-date directory.
+    /// Like `serve`, but only admins may call the method. The local directory is brought up to date
+    /// before the handler runs.
     func serveAdmin<Request, Response>(
         _ router: inout RPCRouter,
         _ method: ProtocolMethod<Request, Response>,
@@ -70,8 +71,8 @@ extension ServiceContext {
         }
     }
 
-    /// Registers a method that reads the directory linearizably. `read` validates the request
-    /// first.
+    /// Registers a method that reads the directory linearizably. `read` validates the request and
+    /// returns a closure that builds the response.
     func lookUp<Request, Response>(
         _ router: inout RPCRouter,
         _ method: ProtocolMethod<Request, Response>,

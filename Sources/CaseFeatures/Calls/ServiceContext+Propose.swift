@@ -72,7 +72,8 @@ extension ServiceContext {
 }
 
 extension SystemCommand {
-    /// True for the commands that people need in order to read.
+    /// True for commands that manage tokens and sessions. A read-only node allows them, because
+    /// users still need to sign in.
     fileprivate var isAboutAccess: Bool {
         switch self {
         case .issueToken, .revokeToken, .beginSession, .endSession: true
@@ -82,7 +83,8 @@ extension SystemCommand {
 }
 
 extension ShardCommand {
-    /// True for the commands by which a shard catches up with the system group.
+    /// True for commands that copy queue settings or the cluster version from the system group to a
+    /// shard.
     fileprivate var followsDirectory: Bool {
         switch self {
         case .setService, .raiseVersion: true
@@ -92,8 +94,8 @@ extension ShardCommand {
 
     /// A copy of this command with any customer address or Message-ID replaced by its hash.
     ///
-    /// Such a command may be stored on a different shard than its case. Erasing the case would then
-    /// leave the plain value in that shard's log.
+    /// The command may be stored on a different shard than the case that it concerns. Without
+    /// hashing, personal data would remain in that shard's log after the case is erased.
     fileprivate var withoutNames: ShardCommand {
         switch self {
         case .claim(let key, let channel, let hash):
@@ -108,14 +110,14 @@ extension ShardCommand {
         }
     }
 
-    /// Returns the digest that replaces a Message-ID or address in a command. An empty string stays
-    /// empty, so that shards still reject it.
+    /// Hashes a Message-ID or address, so that a command need not contain it as plain text. An
+    /// empty string is returned unchanged, so that the shard can reject it as missing.
     static func digest(ofName name: String) -> String {
         name.isEmpty ? "" : Hex.encode(SHA256Digest(hashing: Array(name.utf8)).bytes)
     }
 }
 
 extension SystemState {
-    /// The queue for contacts that match no other queue.
+    /// The queue for incoming mails, chats and calls that match no other queue.
     var defaultQueueFacts: QueueFacts? { queueFacts(settings.defaultQueue) }
 }

@@ -29,7 +29,7 @@ package final class ServiceContext: Sendable {
     let rates = CallRates()
     let seal: TokenSeal
     let secretKeys: SecretKeys
-    /// True if the node serves a backup for looking things up.
+    /// True if the node serves a read-only copy of the data, restored from a backup.
     let isReadOnly: Bool
     /// Tracks the staff who are active on this node.
     package let presence: NodePresence
@@ -61,8 +61,8 @@ package final class ServiceContext: Sendable {
         DirectoryView(version: system.machine.version, presence: presence)
     }
 
-    /// Returns an error if a command or query needs a higher version than the cluster's, because
-    /// other nodes may not support it.
+    /// Returns an error if a command or query needs a cluster version that the cluster has not been
+    /// upgraded to yet. Some nodes might not understand such a message.
     func versionError(of message: some ProtoMessage) -> WireError? {
         let needed = message.versionNeeded
         guard needed > .first, needed > system.machine.version.state.clusterVersion else {

@@ -11,8 +11,8 @@ extension RPCStatus {
         do {
             metadata.add(WireError.trailer, bytes: try error.detail.serializedBytes())
         } catch {
-            // The detail holds only strings and numbers, so this cannot fail. Even without it, the
-            // status describes the error.
+            // Serializing strings and numbers should never fail. If it does, a release build sends
+            // the status without the trailer.
             assertionFailure("an error detail does not serialise: \(error)")
         }
         self.init(
@@ -42,8 +42,8 @@ extension WireError {
         )
     }
 
-    /// A read found no such case. Unlike a refused command, this result is not recorded, so a retry
-    /// may succeed.
+    /// The error for a read of a case that does not exist. Unlike a command's refusal, it is not
+    /// stored and replayed, so a later read can still find the case.
     static let notFound = WireError(
         code: Code.notFound,
         kind: .notFound,

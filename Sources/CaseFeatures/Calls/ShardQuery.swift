@@ -12,7 +12,7 @@ import SwiftProtobuf
 protocol ShardQuery: ProtoMessage, Sendable {
     associatedtype Answer: Sendable
 
-    /// The query's number in `ShardQuestion`.
+    /// The protobuf field number of this query in the `ShardQuestion` message.
     static var fieldNumber: UInt64 { get }
 
     /// Runs the query on a reader thread. Must not wait for other work.
@@ -109,7 +109,7 @@ struct ForeignQuery: Sendable {
 extension ProtoValue where Self: SwiftProtobuf.Message {
     /// Messages are always length-delimited.
     public static var wireType: WireType { .delimited }
-    /// Always nil, because the field is required.
+    /// Always nil: a field that holds a message is required, so it has no default value.
     public static var protoDefault: Self? { nil }
     /// Always false.
     public var isProtoDefault: Bool { false }

@@ -5,25 +5,26 @@ import CaseStore
 import ClusterPrimitives
 
 extension PBEntry {
-    /// Whether a part of the mail's text is not shown.
+    /// Whether `text` omits part of the mail, such as its quoted history.
     var isFolded: Bool { interaction.contains { $0.name == "folded" } }
 
     /// Replaces the shortened text with the full text of the raw mail.
     mutating func unfold(_ raw: [UInt8]) {
         do {
             let whole = try MailParser.parse(raw).fullText
-            // A large mail may have been truncated for storage, so use the parsed text only if it
-            // is longer.
+            // Keep the current text unless `whole` is longer. `whole` can be shorter, because a
+            // large raw mail may be truncated when it is stored.
             guard whole.utf8.count > text.utf8.count else { return }
             text = whole
             interaction.removeAll { $0.name == "folded" }
         } catch {
-            // This software version cannot parse the mail, which another version stored. Keep the
-            // shortened text and its `folded` marker.
+            // This software version cannot parse the mail, although the version that stored it
+            // could. Keep the shortened text, still marked as `folded`.
         }
     }
 
-    /// Converts a history entry that the store has already redacted for the caller.
+    /// Converts a history entry to its protobuf message. The store has already removed the parts
+    /// that the caller may not see.
     init(_ entry: HistoryEntry) {
         self.init(
             entry.event,
@@ -45,7 +46,7 @@ extension PBEntry {
 }
 
 extension PBVerifyResponse {
-    /// Converts the result of verifying a case's audit chain.
+    /// Builds the response from the result of verifying a case's audit chain.
     init(_ verdict: AuditVerdict, of record: CaseRecord) {
         self.init()
         links = record.version

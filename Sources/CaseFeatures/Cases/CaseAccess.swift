@@ -21,9 +21,9 @@ struct CaseAccess: BinaryCodable {
     let sentTo: PrincipalID
     var expiresAt: Timestamp
 
-    /// Creates the access for the link in a mail to the customer. Returns nil if the case has no
-    /// mail address. Also returns nil if replies go to a different Reply-To address, because that
-    /// address may not belong to the customer.
+    /// Grants access to a case through a link that is mailed to the customer. Returns nil if the
+    /// case has no mail address. Also returns nil if mail goes to a different Reply-To address,
+    /// which may not be the customer's.
     init?(to record: CaseRecord, from now: Timestamp) {
         guard record.mailAddress == record.requester.address,
             let address = ContactURI.mail(record.requester.address)
@@ -34,7 +34,8 @@ struct CaseAccess: BinaryCodable {
         expiresAt = now + Self.lifetime
     }
 
-    /// Decodes an `authorization` header. Returns nil if it holds any other kind of token.
+    /// Decodes the token of a case link from an `authorization` header. Returns nil if the header
+    /// has no such token.
     init?(header: String, _ seal: TokenSeal) {
         guard let start = header.firstIndex(of: " ") else { return nil }
         let text = header[header.index(after: start)...]
@@ -45,7 +46,8 @@ struct CaseAccess: BinaryCodable {
         do {
             try self.init(decoding: bytes)
         } catch {
-            // The cluster sealed this token for another purpose, such as resuming a watch.
+            // The token is genuine but is not a link token. It may be the resume token of a watch,
+            // for example.
             return nil
         }
     }
@@ -54,9 +56,11 @@ struct CaseAccess: BinaryCodable {
         Self.prefix + PageToken.encode(seal.seal(encodedBytes))
     }
 
-    /// The actor for a caller who uses the link. The actor is identified by mail address and is not
-    /// looked up in the directory. This is because the mail may have been forwarded, or the address
-    /// may belong to a staff member who wrote in as a customer.
+    /// The actor for a caller who opens the link in a mail. The actor is always a customer,
+    /// identified only by mail address.
+    ///
+    /// The address is not looked up in the directory, because that could grant too many rights. The
+    /// mail may have been forwarded, or the address may belong to a staff member.
     var actor: Actor {
         let aliases = requester == sentTo ? [] : [requester]
         var actor = Actor(id: sentTo, role: .requester, aliases: aliases)

@@ -160,7 +160,8 @@ extension GetHistory: CaseRead {
         return response
     }
 
-    /// Returns the entry, with its full text if requested, and its estimated cost in bytes.
+    /// Converts a history entry to its protobuf message, with the full text if requested. Also
+    /// returns the bytes to count against the page's size limit.
     private func entry(
         _ event: HistoryEntry,
         of id: CaseID,

@@ -78,7 +78,8 @@ struct CasesService: Sendable {
                 guard take.from.utf8.count <= SystemLimits.idBytesMax else {
                     throw WireError.invalid("assign_to_me.from", "is too long for a name")
                 }
-                // Assume that the owner is present. The coordinator fills in the real value.
+                // `isThere: true` is a placeholder. The coordinator replaces it with the case
+                // owner's actual presence.
                 let owner = OwnerFacts(id: PrincipalID(take.from), isThere: true)
                 command.assignment = AssignmentFacts(owner: owner)
             }
@@ -87,8 +88,8 @@ struct CasesService: Sendable {
         }
     }
 
-    /// Validates the sender in a `mark_sender` request against the directory. Shards cannot do
-    /// this, because they do not have the directory.
+    /// Checks that the address in a `mark_sender` request does not belong to the help desk or to a
+    /// registered customer. A shard cannot check this, because it does not have the user directory.
     private func check(_ sender: Sender) throws(WireError) {
         let state = context.system.machine.state
         guard sender.kind == .other || !state.isOwn(address: sender.address) else {

@@ -9,8 +9,8 @@ struct DeskService: Sendable {
     /// The maximum number of case lists per request: the main list, and the list of unread cases
     /// below it.
     private static let listsMax = 2
-    /// The maximum number of queues whose cases are counted. It is below `ListService.countsMax`,
-    /// to leave capacity for the other counts in the request.
+    /// The maximum number of queues whose cases are counted. It is below the per-request limit
+    /// `ListService.countsMax`, because the page also shows counts that are not per queue.
     private static let queuesMax = 40
 
     private typealias Reply = MessageReply<PBDeskResponse>
@@ -44,7 +44,7 @@ struct DeskService: Sendable {
     }
 
     private func page(_ request: PBDeskRequest, _ reply: Reply) async throws -> PBDeskResponse {
-        // After this barrier the directory has every change that was acknowledged before the call.
+        // Wait until this node's directory has every change that was acknowledged before the call.
         let actor = try await withCheckedThrowingContinuation { waiter in
             context.catchUp(reply.context) { waiter.resume(with: $0) }
         }

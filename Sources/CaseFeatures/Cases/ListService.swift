@@ -13,16 +13,16 @@ struct ListService: Sendable {
     static let pageDefault = 50
     /// The maximum number of lists per `Count` call, enough for one screen.
     static let countsMax = 50
-    /// A margin for unevenly distributed cases. To fill a page, each shard is asked for twice its
-    /// even share of the page size, plus this many cases.
+    /// The number of extra cases requested from each shard, because matches may be spread unevenly.
+    /// Each shard is asked for `2 * page size / shard count` cases plus this number.
     static let shareReserve = 10
     /// The maximum size of the search terms.
     static let wordsBytesMax = 256
     /// How long one call keeps searching to fill a page. After that, the caller gets the results so
     /// far and can request more.
     static let searchMilliseconds: Int64 = 500
-    /// A call stops searching once its results reach this many bytes. The limit leaves enough space
-    /// in the response for the last page fetched.
+    /// A call stops fetching pages once its results reach this many bytes. The last page can
+    /// overshoot this limit, so it is well below the maximum response size.
     static let searchBytesMax = 1 << 19
 
     let cases: CasesService
@@ -112,8 +112,9 @@ struct ListService: Sendable {
                 var rest = query
                 rest.after = next
                 rest.limit = room
-                // Other teams' cases were filtered out, so the caller does not serve this customer.
-                // Do not fetch such cases for later pages.
+                // The permission check removed some of this customer's cases, because they belong
+                // to teams that the caller is not in. Do not fetch such cases for the remaining
+                // pages.
                 if records.count < page.records.count, !query.requesters.isEmpty {
                     rest.includesOthers = false
                 }
@@ -122,8 +123,8 @@ struct ListService: Sendable {
         }
     }
 
-    /// Removes the cases that the caller may not see, except those of customers whom the caller
-    /// serves. The caller serves a customer if they can see at least one of that customer's cases.
+    /// Removes the cases that the caller may not see. As an exception, if the caller can see at
+    /// least one case of a customer, that customer's other cases are kept too.
     private func customers(
         _ query: CaseQuery,
         _ records: [CaseRecord],
@@ -162,9 +163,9 @@ struct ListService: Sendable {
         }
     }
 
-    /// Fetches one merged page from all shards. To avoid wasted reads, each shard is first asked
-    /// only for its share plus a margin. If the cases are spread too unevenly for that, each shard
-    /// is asked again for a full page.
+    /// Fetches cases from all shards and merges them into one page. To save reads, each shard is
+    /// first asked for only a fraction of a page. If that is not enough to fill the page, each
+    /// shard is asked again for a full page.
     private func page(
         _ query: CaseQuery,
         isWhole: Bool,
@@ -237,16 +238,19 @@ struct ListService: Sendable {
 }
 
 extension PBListRequest {
-    /// True if the request lists current work instead of searching past cases.
+    /// True if the request is for a work list, such as the cases of a queue, team or owner, and not
+    /// a search by text or customer.
     fileprivate var isOfWork: Bool {
         let isNarrowed = !queue.isEmpty || !team.isEmpty || !owner.isEmpty || mayBeOver
         return words.isEmpty && requester.isEmpty
             && (isNarrowed || order == .queue || order == .due)
     }
 
-    /// True if the request searches only for a customer or a case ID. Only such a search may return
-    /// other teams' cases. Any other filter could leak details of those cases. General search terms
-    /// would match too many cases that the caller may not see.
+    /// True if the request searches for a customer or a case ID and has no other filter.
+    ///
+    /// Only such a search may return other teams' cases. With more filters, a caller could infer
+    /// hidden details from which cases match. A general text search would match too many cases that
+    /// the caller may not see.
     fileprivate var isOfCustomer: Bool {
         var rest = self
         (rest.words, rest.requester, rest.pageToken) = ("", "", "")
@@ -380,7 +384,8 @@ extension ServiceContext {
                 throw RequestFault("may_be_over", "is for staff")
             }
             query.mayBeOver = true
-            // Only cases in these statuses can match `mayBeOver`.
+            // Narrow the search to these statuses, because the `mayBeOver` filter never matches any
+            // other status.
             if request.statuses.isEmpty { query.statuses = [.new, .open, .pending] }
         }
         guard !request.tag.isEmpty else { return }

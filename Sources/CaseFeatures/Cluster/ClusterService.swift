@@ -10,9 +10,9 @@ import Synchronization
 /// Implements the status and settings methods of `casecluster.v1.Cluster`.
 package struct ClusterService: Sendable {
     static let name = "casecluster.v1.Cluster"
-    /// The default number of nightly sweeps per page.
+    /// The default page size when listing the runs of the nightly archive job.
     static let nightsDefault = 10
-    /// The maximum number of nightly sweeps per page.
+    /// The maximum page size when listing the runs of the nightly archive job.
     static let nightsMax = 100
 
     let context: ServiceContext
@@ -155,8 +155,8 @@ package struct ClusterService: Sendable {
     private func answerLoad(_ request: PBLoadRequest, _ reply: MessageReply<PBLoadResponse>) {
         context.answering(reply) { [load] actor throws(WireError) in
             guard actor.role == .admin else { throw .forbidden(actor.role, needs: "an admin") }
-            // `load` waits for the replicas, so it needs a task. The cost is small, because each
-            // client polls only once a second.
+            // Start a task, because `load` is asynchronous. One task per call is cheap enough,
+            // because each client polls only once a second.
             Task {
                 do {
                     guard let response = try await load() else {

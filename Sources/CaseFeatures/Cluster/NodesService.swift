@@ -11,8 +11,9 @@ struct NodesService: Sendable {
     /// The timeout for asking a peer about the groups that it leads. After that, the response omits
     /// the peer's data.
     static let askMilliseconds: Int64 = 1_000
-    /// How long a drain looks for each group's quorum, and the pause between two looks. One look is
-    /// not enough, because a leader's quorum check briefly marks all followers as silent.
+    /// The timeout and polling interval for checking that every Raft group has a quorum without the
+    /// node being drained. A single check could fail wrongly, because a leader periodically resets
+    /// all its followers to inactive.
     private static let quorumTime = Duration.seconds(1)
     private static let quorumPause = Duration.milliseconds(100)
 
@@ -81,7 +82,8 @@ struct NodesService: Sendable {
         return (member, lost)
     }
 
-    /// Parses a peer address and checks that it refers to the same machine from every node.
+    /// Parses a peer address. Rejects an address that other nodes could not use to reach this peer,
+    /// such as `0.0.0.0`.
     private func target(_ text: String, of node: NodeID) throws(WireError) -> RPCTarget {
         guard let target = RPCTarget(text) else {
             throw WireError.invalid("peer_address", "is not HOST:PORT")
@@ -209,8 +211,9 @@ struct NodesService: Sendable {
         return PBDrainNodeResponse.with { $0.groupsNeeding = UInt32(count) }
     }
 
-    /// Counts the groups for which no leader confirms a quorum of caught-up voters without `node`.
-    /// Unless `mayLead` is true, the groups that `node` leads count too.
+    /// Counts the Raft groups that still need `node`. A group needs it until the leader confirms
+    /// that the other up-to-date voters form a quorum. If `mayLead` is false, groups that `node`
+    /// leads are counted too.
     private func groupsNeeding(_ node: NodeID, mayLead: Bool) async -> Int {
         var needing = Set([GroupID.system.rawValue] + context.shards.map(\.group.rawValue))
         let end = ContinuousClock.now + Self.quorumTime
@@ -344,7 +347,8 @@ extension Member {
 }
 
 extension WireError {
-    /// Nodes on other machines cannot reach `member` at its registered address.
+    /// Returns the error for a member whose registered address cannot be reached from other
+    /// machines.
     fileprivate static func listensForItsMachineAlone(_ member: Member) -> WireError {
         WireError(
             code: Code.failedPrecondition,

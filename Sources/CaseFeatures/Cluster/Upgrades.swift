@@ -8,8 +8,8 @@ import ShardRuntime
 /// Raises the cluster version at an admin's request. Also reports this node's version to the system
 /// group, and propagates the cluster version to the shards.
 struct Upgrades: Sendable {
-    /// The interval between checks for a new cluster version. Only idle shards depend on this
-    /// check, because every case command also carries the version.
+    /// The interval between checks for a new cluster version. Only idle shards need this check.
+    /// Busy shards learn the version from case commands, which all carry it.
     static let look = Duration.seconds(1)
 
     let context: ServiceContext
@@ -22,8 +22,8 @@ struct Upgrades: Sendable {
             let (state, version) = (
                 context.system.machine.state, ClusterVersion(rawValue: request.version)
             )
-            // Refuse the upgrade while a node is down. That node could restart with an older
-            // version than it last reported.
+            // Refuse the upgrade while a node is down. That node could come back with older
+            // software that does not support the new cluster version.
             if version > state.clusterVersion,
                 let down = state.activeMembers.first(where: { !context.isAlive($0.id) })
             {
@@ -49,8 +49,8 @@ struct Upgrades: Sendable {
                     metadata: ["error": "\(error)"]
                 )
             }
-            // Poll, because a failed proposal raises no event. The sleep throws only on
-            // cancellation, when the node stops.
+            // Check again after a pause, because nothing else would trigger a retry of a failed
+            // proposal. The sleep throws only on cancellation, when the node stops.
             do { try await Task.sleep(for: Self.look) } catch { return }
         }
     }

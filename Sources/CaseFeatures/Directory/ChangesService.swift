@@ -31,7 +31,8 @@ struct ChangesService: Sendable {
         }
         router.unary(DirectoryMethods.verifyChanges) { _, reply in
             read(reply) { machine in
-                // Verify only up to the current head. Later changes are left for the next check.
+                // Verify the audit chain only up to the change that is newest now. Changes made
+                // during this check are left for the next one.
                 let last = machine.state.lastChange
                 let changes = try machine.changes(
                     below: last.number + 1,

@@ -12,7 +12,8 @@ extension KeyedRequest {
 }
 
 extension PBPrincipal {
-    /// Converts an entry, adding the principal's presence and whether they accept cases.
+    /// Converts a directory entry to its protobuf message, adding the principal's presence and
+    /// whether they accept cases.
     init(_ entry: DirectoryEntry, _ state: SystemState, _ presence: NodePresence) {
         self.init(entry)
         guard state.agentFacts(entry.id) != nil else { return }

@@ -77,8 +77,8 @@ struct DirectoryService: Sendable {
                         $0.name = actor.id.rawValue
                         $0.role = .requester
                         $0.onlyCase = only.description
-                        // A mail-link session gets its own key for encrypting drafts, separate from
-                        // the key of the customer's regular sessions.
+                        // A session opened through a link in a mail gets its own key for encrypting
+                        // drafts. It cannot decrypt the drafts of the customer's regular sessions.
                         let reader = PrincipalID("\(actor.id.rawValue) \(only)")
                         $0.draftKey = .init(context.seal.draftKey(of: reader))
                         $0.centre = state.settings.centreName
@@ -220,8 +220,8 @@ struct DirectoryService: Sendable {
         )
     }
 
-    /// Parses a queue's service levels and opening hours, embedding the UTC offsets of its time
-    /// zone.
+    /// Parses a queue's service levels and opening hours. The result includes a copy of the time
+    /// zone's UTC offsets.
     private func service(_ queue: PBQueue) throws(WireError) -> QueueService {
         var levels: [ServiceLevel] = []
         for (position, text) in queue.serviceLevels.enumerated() {
@@ -318,8 +318,8 @@ struct DirectoryService: Sendable {
         return receipt
     }
 
-    /// Propagates an added or changed queue to the shards. For a new queue, also tells the shards
-    /// to accept its cases. They may still block the name if a queue with that name was just
+    /// Sends an added or changed queue to the shards. For a new queue, also tells the shards to
+    /// accept its cases. They may still be refusing them if a queue of the same name was recently
     /// removed.
     func tellShards(of queue: WorkQueue, before: WorkQueue?) async {
         if before == nil { await reopen(queue.id) }
@@ -362,15 +362,14 @@ struct DirectoryService: Sendable {
         } catch let error as WireError
             where !error.detail.outcomeUnknown && error.code != WireError.Code.notFound
         {
-            // Reopen only if the queue certainly still exists. After other errors it stays
-            // closed until `removalTime` expires.
+            // This error proves that the queue still exists, so let it accept cases again. After
+            // errors not caught here, the queue stays closed until `removalTime` expires.
             await reopen(id)
             throw error
         }
     }
 
-    /// Proposes a system command and waits for its receipt. Used by methods that have additional
-    /// steps.
+    /// Proposes a system command and waits for its receipt.
     private func carryOut(
         _ command: SystemCommand,
         _ request: some KeyedRequest,
@@ -455,8 +454,8 @@ struct DirectoryService: Sendable {
         return SystemChange(command: .issueToken(token)) { [context] receipt in
             PBIssueTokenResponse.with {
                 $0.tokenID = receipt.subject
-                // A retry returns the first call's token ID without a secret, because secrets are
-                // not stored.
+                // A retried request gets the ID of the token that was already issued. It gets no
+                // secret, because secrets are not stored.
                 $0.secret = receipt.subject == token.id ? secret.text : ""
                 $0.expiresAt = context.expiry(ofToken: receipt.subject)?.rawValue ?? 0
             }
@@ -478,8 +477,8 @@ struct DirectoryService: Sendable {
         _ method: ProtocolMethod<PBListDirectoryRequest, Response>,
         _ build: @escaping @Sendable (SystemState, Page, _ isManager: Bool) -> Response
     ) {
-        // Staff need these lists to choose transfer targets, but may not see tokens or other
-        // people's addresses.
+        // All staff may list the directory, in order to choose where to transfer a case. Only
+        // admins and supervisors may see tokens and other people's addresses.
         let isForStaff = method.path != DirectoryMethods.listTokens.path
         context.lookUp(&router, method) { request, actor throws(WireError) in
             let isManager = actor.role == .admin || actor.role == .supervisor
@@ -541,8 +540,8 @@ struct DirectoryService: Sendable {
                 let bytes: [UInt8] = try message.serializedBytes()
                 return bytes.count
             } catch {
-                // Serialisation cannot fail, because the message has no protobuf extensions or
-                // required fields. If it did fail, serialising the response would fail too.
+                // This should be unreachable: the message has no protobuf extensions or required
+                // fields, so serialisation cannot fail.
                 assertionFailure("a directory entry does not serialise: \(error)")
                 return PageBudget.bytesMax
             }

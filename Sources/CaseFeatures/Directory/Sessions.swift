@@ -7,9 +7,9 @@ import RPC
 /// Sign-in and sign-out. A session is a separate token, so any node can verify it, and ending it
 /// does not affect other tokens.
 extension DirectoryService {
-    /// The lifetime of a session opened by a mail link, enough for one day's visits. The link
-    /// itself stays valid afterwards. These sessions are not stored, so outside senders cannot fill
-    /// the directory.
+    /// The lifetime of a session opened through a link in a mail. The link itself stays valid
+    /// afterwards. These sessions are not stored, so that outsiders cannot fill the directory by
+    /// creating many of them.
     static let linkSessionLife = TimeSpan.seconds(12 * 3_600)
 
     /// Starts a session derived from the caller's token and the idempotency key. A retry returns

@@ -5,8 +5,8 @@ import CoordinatorCore
 import NIOCore
 import ShardRuntime
 
-/// Runs commands that assign a case. Each command first asks the coordinator to reserve a slot
-/// within the new owner's case limit.
+/// Runs commands that assign a case. Each first reserves capacity for one more case with the
+/// coordinator, so that the new owner's case limit is not exceeded.
 struct Assignments: Sendable {
     /// The timeout for reaching the coordinator, long enough for a failover.
     static let patienceMilliseconds: Int64 = 5_000
@@ -16,8 +16,8 @@ struct Assignments: Sendable {
     let context: ServiceContext
     let coordinator: CoordinatorHost
 
-    /// Proposes a command on a case. If necessary, first reserves a slot within the new owner's
-    /// case limit.
+    /// Proposes a command on a case. If the command must respect the new owner's limit on cases,
+    /// first asks the coordinator to reserve room for one more case.
     func propose(
         _ command: CaseCommand,
         scope: IdempotencyScope,
@@ -68,7 +68,8 @@ struct Assignments: Sendable {
                 giveBack(command, wasAccepted: true)
                 reply(.success(receipt))
             case .success(.refused(.staleEpoch)) where deadline > .now():
-                // The coordinator changed or cancelled the reservation, so reserve again.
+                // The reservation is no longer valid: either it was cancelled or another node
+                // became coordinator. Make a new reservation.
                 giveBack(command, wasAccepted: false)
                 let pause = TimeAmount.milliseconds(Self.pauseMilliseconds)
                 context.system.replica.eventLoop.scheduleTask(in: pause) {
@@ -80,7 +81,8 @@ struct Assignments: Sendable {
             case .success(.claimed), .success(.swept):
                 preconditionFailure("a command on a case is accepted or refused")
             case .failure(let error):
-                // The outcome is unknown. The coordinator resolves the reservation by itself.
+                // It is unknown whether the command was applied. Do not release the agent's
+                // reserved capacity here; the coordinator determines the outcome by itself.
                 reply(.failure(error))
             }
         }

@@ -11,8 +11,7 @@ import ShardRuntime
 struct FiguresService: Sendable {
     /// The maximum number of days per response.
     static let daysMax: UInt32 = 366
-    /// The maximum number of rows per response. This fits into one message and is more than users
-    /// read.
+    /// The maximum number of rows per response, chosen so that the response fits into one message.
     static let rowsMax = 10_000
 
     static let tooMany = WireError(
@@ -112,7 +111,8 @@ extension PBFigures {
         inTime = figures.inTime
         firstAnswer = PBDurations(figures.firstAnswer)
         solution = PBDurations(figures.solution)
-        // Clamp to zero: the sums can be negative if the shards were read at different times.
+        // Clamp the backlog counts to zero. They are summed over shards that are read at different
+        // times, so they can be negative.
         waiting = UInt64(clamping: figures.backlog.waiting)
         open = UInt64(clamping: figures.backlog.open)
         pending = UInt64(clamping: figures.backlog.pending)

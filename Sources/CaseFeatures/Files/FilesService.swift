@@ -5,7 +5,8 @@ import CaseStore
 import ClusterPrimitives
 import ShardRuntime
 
-/// `casecluster.v1.Cases/Upload`: stores a file in the shard of the command that will attach it.
+/// Implements `casecluster.v1.Cases/Upload`. A file is stored in the same shard as the case that it
+/// will be attached to.
 struct FilesService: Sendable {
     /// The upload rate limit per customer and node, about 100 MiB an hour. A customer may use the
     /// hourly amount in one burst.
@@ -87,7 +88,8 @@ struct FilesService: Sendable {
 }
 
 extension ServiceContext {
-    /// Replicates a file, one chunk at a time, so that other commands of the shard get their turn in between.
+    /// Replicates a file one chunk at a time, so that the shard can process other commands between
+    /// chunks.
     func store(
         _ content: [UInt8],
         as file: Attachment,
@@ -117,8 +119,8 @@ extension ServiceContext {
         let files = try tokens.map { token throws(WireError) in
             let bytes = PageToken.decode(token) ?? []
             let (given, file) = (Array(bytes.prefix(32)), Array(bytes.dropFirst(32)))
-            // Compare hashes of the proofs, so that the comparison's timing reveals nothing about
-            // the correct proof.
+            // Check the token's signature (`proof`). Hash both sides first, so that the
+            // comparison's timing reveals nothing about the correct signature.
             guard
                 SHA256Digest(hashing: given)
                     == SHA256Digest(hashing: proof(of: file, actor, shard)),
@@ -135,9 +137,11 @@ extension ServiceContext {
         return files
     }
 
-    /// Returns a proof that the caller uploaded the file. Without it, anyone who knows a file's
-    /// digest could gain access to another case's file. The proof is deterministic, so a retried
-    /// command has the same request hash.
+    /// Returns a signature that proves that `actor` uploaded the file. Without it, anyone who knows
+    /// a file's digest could gain access to another case's file.
+    ///
+    /// The same upload always gets the same signature, so a retried command is still recognized as
+    /// a retry.
     fileprivate func proof(
         of file: [UInt8],
         _ actor: Actor,
@@ -212,7 +216,8 @@ extension GetFile: CaseRead {
             let file = entry.event.interaction?.attachments.dropFirst(Int(request.index)).first,
             request.chunk < file.chunkCount
         else { throw missing }
-        // A small mail's attachments exist only inside its raw message.
+        // If the file is not stored separately, extract it from the raw mail. A small mail's
+        // attachments are stored only there.
         let content =
             try shard.chunk(UInt64(request.chunk), of: file.sha256)
             ?? shard.raw(of: id, entry: entry.number, includeStaff: isStaff).flatMap {

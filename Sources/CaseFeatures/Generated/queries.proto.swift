@@ -290,7 +290,7 @@ package struct ReadRecord: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Reads the result stored under a contact's idempotency key.
+/// Reads the result stored under the idempotency key of an incoming mail, chat or call.
 package struct ReadKey: Hashable, Sendable, ProtoMessage {
     package var scope: IdempotencyScope
 
@@ -339,11 +339,11 @@ package struct ReadClaim: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Reads the lines of text that a case has already received from one contact. A contact, such as a
-/// chat, may arrive in several parts.
+/// Reads the lines of a chat or call that a case has already stored. A transcript may arrive in
+/// several parts.
 package struct ReadContactLines: Hashable, Sendable, ProtoMessage {
     package var id: CaseID
-    /// The contact's key.
+    /// The ID of the chat or call.
     package var key: String
 
     package init(
@@ -651,7 +651,7 @@ package struct ListMails: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Reads a shard's cases for the dispatcher.
+/// Reads a shard's cases for the dispatcher, which assigns cases to agents.
 package struct ReadDispatch: Hashable, Sendable, ProtoMessage {
     package var place: DispatchPlace
 
@@ -866,9 +866,9 @@ package struct PendingSignIn: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Counts the mails and timers that a restored cluster holds back.
+/// Counts the mails and timers that are paused after the cluster was restored from a backup.
 package struct CountHeld: Hashable, Sendable, ProtoMessage {
-    /// Mails up to this time were written in the former cluster.
+    /// Mails created up to this time were written before the restore.
     package var latest: Timestamp
     package var now: Timestamp
 

@@ -3,7 +3,7 @@ import CaseProtocol
 import CaseStore
 import ClusterPrimitives
 
-// The shard queries that intake uses to route a contact to its case.
+// The shard queries that are used to route an incoming mail, chat or call to its case.
 
 extension ReadRecord: ShardQuery {
     func read(_ shard: ShardReader) throws -> CaseRecord? { try shard.record(id) }
@@ -22,8 +22,8 @@ extension ReadClaim: ShardQuery {
 }
 
 extension ReadContactLines: ShardQuery {
-    /// The maximum number of history pages to search for chat or call lines that are already
-    /// stored. Lines beyond this limit are treated as new and stored again.
+    /// The maximum number of history pages to read when checking which lines of a chat or call are
+    /// already stored. Lines on later pages are missed, so they are stored a second time.
     private static let pagesMax = 20
 
     func read(_ shard: ShardReader) throws -> [String] {
@@ -67,7 +67,8 @@ extension ReadLatestMail: ShardQuery {
     /// The number of most recently changed cases to search.
     private static let casesMax = 20
 
-    /// The number of latest entries to search per case. This is more than a case gets in five days.
+    /// The number of latest history entries to search per case. A bounce arrives within five days,
+    /// and a case gets fewer entries than this in that time.
     private static let entriesMax: UInt64 = 400
 
     func read(_ shard: ShardReader) throws -> Interaction? {

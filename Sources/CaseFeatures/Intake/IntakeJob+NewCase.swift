@@ -5,9 +5,11 @@ import ClusterPrimitives
 import CoordinatorCore
 import ShardRuntime
 
-/// Creates a case for a contact, with its acknowledgement and its link to an earlier case.
+/// Creates a case for an incoming mail, chat or call. Also handles the automatic acknowledgement
+/// and the link to an earlier case.
 extension IntakeJob {
-    /// Creates a case from the contact. `ended` is the case that the contact replies to, if any.
+    /// Builds the command that creates a case for the incoming message. If the message replies to a
+    /// case that has ended, `ended` is that case.
     func creation(
         after ended: CaseRecord? = nil,
         by speaker: Speaker = .stranger
@@ -25,7 +27,8 @@ extension IntakeJob {
         let title = isFollowUp ? contact.topic : contact.title
         let customer = isFollowUp && speaker == .otherAddress ? ended?.requester : nil
         var interaction = contact.interaction(raw: raw, beside: text)
-        // Only mail from the customer's main address may add Cc recipients.
+        // Drop the Cc recipients if the customer wrote from a secondary address. Only their main
+        // address may add any.
         if customer != nil { interaction.info.removeAll { $0.name == Interaction.copy } }
         let new = NewCase(
             title: title == contact.sender.displayName ? name : title,
@@ -106,8 +109,9 @@ extension IntakeJob {
         return Acknowledgement.text(in: contact.language)
     }
 
-    /// Counts an acknowledgement against the hourly limit, which stops loops between
-    /// autoresponders. `name` selects the shard, so the cluster has one counter per name.
+    /// Counts an automatic acknowledgement mail, and returns whether it is within the hourly limit.
+    /// The limit stops loops between autoresponders. `name` identifies a cluster-wide counter: a
+    /// recipient's address, or `all` for the total.
     private func mayAcknowledge(_ name: String, perHour limit: Int64) async -> Bool {
         let counted = IdempotencyScope(
             principal: PrincipalID(name),
@@ -121,7 +125,8 @@ extension IntakeJob {
             guard case .swept(1, _, _) = answer else { return false }
             return true
         } catch {
-            // If the counter is unavailable, skip the acknowledgement instead of delaying the case.
+            // The hourly limit could not be checked. Skip the acknowledgement instead of delaying
+            // the case.
             return false
         }
     }
@@ -132,8 +137,9 @@ extension IntakeJob {
         guard let shard = context.shard(of: old.other) else { return }
         let kind: LinkKind = old.kind == .followUpOf ? .followedUpBy : .relatedTo
         let link = CaseAction.link(CaseLink(kind: kind, other: new))
-        // The command on the old case must not identify the contact. Such data would remain there
-        // after the new case is erased.
+        // Keep the sender and the Message-ID out of this command: use the channel as the actor, and
+        // hash `key`. The command is stored with the old case, so erasing the new case would not
+        // remove those details.
         let actor = Actor(id: channel, role: .intake)
         let name = ShardCommand.digest(ofName: key)
         _ = try await context.propose(

@@ -5,10 +5,10 @@ import ClusterPrimitives
 import CoordinatorCore
 import ShardRuntime
 
-/// Routes delivery reports to the case that sent the original mail.
+/// Matches delivery reports, such as bounces, to the case whose outgoing mail they are about.
 extension IntakeJob {
-    /// A report that names only an address is matched to the last mail sent to that address within
-    /// this time. Mail systems give up after four or five days.
+    /// If a bounce identifies only the recipient, it is matched to the last mail sent to that
+    /// recipient within this time. Mail servers stop retrying after four or five days.
     static let addressTime = TimeSpan.days(5)
     /// The maximum length of the reason recorded with a failure. The full report is stored as a
     /// note.
@@ -23,8 +23,8 @@ extension IntakeJob {
                 ReadLetter(id: id, entry: sent.entry, copy: sent.copy),
                 of: shard
             ),
-            // An out-of-office reply can look like a bounce, but mail from the recipient shows that
-            // the mailbox exists.
+            // Ignore a report that comes from the recipient's own address. That mailbox evidently
+            // exists, so the report is probably an out-of-office reply.
             contact.writtenFrom != letter.recipient.lowercased(),
             // After a restore, the same entry number may belong to a different message.
             SentMail(messageID: letter.mail.externalKey)?.incarnation == sent.incarnation
@@ -43,9 +43,9 @@ extension IntakeJob {
         _ = try await context.propose(.onCase(command, bounced), to: shard)
     }
 
-    /// Returns the sent mail that a delivery report refers to. Some relays drop the mail's own
-    /// Message-ID and keep only the IDs of its thread. The report is then matched to the latest
-    /// mail.
+    /// Returns the sent mail that a delivery report refers to. Falls back to the case's latest
+    /// outgoing mail if the report names only the thread, because some relays drop the mail's
+    /// Message-ID.
     private func mail(of report: MailReport, on id: CaseID) async throws -> SentMail? {
         let sent = answered(on: id)
         guard !sent.isEmpty, let shard = context.shard(of: id) else { return nil }
@@ -80,8 +80,8 @@ extension IntakeJob {
             .flatMap { SentMail(messageID: $0.externalKey)?.caseID }
     }
 
-    /// Adds the report to the list of rejected mails. It matches no mail that we sent, so another
-    /// sender is using our address.
+    /// Adds a delivery report that matches none of our sent mails to the list of rejected mails.
+    /// Such a report means that someone else has sent mail in our name.
     func refuseReport() async throws -> PBSubmitResponse {
         let mail = RefusedMail(from: contact.writtenFrom, reason: "about no mail of ours")
         let result = try await context.propose(.refuseMail(key: key, mail), to: home)

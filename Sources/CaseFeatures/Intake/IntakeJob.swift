@@ -6,7 +6,7 @@ import ClusterPrimitives
 import CoordinatorCore
 import ShardRuntime
 
-/// Routes one incoming contact to a new or existing case.
+/// Routes one incoming mail, chat or call (a "contact") to a new or existing case.
 struct IntakeJob: Sendable {
     let context: ServiceContext
     let contact: IncomingContact
@@ -14,12 +14,13 @@ struct IntakeJob: Sendable {
     let queue: QueueFacts
     let alsoFor: [QueueFacts]
     let origin: String
-    /// The key that identifies the contact. If a different contact already uses the same key, part
-    /// of the content hash is appended to make it unique.
+    /// The key that identifies this mail, chat or call, such as its Message-ID. If a different
+    /// message already uses that key, part of the content hash is appended to make it unique.
     var key: String
     /// True if the mail is read a second time, after a restore.
     var isReread = false
-    /// The case of an earlier call or chat record with the same ID, which this contact continues.
+    /// A call or chat can arrive in several parts with the same ID. For a later part, this is the
+    /// case that received the earlier part.
     private var begun: CaseID?
 
     init(
@@ -45,8 +46,8 @@ struct IntakeJob: Sendable {
         _ key: String,
         _ method: String = IntakeMethods.submit.path
     ) -> IdempotencyScope {
-        // Hash only the key. The earlier `claim` step has already checked that the key belongs to
-        // this content.
+        // The request hash covers the idempotency key but not the message's content. `claim` has
+        // already checked that the key is not reused for different content.
         IdempotencyScope(
             principal: channel,
             method: method,
@@ -84,7 +85,8 @@ struct IntakeJob: Sendable {
         return try await join(try await withFollowUps(target), saying: contact.text)
     }
 
-    /// Checks a claim's word after a restore, which may have kept the claim and lost the case's entry.
+    /// Checks that the case really contains this mail. After a restore from a backup, the mail may
+    /// be recorded as processed although its entry in the case was lost.
     private func holdsContact(_ id: CaseID) async throws -> Bool {
         guard context.system.machine.version.state.restoration != nil, contact.channel == .email,
             let shard = context.shard(of: id)
@@ -100,9 +102,9 @@ struct IntakeJob: Sendable {
         return true
     }
 
-    /// Creates a case in a single command, for a contact that refers to no other message.
-    /// - Returns: nil if the contact needs the multi-step path, because it may be a reply or its
-    ///   key is already claimed.
+    /// The fast path for a message that is not a reply: creates its case with a single command.
+    /// - Returns: nil if the slower multi-step path is needed, because the message may be a reply
+    ///   or a duplicate.
     private func createInOneCommand() async throws -> PBSubmitResponse? {
         guard context.system.machine.version.state.clusterVersion >= 3, contact.references.isEmpty,
             contact.caseIDHint == nil, contact.report == nil
@@ -132,7 +134,8 @@ struct IntakeJob: Sendable {
         }
     }
 
-    /// Stores the contact's large files in a shard, and then proposes the command that names them.
+    /// Stores the message's large attachments in a shard, then proposes the command that refers to
+    /// them.
     func propose(
         _ command: CaseCommand,
         _ scope: IdempotencyScope,
@@ -145,8 +148,9 @@ struct IntakeJob: Sendable {
             command.files.append(file)
         }
         let result = try await context.propose(.onCase(command, scope), to: shard)
-        // Another case with an identical file was just erased, which removed the shared file. The
-        // submitting client must retry.
+        // A file stored above is gone again. This happens if a case with an identical file was
+        // erased in between, because identical files share one copy. Make the client submit the
+        // message again.
         if case .refused(.invalid("files", _)) = result {
             throw WireError(ReplicaFailure.outcomeUnknown)
         }
@@ -155,8 +159,9 @@ struct IntakeJob: Sendable {
 
     // MARK: The claim
 
-    /// Claims the contact's key, to detect duplicates.
-    /// - Returns: the contact's case, if the contact was already processed.
+    /// Registers the incoming message's external ID (`key`), such as a mail's Message-ID, to detect
+    /// duplicates.
+    /// - Returns: the message's case, if the message was already processed.
     private mutating func claim() async throws -> CaseID? {
         let content = contact.contentHash
         for attempt in 0..<2 {
@@ -167,8 +172,9 @@ struct IntakeJob: Sendable {
             switch result {
             case .claimed(let caseID): return caseID
             case .refused(.keyReused) where attempt == 0:
-                // The key is already used by different content. For mail, the sender's program
-                // reused a Message-ID. For a call or chat, this record continues an earlier one.
+                // A different message already has this ID, so retry with a content hash added to
+                // the key. This happens when a mail program reuses a Message-ID, or when a call or
+                // chat arrives in several parts.
                 if contact.channel != .email { begun = try await caseOfFirstPart() }
                 key = "\(contact.externalKey)#\(Hex.encode(content.bytes.prefix(8)))"
             case .refused(let refusal): throw WireError(refusal)
@@ -187,7 +193,7 @@ struct IntakeJob: Sendable {
         return receipt.id
     }
 
-    /// Returns the lines of this contact that are not yet stored in `cases`.
+    /// Returns the lines of the incoming text that none of `cases` contains yet.
     private func added(to cases: [CaseRecord]) async throws -> String {
         var known: [String: Int] = [:]
         for record in cases {
@@ -195,7 +201,8 @@ struct IntakeJob: Sendable {
             let query = ReadContactLines(id: record.id, key: contact.externalKey)
             for line in try await context.query(query, of: shard) { known[line, default: 0] += 1 }
         }
-        // The same line can occur twice, so each stored line cancels only one occurrence.
+        // A transcript can repeat a line. If the line is stored once and now appears twice, the
+        // second occurrence is new.
         return contact.text.split(separator: "\n").map(String.init).filter { line in
             guard let count = known[line], count > 0 else { return true }
             known[line] = count - 1
@@ -204,8 +211,8 @@ struct IntakeJob: Sendable {
         .joined(separator: "\n")
     }
 
-    /// Completes the setup of a new case. Storing the case ID under the contact's key must be the
-    /// last step, because a retry skips all these steps once the ID is stored.
+    /// Completes the setup of a new case. `record` must run last: it marks the incoming message as
+    /// handled, so a retry would skip any step after it.
     func settle(_ id: CaseID, linkedTo old: CaseLink?) async throws {
         if let old { try await linkBack(from: old, to: id) }
         try await recordThread(id)
@@ -217,8 +224,8 @@ struct IntakeJob: Sendable {
             .recordClaim(key: key, channel: channel, caseID: id),
             to: home
         )
-        // The first part of a call or chat may never have reached a case. Record this case under
-        // the original key too, so that later parts find it.
+        // A call or chat can arrive in several parts, which look up their case by their shared ID
+        // (`externalKey`). If the first part never reached a case, map that ID to this case.
         guard contact.channel != .email, begun == nil, key != contact.externalKey else { return }
         let first = contact.externalKey
         _ = try await context.propose(
@@ -241,15 +248,15 @@ struct IntakeJob: Sendable {
         )
     }
 
-    /// The principal under which each thread's first Message-ID is recorded. A separate principal
-    /// keeps these IDs from colliding with the IDs of received mails.
+    /// The namespace in which `recordThread` stores each mail thread's first Message-ID. The
+    /// Message-IDs of received mails are stored under another principal, so the two cannot collide.
     private static let threads = PrincipalID(IdempotencyScope.channelPrefix + "threads")
 
     // MARK: Where it belongs
 
-    /// Finds the case that the contact replies to. Tries the referenced Message-IDs first, newest
-    /// first, and then a case ID that the contact mentions. A match grants the sender no rights;
-    /// see `Speaker`.
+    /// Finds the case that the incoming message replies to. Tries the referenced Message-IDs first,
+    /// newest first, and then a case ID that the message mentions. A match does not give the sender
+    /// access to the case; see `Speaker`.
     private func target() async throws -> CaseRecord? {
         for reference in contact.references.reversed() {
             let sent = SentMail(messageID: reference)
@@ -274,8 +281,8 @@ struct IntakeJob: Sendable {
         return try await read(id)
     }
 
-    /// Returns the case's outgoing mails that the contact references. Only Message-IDs with a valid
-    /// signature count, because only real recipients know them.
+    /// Returns the mails that we sent on this case and that the incoming mail refers to. Only
+    /// Message-IDs with a valid signature count, because only real recipients know them.
     func answered(on id: CaseID) -> [SentMail] {
         let secret = self.secret
         return contact.references.compactMap { SentMail(messageID: $0) }
@@ -302,8 +309,9 @@ struct IntakeJob: Sendable {
         return cases
     }
 
-    /// Returns the follow-up case of `record` that belongs to this sender. Each sender may have a
-    /// separate follow-up case. For automatic mail, returns the customer's follow-up case.
+    /// Returns the follow-up case of `record` that this sender's message belongs in, if any. A case
+    /// can have separate follow-ups for different senders. Automatic mail goes to the customer's
+    /// follow-up.
     private func followUp(of record: CaseRecord) async throws -> CaseRecord? {
         var names = senderNames
         var links = record.links.filter { $0.kind != .followUpOf }
@@ -336,9 +344,9 @@ struct IntakeJob: Sendable {
 
     // MARK: Joining a case
 
-    /// The method name in the idempotency scope for adding a contact to an existing case. If that
-    /// command is refused, intake creates a case instead. The two commands need different scopes,
-    /// or the second could get the first one's stored refusal.
+    /// The method name in the idempotency scope for adding a message to an existing case. It must
+    /// differ from the name for creating a case, which is the fallback if adding is refused.
+    /// Otherwise the fallback could look like a retry and get the same refusal.
     private static let joinMethod = "/\(IntakeService.name)/Join"
 
     private func join(
@@ -346,8 +354,8 @@ struct IntakeJob: Sendable {
         saying text: String
     ) async throws -> PBSubmitResponse {
         let joined = scope(key, Self.joinMethod)
-        // An interrupted attempt may already have added the contact to any of these cases, even one
-        // that has since closed.
+        // Check whether an interrupted attempt already added this message. Look at all the cases,
+        // because the one that got it may have closed since.
         for record in cases {
             guard let shard = context.shard(of: record.id) else { throw WireError.notFound }
             let earlier = try await context.query(ReadKey(joined), of: shard)
@@ -364,12 +372,14 @@ struct IntakeJob: Sendable {
         }
         let speaker = self.speaker(on: record, saying: text)
         switch (record.status, speaker) {
-        // Discard automatic mail about a deleted case, because it could bring back erased content.
+        // Discard automatic mail about a deleted case, such as a bounce, because it may quote
+        // content that was erased.
         case (.deleted, .nobody):
             try await self.record(record.id)
             return try await respond(record.id, .attached, duplicate: false)
         case (.deleted, _) where isReread && record.isErased:
-            // A new case would bring back the words that the erasure removed.
+            // Reject the mail instead of creating a new case from it, because it could contain text
+            // that was erased.
             throw WireError.invalid(
                 "mail",
                 "was read again after a restore, and answers an erased case"
@@ -391,20 +401,21 @@ struct IntakeJob: Sendable {
             try await self.record(receipt.id)
             return try await respond(receipt.id, outcome, duplicate: false)
         case .refused(.wrongStatus), .refused(.notFound):
-            // The case ended between the read and the command.
+            // The case ended after we read it, so create a new case for the message.
             return try await create(after: record, by: speaker)
         case .refused(let refusal): throw WireError(refusal)
         case .claimed, .swept: preconditionFailure("a command on a case is accepted or refused")
         }
     }
 
-    /// Returns the link from a new case to the ended case that the contact replied to, if there
-    /// should be one.
+    /// Returns the link to `record` for a new case that was created by a reply after `record`
+    /// ended. Nil if `record` is deleted or the sender is a stranger to it.
     static func link(to record: CaseRecord, by speaker: Speaker) -> CaseLink? {
         switch speaker {
         case _ where record.status == .deleted: nil
         case .customer, .otherAddress, .nobody: CaseLink(kind: .followUpOf, other: record.id)
-        // Only staff see this link, so neither customer learns of the other.
+        // A third party wrote the message and is the new case's customer. Use a link that only
+        // staff can see, so that neither customer learns of the other's case.
         case .correspondent: CaseLink(kind: .relatedTo, other: record.id)
         case .stranger: nil
         }
@@ -463,8 +474,8 @@ struct IntakeJob: Sendable {
         let state = context.system.machine.state
         let id = senderPrincipal(state)
         var actor = state.actor(id) ?? Actor(id: id, role: .requester)
-        // A staff member who writes in through a channel acts as a requester, without an agent's
-        // rights.
+        // A staff member who contacts the help desk by mail, chat or phone is treated as a
+        // customer, without an agent's rights.
         if actor.role != .requester { actor = Actor(id: id, role: .requester) }
         actor.origin = origin
         return actor
@@ -506,10 +517,11 @@ struct IntakeJob: Sendable {
 }
 
 extension IntakeJob {
-    /// Marks the agent in a call or chat as present. This is the agent named in the record, or
-    /// otherwise the case's owner.
+    /// Marks the agent who handles this call or chat as present. If the submitted call or chat
+    /// names no agent, marks the case's owner.
     func noteTalk(on caseID: String) async {
-        // Ignore old records, such as imports from another system.
+        // Ignore old calls and chats, such as imported ones. They do not show that the agent is
+        // present now.
         let time = PresenceLog.contactTime
         guard let sentAt = contact.sentAt, sentAt + time > context.clock.now() else { return }
         var agent = contact.details.first { $0.name == "agent" }.map { PrincipalID($0.value) }
@@ -517,7 +529,9 @@ extension IntakeJob {
             do {
                 agent = try await read(CaseID(field: "case_id", caseID))?.owner
             } catch {
-                return  // The next record updates the presence again.
+                // The case could not be read, so skip this presence update. The next record of a
+                // phone call or chat will make up for it.
+                return
             }
         }
         let facts = agent.flatMap { context.system.machine.state.agentFacts($0) }

@@ -7,12 +7,13 @@ import Foundation
 import RPC
 import ShardRuntime
 
-/// Implements `casecluster.v1.Intake`. A contact (mail, chat or call) is processed in three steps:
-/// claim its key, create a case or add to one, and store the case ID in the claim.
+/// Implements `casecluster.v1.Intake`. A contact (mail, chat or call) is processed in three steps.
+/// First, its unique key, such as the Message-ID, is stored in a record called a claim. Second, a
+/// case is created or added to. Third, the case ID is stored in the claim.
 ///
 /// Each step is idempotent, so a retry resumes where the last attempt stopped. If the claim already
-/// holds a case ID, the retry returns that case. Otherwise it repeats the second step, which
-/// returns its original result. A node processes contacts with the same key one at a time.
+/// holds a case ID, the retry returns that case. Otherwise it repeats the second step and gets the
+/// same result as before. A node processes contacts with the same key one at a time.
 struct IntakeService: Sendable {
     static let name = "casecluster.v1.Intake"
 
@@ -78,11 +79,12 @@ struct IntakeService: Sendable {
         var contact = contact
         let state = context.system.machine.state
         contact.copies.removeAll { state.isOwn(address: $0) }
-        // The former cluster has acknowledged the mail that is read again after a restore.
+        // This mail is being read again after a restore from a backup. It was acknowledged before
+        // the restore, so do not acknowledge it twice.
         if isReread { contact.allowsAutomaticAnswer = false }
         if state.clusterVersion < 3 { (contact.html, contact.files) = ("", [:]) }
-        // The attachments removed from the raw mail are stored separately, so do not mark them as
-        // left out.
+        // The attachments were stripped from the raw mail but are stored as separate files. Remove
+        // the note that says they were left out.
         if !contact.files.isEmpty { contact.details.removeAll { $0.name == "left-out" } }
         let (queue, alsoFor) = try queues(queue, contact)
         var job = IntakeJob(
@@ -101,8 +103,8 @@ struct IntakeService: Sendable {
         return response
     }
 
-    /// The lock key for parsing large mails. It cannot collide with a contact's key, which never
-    /// contains a space.
+    /// The `gate` key that is locked while a large mail is parsed. The space makes it differ from
+    /// all message IDs, which are locked in the same `gate`.
     private static let largeOnes = "large mails"
     /// The maximum number of large mails waiting to be parsed. They are parsed one at a time,
     /// because parsing needs ten times a mail's size in memory.
@@ -165,7 +167,8 @@ struct IntakeService: Sendable {
         }
     }
 
-    /// Returns the contact's queue, and any other teams' queues that it was also addressed to.
+    /// Returns the queue for an incoming mail, chat or call. `alsoFor` holds the queues of other
+    /// teams that it was also addressed to.
     private func queues(
         _ name: String,
         _ contact: IncomingContact
@@ -208,15 +211,15 @@ extension IncomingContact {
         }
     }
 
-    /// The principal that scopes the contact's key. It depends only on the channel, not on the
-    /// submitting client.
+    /// The namespace for the message's deduplication key. It depends only on the channel, so a
+    /// duplicate is detected even if another client submits it.
     var channelPrincipal: PrincipalID {
         PrincipalID(IdempotencyScope.channelPrefix + channel.rawValue)
     }
 
-    /// The hash that detects duplicate deliveries. Raw bytes would not work, because each delivery
-    /// path adds its own headers. The key alone is not enough, because buggy programs reuse
-    /// Message-IDs.
+    /// The content hash that detects duplicate deliveries. It does not cover the raw bytes, because
+    /// each mail server adds its own headers. The Message-ID alone is not enough, because buggy
+    /// programs reuse IDs.
     var contentHash: SHA256Digest {
         var writer = ByteWriter(reserving: fullText.utf8.count + 512)
         writer.write(writtenFrom)
@@ -224,8 +227,8 @@ extension IncomingContact {
         writer.write(fullText)
         writer.write(sentAt?.rawValue ?? 0)
         writer.write(array: attachments) { $0.write(raw: $1.digest.bytes) }
-        // An updated call record may differ only in its details, such as the recording or the
-        // duration.
+        // For a call, also hash details such as the recording and the duration. Otherwise an update
+        // of only those details would count as a duplicate.
         if channel == .call { writer.write(array: details) { $0.write($1.name + "=" + $1.value) } }
         return SHA256Digest(hashing: writer.bytes)
     }

@@ -13,13 +13,13 @@ enum Speaker: Equatable {
     /// A third party who replies to one of our mails or is marked as a participant. Their message
     /// changes the case's status as a customer's would.
     case correspondent
-    /// The customer, writing from another address that staff have marked as theirs. The message can
-    /// change the status, but the address gains no access.
+    /// The customer, writing from a second address that staff have confirmed. The message can
+    /// change the case's status, but that address gets no access to the case.
     case otherAddress
     /// A third party who only mentions the case. The owner sees the message, but the status does
     /// not change.
     case stranger
-    /// A machine or the help desk itself. The message is stored as a note.
+    /// An automated sender, or the help desk itself. The message is stored as a note.
     case nobody
 
     /// Classifies the sender of a contact for one case.
@@ -42,19 +42,20 @@ enum Speaker: Equatable {
         isContinued: Bool
     ) {
         let isRelayed = contact.writtenFrom != contact.sender.address.value
-        // A call record may be updated long after the call ended. That does not count as a new
-        // call.
+        // An update to an existing call record is not a new message from the customer. It may
+        // arrive long after the call ended.
         let isRecord = isContinued && contact.channel == .call
         if isRecord || isOurs && !isRelayed || !contact.hasCustomersWord(in: text) {
             self = .nobody
         } else if isContinued {
-            // A continued chat still belongs to the requester, even if staff have since changed the
-            // visitor's details.
+            // Later parts of a chat still count as the customer's messages, even if staff have
+            // edited the customer's details since the chat began.
             self = .customer
         } else if contact.isOwnWord, names.contains(record.requester.principal) {
             self = .customer
         } else {
-            // A chat visitor can type any address, so it counts only if verified.
+            // Trust a chat visitor's address only if it is verified, because visitors can type any
+            // address.
             let isTheirs =
                 contact.isOwnWord && (contact.channel == .email || contact.sender.isVerified)
             self =

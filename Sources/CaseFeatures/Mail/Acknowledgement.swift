@@ -5,8 +5,9 @@ enum Acknowledgement {
         texts[language ?? "en"] ?? texts["en", default: ""]
     }
 
-    /// Returns the fixed subject for `text`. The incoming subject is not reused, because a forger
-    /// could choose it.
+    /// Returns the standard subject in the language of `text`. The incoming mail's subject is not
+    /// repeated, because a spammer could forge the sender and have us mail that subject to a
+    /// victim.
     static func subject(of text: String) -> String {
         let language = texts.first { $0.value == text }?.key ?? "en"
         return subjects[language] ?? subjects["en", default: ""]

@@ -5,7 +5,8 @@ import ClusterPrimitives
 import CoordinatorCore
 
 extension Letter {
-    /// The address that this copy is sent to. Empty if the entry has no such copy.
+    /// The address to send to: the main recipient if `copy` is 0, otherwise the Cc address with
+    /// that number. Empty if there is no such Cc address.
     var recipient: String {
         guard copy > 0 else { return mail.sentTo }
         return copy <= mail.copies.count ? mail.copies[Int(copy) - 1] : ""
@@ -22,8 +23,8 @@ extension Letter {
         guard let (queue, address) = state.mailSender(for: record.queue, writtenTo: writtenTo),
             let cluster = state.cluster
         else { return nil }
-        // Solutions and AI replies ask whether the problem is solved. Other mails only link to the
-        // case.
+        // A mail with a solution or an AI reply asks the customer whether the problem is solved.
+        // Other mails only link to the case.
         let asks = solves || notice != nil
         let question = SolutionNotice(in: language)
         // The signature follows the standard `-- ` separator (RFC 3676, 4.3).
@@ -82,7 +83,8 @@ extension Letter {
 }
 
 extension ReadLetter: ShardQuery {
-    /// The number of preceding entries to search for mails. Real threads are shorter.
+    /// The number of earlier history entries to search for Message-IDs for the References header.
+    /// Real mail threads are shorter than this.
     private static let entriesMax: UInt64 = 400
 
     /// The maximum number of IDs in References. The thread's first mail and the latest mails are
@@ -155,11 +157,11 @@ extension ReadLetter: ShardQuery {
         return mail?.event.interaction?.info.filter { $0.name == "to" }.map(\.value) ?? []
     }
 
-    /// Returns the Message-IDs in a range of earlier history entries. Skips mails that are
-    /// identified by a digest instead of a Message-ID.
+    /// Returns the Message-IDs in a range of earlier history entries. Skips mails that have only a
+    /// digest instead of a Message-ID.
     ///
-    /// Also skips incoming IDs that imitate our format. Our reply would sign such an ID, which
-    /// would give the forger a valid signature.
+    /// Also skips incoming mails whose Message-ID imitates our format. IDs in our format are signed
+    /// when our reply refers to them, so the forger would receive a valid signature.
     private func mails(
         _ shard: ShardReader,
         after number: UInt64,

@@ -24,11 +24,12 @@ package protocol MailCarrier<Machine>: Sendable {
         _ reply: @escaping @Sendable ([Delivery]) -> Void
     )
 
-    /// Sends one mail and replies with the result, or with nil if the mail was erased. `isClosed`
-    /// is true if the transport is down for all mail.
+    /// Sends one mail and calls `reply` with the result, or with nil if the mail was erased.
+    /// `isClosed` is true if no mail can be sent at all, because the transport is down.
     ///
-    /// `begunAt` is the time just before this delivery attempt was proposed to the shard's Raft
-    /// log. An attempt that is delayed too long expires, and another node may then send the mail.
+    /// A delivery attempt expires after a while, and another node may then send the mail. Measure
+    /// this attempt's age from `begunAt`, the time just before it was proposed to the shard's Raft
+    /// log.
     func carry(
         _ delivery: Delivery,
         of shard: GroupRoute<Machine>,
@@ -53,13 +54,13 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
 
     /// The maximum number of mails in flight.
     package static var mailsMax: Int { 4 }
-    /// The interval between polls for due mail. A new mail is noticed as soon as its shard's
-    /// transaction ends.
+    /// The interval between polls for mail that is due to be sent. A newly queued mail does not
+    /// wait for the next poll.
     private static var lookMilliseconds: Int64 { 1_000 }
-    /// The maximum number of attempts to record an outcome, enough to span several elections. If
-    /// all fail, the mail is sent again.
+    /// The maximum number of attempts to record a mail's delivery result in its shard. Together
+    /// they outlast several leader elections. If all fail, the mail is sent again.
     private static var reportsMax: Int { 20 }
-    /// The delay between attempts to record an outcome.
+    /// The delay between attempts to record a mail's delivery result in its shard.
     private static var reportMilliseconds: Int64 { 1_000 }
     /// The number of consecutive transport failures after which the transport is considered down.
     /// It equals the maximum number of mails in flight.
@@ -69,8 +70,8 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
     private static var failuresMax: Int { mailsMax }
     /// The interval between attempts while the transport is down.
     package static var probeTime: TimeAmount { .seconds(5) }
-    /// Limits bursts. After an idle period, the sender may immediately send as many mails as the
-    /// rate limit allows in this time. The value equals the polling interval.
+    /// After an idle period, the sender may send this much time's worth of its rate limit in one
+    /// burst. The value equals the polling interval.
     private static var burstTime: TimeAmount { .seconds(1) }
 
     private struct Mail: Hashable {
@@ -178,8 +179,8 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
             let shard = shards[place]
             guard shard.isLeader, carrier.isAnyDue(shard, at: now) else { continue }
             guard state.withLock({ mayBegin($0) }) else { return rest() }
-            // Up to `mailsMax` of the due mails may already be in flight. Read one more, to find a
-            // mail that is not being sent yet.
+            // Read `mailsMax + 1` due mails, because up to `mailsMax` of them may already be in
+            // flight and must be skipped.
             return carrier.due(shard, at: now, limit: Self.mailsMax + 1) { [self] due in
                 let delivery = state.withLock { state in
                     let delivery = due.first {
@@ -243,9 +244,9 @@ where Carrier.Machine.Command == ShardCommand, Carrier.Machine.Answer == ShardRe
         )
         let begunAt = eventLoop.now
         shard.propose(begin) { [self] outcome in
-            // Skip the mail if another node is sending it or it was already sent. Also skip it if
-            // it is unknown whether the start of this attempt was committed. The shard's leader
-            // then retries after the attempt expires.
+            // Send the mail only if the shard granted this attempt. Otherwise another node may be
+            // sending the mail, or may have sent it. If the shard granted the attempt but its
+            // response was lost, the attempt expires and the shard's leader tries again.
             guard case .success(.swept(1, _, _)) = outcome else {
                 state.withLock { _ = $0.held.insert(Mail(delivery)) }
                 return end(delivery)

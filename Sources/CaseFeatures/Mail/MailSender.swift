@@ -47,7 +47,8 @@ final class MailSender: ShardListener, MailCarrier {
 
     var isWatching: Bool { false }
 
-    /// The configured mail rate is divided equally among the active nodes.
+    /// The time between two mails from this node. Each active node gets an equal share of the
+    /// cluster's configured mail rate.
     var interval: TimeAmount {
         let state = context.system.machine.state
         guard state.settings.mailRate > 0 else { return .zero }
@@ -220,8 +221,8 @@ final class MailSender: ShardListener, MailCarrier {
         do {
             let relay = try await relay(of: mailbox, state)
             outcome = try await senders.runIfActive { [mail] in
-                // Do not send after a long delay, because the attempt could expire before it
-                // finishes.
+                // Give up if the mail has waited too long for a sender thread. This delivery
+                // attempt could otherwise time out while the mail is still being sent.
                 guard NIODeadline.now() < deadline else {
                     return .unavailable("this node was too busy")
                 }
@@ -235,7 +236,8 @@ final class MailSender: ShardListener, MailCarrier {
                     ? SentMail.returnAddress(address, messageID: mail.messageID) : address
                 return relay.send(
                     mail.bytes,
-                    // A signed-in user may not send without a return address.
+                    // When sending through a mailbox account, always set a return address. SMTP
+                    // servers may reject an empty one from an authenticated user.
                     from: letter.isAnswer ? comesBackTo : mailbox == nil ? "" : address,
                     orFrom: address,
                     to: letter.recipient,
@@ -259,7 +261,8 @@ final class MailSender: ShardListener, MailCarrier {
             meters.mailsPostponed.add()
             meters.relayFailures.add()
             log.notice("the mail relay takes no mail just now: it is tried again")
-            // One mailbox that fails must not hold up the mail of the others.
+            // If the mailbox that failed is not the only way to send mail, postpone just this mail
+            // instead of pausing all sending.
             if let mailbox {
                 accounts.forget(mailbox.address)
                 if state.mailboxes.count > 1 || !state.settings.mailRelay.isEmpty {
@@ -298,8 +301,8 @@ final class MailSender: ShardListener, MailCarrier {
         }
     }
 
-    /// The outcome when the transport is down. The mail is due again soon, but `MailRounds` limits
-    /// attempts during the outage.
+    /// Returns the outcome for a mail when the relay is unavailable: retry in five seconds. The
+    /// short delay causes no flood, because `MailRounds` limits attempts during an outage.
     private static func closed(_ reason: String) -> (DeliveryResult.Outcome, isClosed: Bool) {
         (.postponed(reason, pause: .seconds(5)), true)
     }

@@ -63,7 +63,8 @@ struct MailService: Sendable {
         }
     }
 
-    /// Retries mails one shard and one page at a time. The relay could not accept them any faster.
+    /// Retries waiting mails in batches, one shard after another. Running in parallel would not
+    /// help, because the mail relay is the bottleneck.
     private func retry(
         _ id: CaseID?,
         in shards: ArraySlice<GroupRoute<ShardMachine>>,

@@ -1,6 +1,6 @@
 /// The notice appended to an AI reply that no person reviewed before it was sent.
 enum ProgramNotice {
-    /// Returns the notice in `language`, falling back to English.
+    /// Returns the notice that a program wrote the reply, in `language` or else in English.
     static func text(in language: String?) -> String {
         texts[language ?? "en"] ?? texts["en", default: ""]
     }

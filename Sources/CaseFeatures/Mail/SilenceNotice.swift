@@ -69,9 +69,9 @@ enum SilenceNotice {
 }
 
 extension ShardReader {
-    /// Timers store their messages to unresponsive customers (a reminder or a final notice) without
-    /// text, unless the queue defines one. Returns the default text for such an entry, and nil for
-    /// any other entry.
+    /// Returns the default text of an automatic reminder or final notice to a customer who has not
+    /// replied. These entries are stored without text unless the queue defines its own. Returns nil
+    /// for any other entry.
     func usualWords(of entry: HistoryEntry, in id: CaseID) throws -> String? {
         guard entry.role == .system, let (text, _) = entry.event.outgoingMail, text.isEmpty else {
             return nil

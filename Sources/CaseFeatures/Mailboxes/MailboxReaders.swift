@@ -20,15 +20,17 @@ final class MailboxReaders: Sendable {
     private static let checkInterval = Duration.milliseconds(500)
     /// The maximum number of mails that one IMAP command moves.
     private static let batchMax = 25
-    /// A mail whose fetch has broken the connection this often is tried after all others, so that it blocks none.
+    /// If the connection has failed this many times while fetching one mail, that mail is fetched
+    /// last, so that it does not block the others.
     private static let breaksMax = 2
-    /// A new coordinator delays closing cases until it has read every mailbox once. This is the
-    /// maximum delay.
+    /// A new coordinator closes no cases until it has checked every mailbox for customer replies.
+    /// This is the maximum time that it waits.
     private static let firstReadTimeMax = Duration.seconds(600)
     /// A mail gets no automatic acknowledgement if it was sent more than this long before the
     /// mailbox was connected. Staff may have answered such a mail long ago.
     private static let backlogAge = TimeSpan.seconds(3_600)
-    /// How often a mailbox's `emptiedAt` is renewed. Each renewal is a replicated command.
+    /// How often to update `emptiedAt`, the time at which a mailbox's inbox was last fully read.
+    /// Each update costs a replicated command.
     private static let emptiedInterval = TimeSpan.seconds(6 * 3_600)
 
     private struct State {
@@ -39,14 +41,15 @@ final class MailboxReaders: Sendable {
         var epoch: (term: Term, since: ContinuousClock.Instant, read: Set<String>)?
     }
 
-    /// Mails of one inbox that cause trouble, by UID.
+    /// The mails of one inbox that could not be fetched or moved, keyed by IMAP UID.
     private struct Leftovers {
-        /// The connection broke while these were fetched, and how often.
+        /// The number of times that the connection failed while fetching each mail.
         var breaks: [UInt32: Int] = [:]
-        /// These were taken on this connection, but the server refused to move them to their folder.
+        /// The destination folder of each mail that was processed on this connection, but that the
+        /// server refused to move.
         var unmoved: [UInt32: String] = [:]
-        /// The UID in the folder "Cases" that is being read again after a restore, and how often the
-        /// connection broke on it.
+        /// After a restore, the "Cases" folder is read again. This holds the UID of the mail being
+        /// fetched there, and how often the connection failed while fetching it.
         var reread: (uid: UInt32, breaks: Int) = (0, 0)
     }
 
@@ -55,7 +58,7 @@ final class MailboxReaders: Sendable {
     private let meters: NodeMeters
     private let log: SparseLog
     private let state = Mutex(State())
-    /// Lets one large mail into memory at a time, however many mailboxes there are.
+    /// Ensures that only one large mail is in memory at a time, across all mailboxes.
     private let largeMails = KeyedLock()
     private var context: ServiceContext { accounts.context }
 
@@ -63,7 +66,8 @@ final class MailboxReaders: Sendable {
         (self.accounts, self.intake, self.meters, self.log) = (accounts, intake, meters, log)
     }
 
-    /// True while a reply that arrived during an outage may still be unread.
+    /// True while a new coordinator waits for its first read of every mailbox. Customer replies
+    /// that arrived during an outage may still be unread there.
     var awaitsMail: Bool {
         let (term, mailboxes) = (
             context.system.replica.leadership.term, context.system.machine.state.mailboxes
@@ -98,8 +102,8 @@ final class MailboxReaders: Sendable {
         }
     }
 
-    /// Fetches any missing decryption keys for `secrets`. Every node does this early, because the
-    /// node that created a key may fail later.
+    /// Fetches any missing decryption keys for `secrets` from peers. Every node does this in
+    /// advance, because the node that created a key may be down when the key is needed.
     private func fetchKeys(for secrets: [[UInt8]]) async {
         for secret in secrets {
             do { _ = try await accounts.open(secret) } catch {
@@ -170,8 +174,8 @@ final class MailboxReaders: Sendable {
         return connection
     }
 
-    /// Submits the mail that the former cluster may have taken after the restored time. Intake skips
-    /// the mails that the cases still hold.
+    /// Recovers mails that were lost in a restore from a backup, by submitting recently processed
+    /// mails again. Mails that are already in a case are skipped as duplicates.
     private func reread(
         _ mailbox: Mailbox,
         _ connection: IMAPConnection,
@@ -180,7 +184,9 @@ final class MailboxReaders: Sendable {
         let cut = context.system.machine.state.restoration?.cut ?? .zero
         let uids = try await blocking {
             try connection.select(Self.casesFolder)
-            // UIDs follow the order of taking. An old mail that a person moved into the inbox keeps its date.
+            // Find the first mail by date, then take all mails with higher IMAP UIDs, which were
+            // processed after it. A search by date alone would miss an old mail that was processed
+            // only recently, after a person moved it into the inbox.
             guard let first = try connection.search(since: min(mailbox.emptiedAt, cut)).first else {
                 return [UInt32]()
             }
@@ -188,7 +194,8 @@ final class MailboxReaders: Sendable {
         }
         for uid in uids where uid >= leftovers.reread.uid {
             if uid > leftovers.reread.uid { leftovers.reread = (uid, 0) }
-            // A mail that can't be fetched goes back to the inbox, where it is retried without blocking others.
+            // After `breaksMax` failed fetches, leave `folder` nil, which moves the mail back to
+            // the inbox. It is retried there without blocking other mails.
             var folder: String?
             if leftovers.reread.breaks < Self.breaksMax {
                 do {
@@ -240,7 +247,7 @@ final class MailboxReaders: Sendable {
                     for uid in taken { leftovers.unmoved[uid] = nil }
                 } catch let refusal as IMAPConnection.Refusal {
                     problem = "mail is read, but can't be moved to \(folder): \(refusal)"
-                    // The folder may have been deleted.
+                    // Create the folder again, in case the move failed because it was deleted.
                     try await blocking { try connection.create(folder) }
                 }
             }
@@ -248,7 +255,8 @@ final class MailboxReaders: Sendable {
         return problem
     }
 
-    /// Fetches and takes one mail, and returns its folder; nil if the mail is gone.
+    /// Fetches one mail and submits it to intake. Returns the folder to move it to, or nil if the
+    /// mail no longer exists.
     private func take(
         _ uid: UInt32,
         from mailbox: Mailbox,

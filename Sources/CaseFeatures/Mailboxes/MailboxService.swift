@@ -6,8 +6,9 @@ import CoordinatorCore
 import Foundation
 import RPC
 
-/// Implements `casecluster.v1.Mailboxes`. Its commands have no idempotency key. A key is stored
-/// with a hash of the request, and an attacker could use that hash to guess the mailbox's password.
+/// Implements `casecluster.v1.Mailboxes`. Its commands deliberately have no idempotency key. Using
+/// a key would store a hash of the request, from which an attacker could brute-force the mailbox's
+/// password.
 struct MailboxService: Sendable {
     static let name = "casecluster.v1.Mailboxes"
     /// The time that an admin has for signing in at the provider.

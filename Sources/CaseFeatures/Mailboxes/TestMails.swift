@@ -8,7 +8,7 @@ import Synchronization
 /// Tests a mailbox by sending a mail to its own address and checking that the mail becomes a case.
 /// The progress is kept in this node's memory.
 final class TestMails: Sendable {
-    /// How long a mail may take to arrive, and then to become a case.
+    /// The timeout for each of two steps: the test mail arriving, and the mail becoming a case.
     private static let timeout = Duration.seconds(45)
     private static let pollInterval = Duration.milliseconds(300)
 
@@ -60,8 +60,8 @@ final class TestMails: Sendable {
         let account = try await accounts.account(of: mailbox)
         let connection = try await blocking { try MailboxReaders.connect(mailbox, account) }
         done("signed-in")
-        // Try the address with a `+tag` first. If that mail arrives, it proves both that the
-        // mailbox works and that it accepts tagged addresses.
+        // First send the test mail to `name+tag@domain`. If it arrives, the mailbox works and also
+        // accepts such tagged addresses.
         for isTagged in [true, false] {
             let mark = Hex.encode(ServiceContext.randomBytes(4))
             switch try await send(mark, mailbox, isTagged: isTagged, replyTo: replyTo) {
@@ -108,7 +108,8 @@ final class TestMails: Sendable {
         mail.replyTo = replyTo
         let relay = MailRelay(url: mailbox.smtp, account: try await accounts.account(of: mailbox))
         return try await blocking { [mail] in
-            // Answers will use a tagged return address too, which some servers receive but refuse to send from.
+            // Send the mail both from and to the tested address. Real replies are sent from a
+            // `+tag` address, which some servers refuse even though they accept mail to it.
             relay.send(mail.bytes, from: recipient, to: recipient, domain: domain)
         }
     }
@@ -132,7 +133,8 @@ final class TestMails: Sendable {
                 }
             }
             if isThere { return true }
-            // IDLE watches only one folder, and the mail may be in either of two.
+            // Poll instead of using IMAP IDLE. IDLE watches only one folder, and the mail may
+            // arrive in either of two.
             try await Task.sleep(for: Self.pollInterval)
         }
         return false

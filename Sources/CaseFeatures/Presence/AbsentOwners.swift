@@ -9,11 +9,11 @@ import Synchronization
 /// Reports this node's active staff to the coordinator. Also returns a case to its queue if its
 /// owner is absent while the customer waits.
 ///
-/// Each shard's leader checks its own cases. A case is returned only if its version is unchanged,
-/// so an owner who replies at the same moment keeps it.
+/// Each shard's leader checks its own cases. A case is returned only if it has not changed since
+/// the check, so an owner who replies at the same moment keeps it.
 ///
-/// AI agents always count as absent, because a crashed AI agent still appears online. An AI agent
-/// must therefore reply in time to keep a case.
+/// An AI agent's presence cannot be trusted, because it still appears online after a crash. It is
+/// therefore always treated as absent, and keeps a case only by replying in time.
 package final class AbsentOwners<Machine: RoutedMachine>: Sendable
 where Machine.Command == ShardCommand, Machine.Answer == ShardResult {
     package typealias Shard = GroupRoute<Machine>
@@ -134,7 +134,7 @@ where Machine.Command == ShardCommand, Machine.Answer == ShardResult {
     }
 }
 
-/// The cases that absent owners have had for longer than their queues allow.
+/// Finds the cases whose owner has been absent for longer than the case's queue allows.
 package struct OverdueCases: Sendable {
     /// The page size for reading one owner's cases.
     static let pageMax = 100
@@ -175,9 +175,9 @@ package struct OverdueCases: Sendable {
         return found
     }
 
-    /// Whether the queue's `absentTime` has passed since the latest of three events: the customer
-    /// began waiting (or the case returned from parking), the owner got the case, and the owner
-    /// became absent.
+    /// Whether the case has waited for its absent owner for longer than the queue's `absentTime`.
+    /// The wait starts at the latest of three times: when the customer began waiting (or the case
+    /// stopped being parked), when the owner got the case, and when the owner became absent.
     private func waitsTooLong(_ record: CaseRecord, _ owner: Absence) -> Bool {
         guard let waitsSince = record.waitsSince ?? record.backSince,
             let ownedSince = record.ownedSince, let queue = directory.queue(record.queue),

@@ -4,8 +4,7 @@ import ShardRuntime
 /// Copies each queue's team and service levels to the shards that this node leads. Shards need
 /// their own copy, because applying a command must not read node-local state.
 struct ServiceRules: Sendable {
-    /// The polling interval. A shard is updated at most this long after a directory or leader
-    /// change.
+    /// The interval between checks for shards whose copy of the queue settings is outdated.
     static let look = Duration.seconds(1)
 
     let context: ServiceContext
@@ -27,7 +26,7 @@ struct ServiceRules: Sendable {
                 do {
                     try await Self.tell(shard, version, service, context)
                 } catch {
-                    // The shard's leader retries at the next poll.
+                    // Only log the error. The next poll tries again.
                     log.notice(
                         "a shard was not told what queues promise",
                         metadata: ["error": "\(error)"]
@@ -60,8 +59,8 @@ struct ServiceRules: Sendable {
             for shard in context.shards {
                 group.addTask {
                     do { try await tell(shard, version, service, context) } catch {
-                        // Ignore the error: the shard's leader catches up at its next poll, a
-                        // second later.
+                        // Ignore the error. The shard's leader also polls for new service levels
+                        // every second.
                     }
                 }
             }

@@ -14,7 +14,8 @@ final class FeedWindows: Sendable {
         var items: [FeedItem] = []
         /// The last position that was read; nil before the first read.
         var end: UInt64?
-        /// The value of `Shard.changes` when the window was last up to date.
+        /// The value of the counter `Shard.changes` when `items` was last up to date. If the
+        /// counter differs, the store may have new items.
         var seen: UInt64 = 0
     }
 
@@ -27,7 +28,7 @@ final class FeedWindows: Sendable {
 
     init(shardCount: Int) { shards = (0..<shardCount).map { _ in Shard() } }
 
-    /// Records that the shard's feed has grown or was replaced.
+    /// Records that the shard's change feed has new items or was replaced.
     func changed(_ shard: Int) { shards[shard].changes.add(1, ordering: .relaxed) }
 
     /// Clears the shard's cached items, because they may name an erased customer.
@@ -51,19 +52,21 @@ final class FeedWindows: Sendable {
             guard reaches(window) else { return nil }
             if window.seen != changes {
                 guard case .items(let items) = try read(end) else {
-                    // The store cannot continue from the end of the cache: that position is too
-                    // old, or this replica has not reached it yet. Clear the cache for the next
-                    // reader.
+                    // The store cannot read the feed from `end`: that position has expired, or this
+                    // replica has not reached it yet. Clear the cache, so that the next reader
+                    // starts a new one.
                     window = Window()
                     return nil
                 }
                 window.items += items
                 window.end = items.last?.position ?? end
-                // After a full page, the store may have more items.
+                // Mark the cache as up to date, unless the page was full and the store may have
+                // more items.
                 if items.count < WatchService.batchMax { window.seen = changes }
                 let excess = window.items.count - Self.itemsMax
                 if excess > 0 { window.items.removeFirst(excess) }
-                // The items just removed from the cache may include some that the caller needs.
+                // Fall back to the store if trimming the cache has just removed items that the
+                // caller needs.
                 guard reaches(window) else { return nil }
             }
             let rest = window.items.drop { $0.position <= position }

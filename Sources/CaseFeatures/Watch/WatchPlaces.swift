@@ -1,10 +1,11 @@
 import CaseModel
 
-/// Counts a node's watches per caller, and decides which watch to evict at a limit.
+/// Counts a node's watch streams per caller, and decides which stream to close when a limit is
+/// reached.
 ///
-/// The oldest watch is evicted, because users are most likely looking at the newest. Customers'
-/// watches are evicted first, so they cannot crowd out staff. The limit per caller keeps one
-/// customer from crowding out others.
+/// Customers' streams are closed before staff's, so they cannot crowd out staff. Among the
+/// candidates, the oldest is closed, because users are most likely looking at the newest. The limit
+/// per caller keeps one customer from crowding out others.
 struct WatchPlaces {
     /// The maximum number of watch streams per caller. It is enough for all of a person's browsers,
     /// or for a program that opens many streams.
@@ -24,8 +25,9 @@ struct WatchPlaces {
 
     var count: Int { places.count }
 
-    /// Registers a watch. Returns its ID, and the ID of a watch to evict if a limit is exceeded.
-    /// The new watch itself is evicted if it may not displace any other.
+    /// Registers a watch. Returns its ID, and the ID of a watch to evict if a limit is exceeded. At
+    /// the node's limit, customers' watches are evicted first, so a customer's new watch may itself
+    /// be evicted.
     mutating func begin(
         _ caller: PrincipalID,
         isCustomer: Bool

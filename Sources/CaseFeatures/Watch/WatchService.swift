@@ -219,11 +219,11 @@ extension WireError {
 }
 
 extension FeedPage {
-    /// Returns the items that can be sent now.
+    /// Returns the feed items that can be sent to a watching client now.
     ///
-    /// The client's position can be ahead of this replica if it came from another replica. This is
-    /// not an error: both have the same history (incarnation), and this replica is only lagging.
-    /// The stream is notified when the replica catches up.
+    /// The client may be ahead of this replica, if it previously read from another one. It then
+    /// gets no items rather than an error, and its stream continues once this replica has caught
+    /// up.
     func deliverable() throws(WireError) -> [FeedItem] {
         switch self {
         case .items(let items): items

@@ -17,8 +17,8 @@ struct WatchWish {
     /// True if the stream updates the web UI of an agent or supervisor.
     let isDesk: Bool
 
-    /// Decides how `actor` sees a change. A case that leaves the watched list is reported as gone,
-    /// like a case that the actor may no longer see.
+    /// Decides how to report a change to `actor`. Returns `.gone` if the case no longer matches the
+    /// watch's filter, or if the actor may no longer see it.
     func view(of item: FeedItem, for actor: Actor) -> FeedView {
         guard only == nil || item.caseID == only else { return .hidden }
         let view = item.view(for: actor)
@@ -47,8 +47,8 @@ final class WatchStream: Sendable {
 
         /// Marks the send loop as running and returns true, if there is work and the loop is idle.
         mutating func mayPump() -> Bool {
-            // Check `owesToken` too: backpressure may have stopped the last run before it sent the
-            // resume token.
+            // Run the send loop even if only a resume token is left to send. Backpressure may have
+            // stopped the previous run before it sent that token.
             guard !isPumping, !isWaiting, !isOver, !dirty.isEmpty || owesToken else { return false }
             isPumping = true
             return true
@@ -90,7 +90,8 @@ final class WatchStream: Sendable {
         )
     }
 
-    /// Sends the starting position, then the backlog, then new changes as they occur.
+    /// Sends a heartbeat with the starting resume token, then the changes since that position, then
+    /// new changes as they occur.
     func begin(onEnd: @escaping @Sendable () -> Void) {
         let isOver = state.withLock { state in
             if !state.isOver { state.onEnd = onEnd }
@@ -165,8 +166,8 @@ final class WatchStream: Sendable {
         }
     }
 
-    /// Sends a heartbeat with the resume token. The token covers only events already sent, even
-    /// while the send loop is running.
+    /// Sends a heartbeat with the current resume token. This is safe while the send loop runs,
+    /// because the token never points past an unsent event.
     private func heartbeat() {
         let token = state.withLock { $0.position }.token(context.seal)
         send(
@@ -177,8 +178,8 @@ final class WatchStream: Sendable {
         )
     }
 
-    /// Starts the send loop on a reader thread, unless it is already running. The loop yields to
-    /// other reads after each full page.
+    /// Starts the send loop on a database reader thread, unless it is already running. After each
+    /// full page of events, the loop lets other reads use the thread.
     private func pump() {
         guard state.withLock({ $0.mayPump() }) else { return }
         submit()
@@ -313,8 +314,8 @@ final class WatchStream: Sendable {
 
     private func send(_ event: PBWatchEvent) {
         do {
-            // If the client is too slow, the writer reaches its limit and ends the call with a
-            // specific status.
+            // If the client reads too slowly, the send queue overflows and the writer ends the call
+            // itself. Only the cleanup is left to do here.
             if case .closed = call.writer.write(try event.serializedBytes()) { retire() }
         } catch {
             finish(RPCStatus(.internalError, "an event can't be encoded"))

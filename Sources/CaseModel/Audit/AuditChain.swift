@@ -7,7 +7,7 @@ package enum AuditFault: Hashable, Sendable {
     case foreignEntry
     /// The versions are not 1, 2, 3, ...: an entry is missing, duplicated or modified.
     case wrongVersion(found: UInt64)
-    /// The neighbouring hashes show that the entry was modified.
+    /// The entry's hash does not fit into the chain, so the entry was modified.
     case brokenLink
     /// The entry's starting status differs from the previous entry's final status.
     case brokenStatus
@@ -92,8 +92,8 @@ package enum AuditChain {
         do { return try AuditEntry(decoding: head) } catch { return nil }
     }
 
-    /// Checks consecutive entries for contradictions. This can expose a forger who recomputed the
-    /// hashes.
+    /// Checks that an entry's case, status and time are consistent with the previous entry. This
+    /// can reveal tampering even if the hashes were recomputed.
     private static func fault(in entry: AuditEntry, after last: AuditEntry) -> AuditFault? {
         guard entry.caseID == last.caseID else { return .foreignEntry }
         guard entry.from == last.to else { return .brokenStatus }

@@ -29,7 +29,7 @@ extension AuditEntry {
 }
 
 extension CaseOutline {
-    /// Creates the summary of a case that an audit entry stores. The summary omits the requester.
+    /// Summarizes a case for an audit entry. The summary omits the requester.
     init(_ record: borrowing CaseRecord) {
         self.init(
             status: record.status,

@@ -25,7 +25,8 @@ package struct ChangeRow: Hashable, Sendable {
         contents.isEmpty ? nil : SHA256Digest(hashing: salt + contents)
     }
 
-    /// Whether the row's other parts match the digests and the actor recorded in `head`.
+    /// Whether this row's contents and actor match the digests and the actor in its audit entry,
+    /// `head`.
     func fits(_ head: AuditEntry) -> Bool {
         guard head.publicDigest == digest(of: publicContents),
             head.staffDigest == digest(of: staffContents)

@@ -18,14 +18,14 @@ package enum CaseStatus: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case parked = 5
     /// Waits for the customer or an external party.
     case pending = 6
-    /// A solution was sent. The case waits for the customer until due_at.
+    /// A solution was sent. The customer can respond until `due_at`, when the case closes.
     case resolved = 7
     /// Finished.
     case closed = 8
     /// The case was moved to the archive during the night after it was closed.
     case archived = 9
-    /// The case is in the bin, visible only to supervisors. At due_at its content is erased, but the
-    /// audit chain is kept.
+    /// The case is in the recycle bin, visible only to supervisors. Its content is erased at the time
+    /// `due_at`, but its audit hash chain is kept.
     case deleted = 10
 }
 
@@ -43,11 +43,12 @@ package enum Role: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case reviewer = 4
     /// A program that handles incoming cases. It never makes the final decision.
     case aiAgent = 5
-    /// Manages the cluster and its directory; no rights on cases.
+    /// An admin manages the cluster and its directory, but has no access to cases.
     case admin = 6
-    /// The coordinator's role. No token ever has it.
+    /// The role in which the cluster itself acts, for example when a timer fires. No token ever has
+    /// this role.
     case system = 7
-    /// A channel that submits incoming contacts.
+    /// A program that submits incoming mails, chats or calls.
     case intake = 8
 }
 
@@ -65,7 +66,7 @@ package enum Priority: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case urgent = 4
 }
 
-/// The channel through which a contact arrived.
+/// The channel through which a customer's message arrived.
 package enum Channel: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
 
@@ -83,7 +84,7 @@ package enum Channel: UInt8, CaseIterable, Sendable, ProtoWrapper {
 package enum LinkKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
 
-    /// This case continues the other, which had ended.
+    /// This case is a follow-up to the linked case, which had already ended.
     case followUpOf = 1
     /// The two cases are related.
     case relatedTo = 2
@@ -91,16 +92,16 @@ package enum LinkKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case followedUpBy = 3
 }
 
-/// Classifies a mail sender other than the requester, within one case. The classification never
-/// grants access to the case.
+/// Describes how a case treats mail from an address other than the requester's. None of these values
+/// gives the sender access to the case.
 package enum SenderKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
     package typealias RawValue = UInt8
 
     /// An unclassified sender. Their mails change the case's status only if they reply to one of our
     /// mails.
     case other = 1
-    /// The customer, writing from another address. Their mails change the case's status, and create
-    /// follow-up cases in the customer's name.
+    /// The sender is the customer, writing from another address. Mail from this address changes the
+    /// case's status. A follow-up case created by such a mail belongs to the customer.
     case customer = 2
     /// A person involved in the case. Their mails change the case's status, and they are copied on
     /// replies.
@@ -314,7 +315,7 @@ package struct Survey: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A mail address that staff have classified on a case.
+/// A sender's mail address, with the role that staff gave that sender on a case.
 package struct Sender: Hashable, Sendable, ProtoMessage {
     /// The address, without a display name.
     package var address: String
@@ -482,14 +483,16 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
     package var lastWordAt: Timestamp?
     /// The number of staff replies whose mail has not been delivered yet.
     package var undelivered: UInt32
-    /// The number of the last history entry before the current solution, or 0 without a solution. When
-    /// a later entry is delivered by mail, the timer for the customer's reply restarts.
+    /// The number of the last history entry before the current solution, or 0 if there is no solution.
+    /// Whenever a message with a higher entry number is delivered by mail, the customer's time to
+    /// reply starts again.
     package var solutionAfter: UInt64
     /// The solution that the customer has replied to. Nil once staff have answered that reply.
     package var answeredSolution: AnsweredSolution?
     /// True if the customer's last message rejected the solution.
     package var isRejected: Bool
-    /// The earliest time at which a resolved case may close after the customer's thank-you.
+    /// The earliest time at which a resolved case may close, if the customer replied to the solution
+    /// only to say thanks.
     package var closesNotBefore: Timestamp?
     /// The last public message. Staff only.
     package var lastMessage: LastMessage?
@@ -557,7 +560,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
     /// True if the customer added a comment when closing the case with "It works", and staff have not
     /// read it yet.
     package var isUnread: Bool
-    /// The alerts to supervisors ("calls for help") whose cause still exists.
+    /// The alerts to supervisors that this case needs help. Each alert is kept for as long as its
+    /// cause exists.
     package var helpCalls: [HelpCall]
     /// The state needed to undo a move to another queue. Kept until an agent starts work on the case
     /// there.
@@ -1024,7 +1028,8 @@ package struct QueueFacts: Hashable, Sendable, ProtoMessage {
 package enum PendingReason: Hashable, Sendable, ProtoMessage {
     /// The case waits for the requester's reply.
     case requester
-    /// The case waits for an external party. Holds the party (an address, if known) and the reason.
+    /// The case waits for an external party. The value holds the party (as an address, if known) and
+    /// the reason for waiting.
     case external(party: String, reason: String)
 
     /// The number of the member that is set.
@@ -1144,8 +1149,8 @@ package struct LastMessage: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A solution that the customer has replied to. It is kept until staff respond, because the reply
-/// may be just a thank-you.
+/// A solution that the customer has replied to. It is kept until staff respond, so that the solution
+/// can be restored if the reply was only a thank-you.
 package struct AnsweredSolution: Hashable, Sendable, ProtoMessage {
     /// The time at which the solution was proposed.
     package var at: Timestamp
@@ -1237,8 +1242,9 @@ package struct Silence: Hashable, Sendable, ProtoMessage {
 package struct HelpCall: Hashable, Sendable, ProtoMessage {
     package var reason: HelpReason
     package var since: Timestamp
-    /// True once a supervisor has dismissed the alert, or an urgent case has been answered. The alert
-    /// stays stored while its cause exists, so that the same cause does not raise it again.
+    /// True if the alert is no longer active, because a supervisor dismissed it or the urgent case was
+    /// answered. An inactive alert is kept while its cause exists, to prevent a second alert for the
+    /// same cause.
     package var isOver: Bool
 
     package init(
@@ -1504,9 +1510,9 @@ package struct QueueService: Hashable, Sendable, ProtoMessage {
 
 /// A queue's rule for customers who do not reply to a question.
 package struct SilenceRule: Hashable, Sendable, ProtoMessage {
-    /// How long after a question the customer gets the only reminder, or nil for no reminder. Each
-    /// whole day of this delay means one working day of the queue. Any remaining time elapses only
-    /// during opening hours.
+    /// The delay between asking the customer a question and sending the only reminder. Nil disables
+    /// the reminder. The delay counts working time: for example, 26 hours means one working day plus
+    /// two opening hours.
     package var remindsAfter: TimeSpan?
     /// The text of the reminder. Empty selects the default text.
     package var reminder: String

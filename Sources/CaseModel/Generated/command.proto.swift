@@ -131,7 +131,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
     package var reopenWindow: TimeSpan
     /// The new retention periods for idempotency keys and the feed. Nil leaves them unchanged.
     package var retention: Retention?
-    /// Queues in which an owner's public comment makes the case pending. Sorted.
+    /// The queues in which a case automatically becomes pending when its owner writes to the customer.
+    /// Sorted.
     package var queuesWhereCommentPends: [QueueID]
     /// The target queue of an escalation, if it differs from the case's queue.
     package var escalationQueue: QueueFacts?
@@ -144,9 +145,9 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
     /// The cluster version at the time the command was validated. A shard at a lower version upgrades
     /// to it first.
     package var clusterVersion: ClusterVersion
-    /// Set when an incoming mail, chat or call creates the case. In one step, the shard claims the
-    /// contact's deduplication key, creates the case and stores the case ID under that key. If the key
-    /// is already claimed, the result is the same as for `ShardCommand.claim`.
+    /// Set when an incoming mail, chat or call creates the case. The shard then atomically creates the
+    /// case and stores its ID under the message's deduplication key. If that key already exists, the
+    /// result is the same as for `ShardCommand.claim`.
     package var claim: ContactClaim?
     /// Files that were uploaded to this shard. They are attached to the last message or note that the
     /// command adds.
@@ -293,8 +294,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case helped
     /// Puts the case on hold for internal input, optionally until a given time.
     case park(reason: String, until: Timestamp?)
-    /// Asks the requester a public question. If the queue automatically resolves cases that get no
-    /// reply, the action can disable that rule for this case.
+    /// Asks the requester a question. Some queues resolve a case automatically if the requester does
+    /// not reply; this action can turn that off for the case.
     case requestInfo(question: String, keepsOpen: Bool = false)
     /// Waits for an external party.
     case waitForExternal(party: String, reason: String)
@@ -306,8 +307,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case acceptSolution(words: String = "")
     /// The requester rejects the solution.
     case rejectSolution(reason: String)
-    /// Marks the customer's reply to a resolved or ended case as only a thank-you, so that the case
-    /// still counts as resolved or ended.
+    /// Marks the customer's latest reply as only a thank-you, so that it does not count as reopening
+    /// a resolved or ended case.
     case thanks
     /// Records that staff have read the comment that the customer wrote when accepting the solution.
     case markRead
@@ -346,7 +347,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case attachInteraction(Interaction, text: String)
     /// Records the requester's feedback after the case has ended.
     case submitSurvey(Survey)
-    /// The coordinator closes a resolved case that got no reply. `asOf` is the time of the sweep.
+    /// The coordinator closes a resolved case that got no reply. `asOf` is the time at which the
+    /// coordinator checked for due timers.
     case closeByTimer(asOf: Timestamp)
     /// The coordinator reminds a customer who hasn't answered.
     case remind
@@ -1093,7 +1095,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage {
     /// If true, the creator owns the case and starts work immediately, as an agent on a call or an AI
     /// agent does.
     package var asOwner: Bool
-    /// Other teams' queues that the contact was also sent to. See `CaseRecord.alsoFor`.
+    /// Other teams' queues that the customer's message was also sent to. See `CaseRecord.alsoFor`.
     package var alsoFor: [QueueFacts]
     /// The acknowledgement to mail to the customer immediately. If empty, none is sent.
     package var acknowledgement: String
@@ -1524,7 +1526,8 @@ package struct AssignmentFacts: Hashable, Sendable, ProtoMessage {
 
 /// Whether the prospective owner has capacity for another case.
 package enum Room: Hashable, Sendable, ProtoMessage {
-    /// A slot is reserved until the command is applied or refused.
+    /// Capacity for one more case is reserved with the agent until the command is applied or
+    /// refused.
     case reserved(Reservation)
     /// The agent already has their maximum number of cases.
     case full(maximum: UInt32)
@@ -1562,8 +1565,8 @@ package enum Room: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A slot reserved for one case in an agent's capacity. The coordinator issues each reservation once
-/// and reclaims unused ones.
+/// Reserves an agent's capacity for one more case. The coordinator issues each reservation once, and
+/// frees the capacity if the reservation is not used.
 package struct Reservation: Hashable, Sendable, ProtoMessage {
     /// The epoch of the coordinator that issued the reservation.
     package var epoch: Epoch
@@ -1657,9 +1660,9 @@ package struct DeliveryReport: Hashable, Sendable, ProtoMessage {
     package var recipient: String
     /// The reason why delivery failed. Empty if the relay reported success.
     package var failure: String
-    /// True for the first delivery report about a staff reply, because the case waits for that report.
-    /// False if the mail was an automatic acknowledgement, or if it bounced after the relay accepted
-    /// it.
+    /// True if the case is waiting for this report, which applies only to the first report on a staff
+    /// reply. False for an automatic acknowledgement, and for a bounce that arrives after the relay
+    /// accepted the mail.
     package var isAwaited: Bool
     /// True if the mail was a staff reply rather than an automatic message.
     package var isAnswer: Bool
@@ -1821,7 +1824,8 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
     case queueClosed(QueueID)
     /// In this queue an AI agent may only write drafts, which humans send.
     case draftsOnly(QueueID)
-    /// The customer cannot be reached: they have neither a known mail address nor a customer page.
+    /// The customer cannot be reached: they have no known mail address and cannot read the case on
+    /// the web.
     case noWay(action: ActionName)
     /// The command needs this cluster version. This refusal is not stored, so a retry works after an
     /// upgrade.

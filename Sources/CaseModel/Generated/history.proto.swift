@@ -31,9 +31,10 @@ package struct AuditEntry: Hashable, Sendable, ProtoMessage {
     package var after: CaseOutline
     /// The earliest timer that the command set.
     package var dueAt: Timestamp?
-    /// SHA-256 over the stored salt and the stored public contents; absent without such contents.
+    /// SHA-256 of the salt and the command's public content. Absent if there is no public content.
     package var publicDigest: SHA256Digest?
-    /// SHA-256 over the stored salt and the stored staff-only contents; absent without such contents.
+    /// SHA-256 of the salt and the command's staff-only content. Absent if there is no staff-only
+    /// content.
     package var staffDigest: SHA256Digest?
     /// SHA-256 of the previous audit entry's stored bytes. All zeros in the first entry.
     package var previous: SHA256Digest
@@ -119,8 +120,8 @@ package struct AuditEntry: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The customer names that an audit entry omits. They are kept for ten seconds after a case is
-/// erased, so that clients who watch the change feed can still be notified of the erasure.
+/// The customer names that an audit entry omits. After a case is erased, they are kept for ten more
+/// seconds, so that clients who watch the case can still be notified.
 package struct CustomerNames: Hashable, Sendable, ProtoMessage {
     /// The requester after the command.
     package var requester: PrincipalID
@@ -387,8 +388,8 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     /// The case began waiting for a reply. If `solvedFor` is set, the case is resolved when the wait
     /// times out, and the customer can reopen it for that long.
     case waiting(PendingReason, solvedFor: TimeSpan? = nil)
-    /// The case was assigned from the given status. It returns to that status at `until` unless the
-    /// owner has accepted it.
+    /// Records the status that the case had before it was assigned. If the new owner has not
+    /// accepted the case by `until`, the case returns to that status.
     case assignedFrom(CaseStatus, until: Timestamp?)
     /// An agent declined an offer.
     case declined(by: PrincipalID)
@@ -401,7 +402,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     case tagChanged(tag: String, added: Bool)
     /// A link was added.
     case linked(CaseLink)
-    /// A contact was added.
+    /// A mail, chat or call was attached to the case.
     case interactionAttached(Interaction, text: String)
     /// The requester submitted feedback.
     case surveySubmitted(Survey)
@@ -765,17 +766,18 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
 
 /// Case statistics. They can be summed across shards and periods in any order.
 package struct CaseFigures: Hashable, Sendable, ProtoMessage {
-    /// The number of cases created, minus those later marked as only a thank-you. It can be negative,
-    /// because a case may be counted in one queue and subtracted in another after a move.
+    /// The number of cases created, minus those that turned out to be only a thank-you message. It can
+    /// be negative: a case may be counted in one queue, moved, and then subtracted in another queue.
     package var created: Int64
-    /// The number of times that cases were resolved, including again after a reopen. A phone call that
-    /// ends its case also counts.
+    /// The number of times that a case was resolved. A case that is reopened and resolved again counts
+    /// twice. A case that ends with its phone call also counts.
     package var resolved: UInt64
     /// The number of cases that ended.
     package var closed: UInt64
     /// The number of cases that were reopened after a solution and needed another reply.
     package var reopened: UInt64
-    /// The number of closed cases that had no transfer, second question or second staff reply.
+    /// The number of closed cases that were solved at the first attempt: the case was not transferred,
+    /// the customer did not ask twice, and staff replied at most once.
     package var solvedAtOnce: UInt64
     /// The number of replies to resolved or ended cases that were only thank-yous.
     package var thanks: UInt64

@@ -44,8 +44,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// Registers the key of an incoming mail, chat or call, to detect duplicates. The key determines
     /// the shard. If the contact was already added to a case, returns that case.
     case claim(key: String, channel: PrincipalID, contentHash: SHA256Digest)
-    /// Stores, under a contact's claimed key, the case that the contact was added to. Once stored,
-    /// the case ID never changes.
+    /// Records the case that an incoming mail, chat or call was added to, under its deduplication
+    /// key. Once stored, the case ID never changes.
     case recordClaim(key: String, channel: PrincipalID, caseID: CaseID)
     /// Closes or resumes one batch of the cases that are due at `asOf`. Sent by the coordinator.
     case sweep(epoch: Epoch, asOf: Timestamp, limit: UInt32)
@@ -63,7 +63,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// Offers a waiting case to an agent, using capacity that the coordinator has reserved in its
     /// current epoch. Returns 1 if the agent now has the case.
     case offer(epoch: Epoch, CaseID, to: AgentFacts, reservation: UInt64, lasting: TimeSpan?)
-    /// Invalidates all of the coordinator's reservations up to this number.
+    /// Cancels the coordinator's reservations of agent capacity, up to this sequence number.
     case endReservations(epoch: Epoch, through: UInt64)
     /// Stops a queue from accepting cases, in preparation for removing the queue. Returns the number
     /// of its cases that have not ended.
@@ -98,8 +98,9 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// Erases one batch of the archived cases whose retention period has ended. Sent by the
     /// coordinator.
     case erasePage(epoch: Epoch, closedBefore: Timestamp, limit: UInt32)
-    /// Like `sweep`, but skips the closings, reminders and erasures due up to `held_through`. The
-    /// change that would have stopped them may have been lost in a restore.
+    /// Like `sweep`, but skips case closings, reminders and erasures that were due at or before
+    /// `held_through`. The restore may have lost a change that cancelled them, such as a customer's
+    /// reply.
     case sweepAfterRestore(epoch: Epoch, asOf: Timestamp, limit: UInt32, heldThrough: Timestamp)
 
     /// The number of the member that is set.
@@ -620,7 +621,7 @@ package struct DeliveryResult: Hashable, Sendable, ProtoMessage {
 }
 
 /// A mail that created no case, recorded for the mail administrator. The record may name a mail
-/// system, but never a person, because erasing a person's data does not cover this record.
+/// system, but must never name a person, because it is not deleted when a person's data is erased.
 package struct RefusedMail: Hashable, Sendable, ProtoMessage {
     /// The sender's address. May be empty.
     package var from: String
@@ -658,7 +659,8 @@ package enum ShardResult: Hashable, Sendable, ProtoMessage {
     case accepted(CaseReceipt)
     /// A rule refused the command.
     case refused(CaseRefusal)
-    /// The key is claimed. Holds the contact's case if it is already known.
+    /// The incoming message's deduplication key is registered. Holds the ID of the message's case,
+    /// if already known.
     case claimed(caseID: CaseID?)
     /// A batch was processed. Holds the number of items, whether more are already due, and the next
     /// due time.

@@ -63,8 +63,9 @@ package enum CaseMachine {
         }
     }
 
-    /// Refuses to assign a case to a removed principal. The principal's cases are released only
-    /// once, at removal, so a case assigned later would never be released.
+    /// Refuses to assign a case to an agent who was removed from the directory. A removed agent's
+    /// cases return to their queues only once, at the removal, so a case assigned later would be
+    /// stuck.
     private static func check(_ events: [CaseEvent], _ facts: ShardFacts) throws(CaseRefusal) {
         guard facts.candidateIsGone else { return }
         for case .ownerChanged(_, let owner?, _) in events {
@@ -127,7 +128,8 @@ package enum CaseMachine {
         }
     }
 
-    /// Evaluates the row's condition, and the guards that depend only on the case and the actor.
+    /// Whether `actor` may use this transition on the case. Guards that need the command's content
+    /// or the current time are not checked.
     private static func isOpen(_ row: Transition, _ actor: Actor, _ record: CaseRecord) -> Bool {
         if row.guards.contains(.ownerIsAbsent), record.owner == actor.id { return false }
         let rules = row.guards.filter {

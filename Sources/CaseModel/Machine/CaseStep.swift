@@ -4,15 +4,15 @@ import ClusterPrimitives
 ///
 /// It is a class because copying a struct would retain about sixty references.
 package final class CaseStep: Equatable, Sendable {
-    /// The case after the command, including its new audit head.
+    /// The case after the command, including the new last hash of its audit chain.
     package let record: CaseRecord
     /// The new history entries. The first has the number `record.entryCount - events.count + 1`.
     package let events: [CaseEvent]
-    /// The new audit entry. Its digests cover `events` and the command's salt.
+    /// The new audit entry. It holds hashes of `events`, salted with the command's salt.
     package let audit: AuditEntry
     /// The customer IDs, which are kept out of the audit entry.
     package let names: CustomerNames
-    /// The stored form of `audit`, `names` and `events`.
+    /// The database row that stores `audit`, `names` and `events`.
     package let row: ChangeRow
     /// The raw messages that `row` refers to.
     package let raws: [RawMessage]

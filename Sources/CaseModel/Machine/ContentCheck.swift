@@ -129,7 +129,8 @@ enum ContentCheck {
         }
         try size(new.acknowledgement, "acknowledgement", CaseLimits.textBytesMax)
         var checked = new
-        // The acknowledgement is stored as a separate entry.
+        // Drop the text of the automatic acknowledgement here, because it is stored as a separate
+        // history entry.
         checked.acknowledgement = ""
         if new.title.isBlank { checked.title = LastMessage.firstLine(new.firstMessage.text) }
         checked.tags = new.tags.sortedByBytes().withoutNeighbours { $0.hasSameBytes(as: $1) }

@@ -9,8 +9,8 @@ extension Situation {
         var said = try words(row.effects)
         if record.answeredSolution != nil, said.contains(where: \.isWordOfStaff), actor.role.isStaff
         {
-            // Staff responded to the customer's reply to a solution, so the case now counts as
-            // reopened.
+            // The customer wrote back after the solution, and staff are now answering them. Only at
+            // this point does the case count as reopened.
             said.append(.reopened)
         }
         guard row.to != .same else { return said }
@@ -90,8 +90,9 @@ extension Situation {
         return facts.ownerIsGone && status.hasOwner ? .new : status
     }
 
-    /// The status of a case restored from the bin. A pending or resolved case becomes open if its
-    /// last mail failed while it was in the bin.
+    /// The status that a deleted case gets when it is restored: normally its status before the
+    /// deletion. However, a pending or resolved case becomes open if its last mail bounced in the
+    /// meantime.
     private var asBefore: CaseStatus {
         var status = record.standing
         if let deletion = record.deletion, let waitsSince = record.waitsSince,
@@ -129,7 +130,8 @@ extension Situation {
             return [note(text)] + (message.isBlank ? [] : [comment(message)])
         case .requestInfo(let text, _), .answerWithoutTaking(let text):
             return [comment(text)]
-        // An empty text means the default text, which is filled in when the mail is sent.
+        // The queue's reminder may be empty. A default text is then filled in when the mail is
+        // sent.
         case .remind:
             return [comment(silenceRule.reminder)]
         case .noAnswer:
@@ -230,9 +232,9 @@ extension Situation {
     /// Returns the requester's new principal ID after staff edit the contact details, or nil to
     /// keep the current ID.
     ///
-    /// If the mail address changes, the new address becomes the ID. If the requester had no address
-    /// before, the name must change as well. A new phone number becomes the ID only if the current
-    /// ID starts with `tel:` or `unverified:`.
+    /// If staff replace the mail address, the new address becomes the ID. If the requester had no
+    /// address before, this happens only if the name changes too. A new phone number becomes the ID
+    /// only if the current ID starts with `tel:` or `unverified:`.
     private func correctedRequester(_ update: FieldUpdate) -> String? {
         let old = record.requester
         let isRenamed = !(update.requesterName ?? old.name).hasSameBytes(as: old.name)
@@ -308,14 +310,15 @@ extension Situation {
         return queue
     }
 
-    /// The case's queue and team after an agent of another team takes it. A case escalated to that
-    /// team changes team but stays in its queue. A case addressed to several teams moves to the
-    /// agent's queue.
+    /// The case's new queue and team when an agent from another team takes it. If the case was
+    /// escalated to the agent's team, only its team changes. If it was addressed to several teams,
+    /// it moves to the queue of the agent's team.
     private var placeWithTaker: QueueFacts? {
         if case .team(let team) = record.escalation?.target {
-            // Check whether the owner is in the team that the case was escalated to. If the actor
-            // is a timer or the customer, the owner's teams are unknown. But an owner who is an
-            // agent must be in that team, because no other agents are offered the case.
+            // Check whether the person taking the case is in the team that it was escalated to. If
+            // a timer or the customer sent the command, that person's teams are unknown. An owner
+            // with the agent role is then assumed to be in the team, because no other agents are
+            // offered the case.
             let isTheirs =
                 actor.role.isStaff ? actor.teams.contains(team) : record.ownerRole == .agent
             return isTheirs && team != record.team ? QueueFacts(id: record.queue, team: team) : nil
@@ -324,12 +327,14 @@ extension Situation {
         return record.alsoFor.first { actor.teams.contains($0.team) }
     }
 
-    /// Returns the events that set the new status's data, such as a reason or a due time.
+    /// Returns the events that record the details of the new status, such as why and until when a
+    /// case is parked.
     private func belongings(
         of status: CaseStatus,
         _ effects: Transition.Effects
     ) -> [CaseEvent] {
-        // Restoring a case or undoing a move reuses the dates and owner saved in the record.
+        // Restoring a case or undoing a move needs no events here. The record already holds the
+        // earlier dates and owner.
         guard command.action != .restore, command.action != .takeBack else { return [] }
         var events: [CaseEvent] = []
         if effects.contains(.reopens) { events.append(.reopened) }
@@ -337,8 +342,8 @@ extension Situation {
         case (.escalated, .escalate(let reason, let target, _)):
             events.append(handedUp(reason, to: target))
         case (.assigned, _) where record.assignedFrom == nil:
-            // If the new agent declines, the case returns to the status `from`. For a case taken
-            // from another owner, that status is `new`.
+            // Record in `from` the status to return to if the new agent declines. A case taken from
+            // another owner returns to `new`.
             let time = record.waitsForPickUp ? command.assignment?.offerTime : nil
             let from = record.status.hasOwner ? CaseStatus.new : record.status
             events.append(.assignedFrom(from, until: time.map { at + $0 }))

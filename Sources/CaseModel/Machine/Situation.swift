@@ -165,7 +165,8 @@ struct Situation {
         switch (rule, command.action) {
         case (.dueAtSweep, .closeByTimer(let asOf)):
             try demand(record.dueAt, by: asOf)
-            // Also require that the shard's clock has reached `asOf`, the timestamp of the sweep.
+            // The timer command says that the time is `asOf`. Refuse it if the shard's own clock
+            // has not reached that time.
             try demand(asOf, by: at)
         case (.closedBeforeBoundary, .archive(let boundary)):
             guard let closedAt = record.closedAt, closedAt < boundary else {
@@ -220,9 +221,9 @@ extension CaseCommand {
     /// actor.
     package var candidate: PrincipalID { action.agent?.id ?? actor.id }
 
-    /// Whether the coordinator must first reserve capacity for one more case with the new owner. No
-    /// reservation is needed when a case returns to its former owner or a supervisor reassigns it.
-    /// Both may exceed the agent's case limit.
+    /// Whether the coordinator must first reserve capacity, so that the new owner stays within
+    /// their case limit. False when a case returns to its former owner or a supervisor reassigns
+    /// it, because those actions may exceed the limit.
     package var needsRoom: Bool {
         switch action {
         case .assign, .assignToMe, .transferToAgent: true

@@ -1,7 +1,7 @@
 import ClusterPrimitives
 
-/// An actor's relationships to a case, as required by rows of the transition table. An actor can
-/// have several.
+/// The relationships that an actor has to a case, such as owner or requester. An actor can have
+/// several. The transition table uses them to decide who may perform an action.
 package struct Standing: OptionSet, Hashable, Sendable {
     package let rawValue: UInt16
     package init(rawValue: UInt16) { self.rawValue = rawValue }
@@ -53,8 +53,8 @@ package struct Standing: OptionSet, Hashable, Sendable {
         }
     }
 
-    /// Returns the actor's relationships to a case that they may see. For an intake channel, the
-    /// result depends on the message in `action`.
+    /// Returns the actor's relationships to a case. The actor must be allowed to see the case. If
+    /// the actor is an intake channel, the result depends on who sent the message in `action`.
     static func of(_ actor: Actor, in record: CaseRecord, saying action: CaseAction) -> Standing {
         guard actor.role == .intake else { return of(actor, in: record, doing: action.name) }
         var standing = Standing.intake
@@ -88,10 +88,11 @@ package struct Standing: OptionSet, Hashable, Sendable {
         }
     }
 
-    /// Whether an agent counts as a member of the case's team for this action.
+    /// Whether an agent has the rights of the case's own team for this action.
     ///
-    /// If the case was also addressed to another team, that team's agents may only read it, take it
-    /// or reply to it. An agent does not become a member by moving the case to the team's queue.
+    /// Two kinds of outsiders can read a case. Agents of a team that the case was also addressed to
+    /// get these rights only to take it or reply. An agent who moved the case here from another
+    /// team gets no such rights.
     private static func isOfTeam(
         _ actor: Actor,
         in record: CaseRecord,
@@ -127,8 +128,8 @@ package struct Standing: OptionSet, Hashable, Sendable {
         }
     }
 
-    /// Whether the message is from the external party that the case is waiting for. Compares bare
-    /// addresses, and rejects forged mail.
+    /// Whether the message is from the external party that the case is waiting for. Display names
+    /// are ignored. False for forged mail.
     private static func isAwaited(_ action: CaseAction, in record: CaseRecord) -> Bool {
         guard case .comment(let message) = action, message.interaction?.isForged != true,
             case .external(let party, _) = record.pendingReason
@@ -157,7 +158,8 @@ package struct Standing: OptionSet, Hashable, Sendable {
 extension Actor {
     /// True if the actor signed in through the link in a mail.
     package var isByLink: Bool { role == .requester && onlyCase != nil }
-    /// True for an intake channel that delivers a third party's reply to one of our mails.
+    /// True if the actor is the mail intake, acting for a third party who replied to one of our
+    /// mails.
     var isCorrespondent: Bool { role == .intake && onlyCase != nil }
 
     /// Whether `principal` is this actor's ID, or one of their verified addresses or phone numbers.

@@ -1,16 +1,18 @@
 /// One row of the transition table. The table is the specification: `CaseMachine.decide` allows
 /// nothing else.
 package struct Transition: Hashable, Sendable {
-    /// The statuses in which the row applies. Empty for rows that create a case.
+    /// The statuses in which this transition is allowed. Empty if it creates a case.
     package let from: [CaseStatus]
     package let on: ActionName
-    /// The actor must have at least one of these relationships to the case.
+    /// The actor must have at least one of these relationships to the case, such as owner or
+    /// supervisor.
     package let by: Standing
     /// The resulting status.
     package let to: Destination
     /// An optional condition for selecting this row. If it is false, the next row is tried.
     package let when: Condition?
-    /// Further preconditions. Each fails with its own refusal.
+    /// The preconditions that are checked once this row is selected. If one fails, the command is
+    /// refused with an error specific to that precondition.
     package let guards: [Guard]
     /// The transition's side effects.
     package let effects: Effects
@@ -38,28 +40,31 @@ package struct Transition: Hashable, Sendable {
         /// The status does not change.
         case same
         case status(CaseStatus)
-        /// The case becomes `open`, or returns to its queue as `new` if its owner is gone.
+        /// The case becomes `open`. If its owner was removed from the directory, it returns to its
+        /// queue as `new` instead.
         case work
         /// The status that the case had before it was assigned.
         case origin
-        /// The status before the case was moved to the bin, or `new` if its owner is gone.
+        /// The case returns to the status that it had before it was deleted. It becomes `new`
+        /// instead if its owner was removed from the directory.
         case asBefore
-        /// The status before the case was moved to another queue, or `new` if its former owner is
-        /// gone.
+        /// The case returns to the status that it had before it moved to another queue. It becomes
+        /// `new` instead if its former owner was removed from the directory.
         case asBeforeMove
     }
 
-    /// A condition that selects between rows for the same action.
+    /// A condition that decides which transition applies when an action has several.
     package enum Condition: Hashable, Sendable {
         /// The queue is configured so that an owner's public comment makes the case pending.
         case queueSaysCommentPends
-        /// The failed delivery leaves the customer without a reply.
+        /// A mail could not be delivered, and as a result the customer has received no reply.
         case answerIsMissing
-        /// The customer was told that the case is resolved if they do not reply.
+        /// The customer was told that the case will be resolved unless they reply.
         case silenceSolves
         /// The case's owner is an AI agent.
         case machineOwns
-        /// The customer wrote after a solution, and staff have not replied since.
+        /// The customer sent a message after a solution was proposed, and staff have not replied
+        /// since.
         case solutionStands
         /// The case is a follow-up of an ended case, and staff have not replied yet.
         case isUnansweredFollowUp
@@ -71,11 +76,11 @@ package struct Transition: Hashable, Sendable {
         case carries(TextField)
         /// The comment has non-blank text or an attached mail, chat or call.
         case carriesMessage
-        /// The action includes a message to the customer. The message is optional if staff have
-        /// already replied and the customer has not just rejected a solution.
+        /// The action must include a message to the customer, unless staff have already replied. If
+        /// the customer has just rejected a solution, an earlier reply is not enough.
         case carriesMessageOrAnswered
-        /// The agent is available, and is a supervisor or in the case's team. For an escalated
-        /// case, the agent must match the escalation's target.
+        /// The agent is available, and is either a supervisor or a member of the case's team. If
+        /// the case is escalated, the agent must be among the people that it was escalated to.
         case agentForOffer
         /// The agent is a supervisor or in the case's team.
         case agentForTransfer
@@ -83,19 +88,19 @@ package struct Transition: Hashable, Sendable {
         case anyAgent
         /// The new owner has fewer cases than their maximum.
         case room
-        /// The current owner is absent or an AI agent.
+        /// Either the current owner is absent, or the owner is an AI agent.
         case ownerIsAbsent
-        /// If the case is escalated, the actor is a supervisor or belongs to the escalation's
-        /// target.
+        /// If the case is escalated, the actor must be a supervisor or among the people that it was
+        /// escalated to.
         case handedUpToActor
         /// If the case was escalated to a supervisor, the actor must be a supervisor.
         case notForSupervisors
         /// The due time has been reached, according to the shard's clock.
         case due
-        /// The period for reopening the case ended at or before the sweep's timestamp. The shard's
-        /// clock must also have reached that timestamp.
+        /// The case's reopen period has ended, as of the time in the coordinator's sweep command
+        /// (which fires timers). The shard's own clock must also have reached that time.
         case dueAtSweep
-        /// The case closed before the nightly sweep's cutoff time.
+        /// The case was closed before the cutoff time of the nightly archiving job.
         case closedBeforeBoundary
         /// A requester may change only the title and contact details, and may set only a verified
         /// address.
@@ -103,14 +108,13 @@ package struct Transition: Hashable, Sendable {
         /// An AI agent may not change the customer's name, address or phone number, because a
         /// message could trick it into doing so.
         case contactStays
-        /// The link points to a later case: a follow-up, or a case created from a third party's
-        /// reply.
+        /// The case being linked must be a follow-up, or a case created from a third party's reply.
         case linkFromFollowUp
-        /// The link is of a kind that staff may add.
+        /// Staff may add this kind of link between two cases.
         case linkByStaff
         /// The action has not been performed on this case before.
         case once
-        /// The customer's final message is still unread.
+        /// Staff have not yet read the comment that the customer added when accepting the solution.
         case unread
         /// Supervisors have not yet been alerted about this case for this reason.
         case notCalledYet
@@ -120,7 +124,7 @@ package struct Transition: Hashable, Sendable {
         case noNotes
         /// The case has not been erased.
         case notErased
-        /// The case has been in the bin for at least `CaseLimits.binTime`.
+        /// The case has been in the recycle bin for at least `CaseLimits.binTime`.
         case binTimeOver
     }
 

@@ -7,9 +7,9 @@ extension CaseMachine {
 
     /// All legal transitions. Anything else is refused.
     ///
-    /// An action's rows are tried in order, and the first that matches status, standing and
-    /// condition is used. Tests check every status, action and role against a separate,
-    /// hand-written statement of the domain rules.
+    /// An action's rows are tried in order. The first row is used that matches the case's status,
+    /// the actor's relationship to the case, and its own condition. Tests check every status,
+    /// action and role against a separate, hand-written statement of the domain rules.
     package static let table: [Transition] =
         creation + distribution + handling + ending + talk + delivery + upkeep
 
@@ -446,13 +446,14 @@ extension CaseMachine {
             to: .same,
             effects: .staysInside
         ),
-        // An out-of-office reply stays with the ended case instead of creating a follow-up.
+        // An out-of-office reply to an ended case is stored there as an internal note. It does not
+        // create a follow-up case.
         Transition(ended, .automaticReply, by: .intake, to: .same, effects: .staysInside),
     ]
 
     /// Transitions that record whether a mail reached the customer. If a reply was not delivered,
-    /// the case reopens for its owner. Before reporting a bounce, mail intake must verify that the
-    /// bounce refers to the mail that was sent.
+    /// the case reopens for its owner. These transitions trust a reported bounce, so mail intake
+    /// must first verify that it is about a mail that we sent.
     private static let delivery: [Transition] = [
         Transition(beforeClosed + ended, .delivered, by: .system, to: .same),
         Transition(
@@ -470,8 +471,8 @@ extension CaseMachine {
             to: .same,
             guards: [.carries(.reason)]
         ),
-        // Record results for mail that was in flight when the case was deleted, so that a restored
-        // case is up to date.
+        // A mail may still be in flight when its case is deleted. Record the delivery result
+        // anyway, because the case may be restored later.
         Transition([.deleted], .delivered, by: .system, to: .same, guards: [.notErased]),
         Transition(
             [.deleted],

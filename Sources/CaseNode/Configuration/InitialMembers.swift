@@ -31,7 +31,8 @@ enum InitialMembers {
         return members
     }
 
-    /// Parses a member list of any length, sorted by ID.
+    /// Parses a comma-separated list of `ID=HOST:PORT` members and sorts it by ID. Does not check
+    /// their number.
     static func list(_ text: String) throws(Fault) -> [InitialMember] {
         var members: [InitialMember] = []
         for part in text.split(separator: ",") {
@@ -70,8 +71,8 @@ enum InitialMembers {
         members.map { "\($0.id)=\($0.peerAddress)" }.joined(separator: ",")
     }
 
-    /// Derives the cluster ID from the token and the member list, so all initial members compute
-    /// the same ID independently.
+    /// Derives the cluster ID from the cluster's name (`token`) and the member list, so that all
+    /// initial members compute the same ID independently.
     static func clusterID(token: String, _ members: [InitialMember]) -> [UInt8] {
         var writer = ByteWriter()
         writer.write("casecluster founding 1")

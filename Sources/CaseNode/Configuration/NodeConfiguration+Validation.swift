@@ -86,8 +86,8 @@ extension NodeConfiguration {
         }
     }
 
-    /// Rejects a loopback client address in a multi-machine cluster, because any node may redirect
-    /// clients to this one.
+    /// Rejects a loopback client address in a multi-machine cluster. Other nodes redirect clients
+    /// to this address, so it must be reachable from other machines.
     private func validateReached(_ own: InitialMember) throws(ConfigurationError) {
         guard advertise.isEmpty, Self.isLoopback(listenHost),
             RPCTarget(own.peerAddress)?.isEachMachinesOwn == false
@@ -121,7 +121,8 @@ extension NodeConfiguration {
         !(peerCertificatePath.isEmpty && peerKeyPath.isEmpty && peerRootsPath.isEmpty)
     }
 
-    /// The cluster ID that the options imply. Nil for a single node.
+    /// The ID of the cluster that this node is configured to create or join. Nil if neither
+    /// `initialMembers` nor `join` is set.
     var expectedCluster: [UInt8]? {
         guard initialMembers.isEmpty else {
             return InitialMembers.clusterID(token: clusterToken, initialMembers)
@@ -144,14 +145,15 @@ extension NodeConfiguration {
             .map { RPCTarget(host: $0.host, port: listenPort).description }
     }
 
-    /// The host on which a single-node cluster listens for peers.
+    /// The host on which to listen for peers: `peerListenHost` if it is set, otherwise the same
+    /// host as for clients.
     var peerHostListened: String { peerListenHost.isEmpty ? listenHost : peerListenHost }
 
     /// Returns the host that the peer listener binds to.
     func peerHost(of member: InitialMember) -> String {
         guard peerListenHost.isEmpty, Self.isLoopback(listenHost) else { return peerHostListened }
-        // The client listener is on loopback, so bind only to the host of the member's own peer
-        // address.
+        // `listenHost` is a loopback address, which peers on other machines cannot reach. Use the
+        // host from this node's peer address instead.
         return RPCTarget(member.peerAddress)?.host ?? listenHost
     }
 }

@@ -17,7 +17,7 @@ package struct NodeConfiguration: Equatable, Sendable {
     /// The host to listen on for the desk (the agents' web UI). A loopback address uses plain HTTP.
     /// Any other address uses TLS with the node's certificate.
     package var consoleListenHost = "127.0.0.1"
-    /// The port that the desk is served on.
+    /// The port of the agents' web UI.
     package var consoleListenPort = SidePort.derived
     /// Disables TLS. Allowed only if `listenHost` is a loopback address.
     package var plaintext = false
@@ -87,9 +87,9 @@ package struct NodeConfiguration: Equatable, Sendable {
     /// run. Crash tests read it. If the path is empty, no file is written.
     package var phaseReportPath = ""
 
-    /// The default number of threads for the event loops and for SQLite. Each gets half the cores,
-    /// because both are about equally busy and extra threads only add context switches. Neither has
-    /// enough work for more than eight threads.
+    /// The default size of both the event loop pool and the SQLite thread pool: half the cores, at
+    /// most eight. The two pools are about equally busy, and more threads would only add context
+    /// switches.
     static var threadsDefault: Int { min(8, max(1, System.coreCount / 2)) }
 
     /// Creates the default configuration.
@@ -394,7 +394,8 @@ extension NodeConfiguration {
             }
         }
         if peerCertificatePath.isEmpty, peerKeyPath.isEmpty, !peerRootsPath.isEmpty {
-            // A certificate from `casectl tls node` is valid for both client and peer connections.
+            // Reuse the client-facing certificate for peer connections. A certificate from `casectl
+            // tls node` is valid for both.
             (peerCertificatePath, peerKeyPath) = (certificatePath, keyPath)
         }
         try validate()

@@ -43,7 +43,8 @@ package enum SidePort: Equatable, Sendable, LosslessStringConvertible {
         case .off: return nil
         case .port(let port): return port
         case .derived:
-            // If the system chooses the client port, let it choose this port too.
+            // A client port of 0 lets the operating system choose a free port. Do the same for this
+            // port.
             guard listenPort > 0 else { return 0 }
             let port = listenPort + offset
             return port <= 65_535 ? port : listenPort - offset

@@ -12,7 +12,8 @@ struct MetricFamily: Equatable, Sendable {
 
     let name: String
     let kind: Kind
-    /// The label names in output order. Each label has few values, independent of the stored cases.
+    /// The label names in output order. Each label has only a few possible values, however many
+    /// cases are stored.
     let labels: [String]
     /// The help text, which gives the meaning and the unit.
     let help: String

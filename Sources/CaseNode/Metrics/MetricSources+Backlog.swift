@@ -8,10 +8,10 @@ import NIOPosix
 import ShardRuntime
 
 extension MetricSources {
-    /// Adds the waiting mails and cases of the shards that this node leads.
+    /// Adds metrics for the unsent mails and waiting cases in the shards that this node leads.
     func addBacklog(_ page: inout MetricPage) async {
-        // A node with a stalled disk or busy readers must still serve its other metrics. The gap in
-        // these four shows the failure.
+        // If the read fails because the disk is stalled or all readers are busy, omit the four
+        // backlog metrics and serve the rest. Their absence shows the failure.
         guard let backlog = try? await readBacklog().get() else { return }
         let now = context.clock.now()
         func age(_ since: Timestamp?) -> Int64 {

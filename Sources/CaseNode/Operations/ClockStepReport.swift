@@ -4,7 +4,7 @@ import NIOPosix
 import ShardRuntime
 
 /// Logs that the machine's clock has jumped and that an admin must confirm the new time. Also
-/// writes a marker to the data directory, so that a restart does not count as confirmation.
+/// writes a marker file, so that the node still waits for that confirmation after a restart.
 struct ClockStepReport: Sendable {
     private let clock: SystemClock
     private let files: NIOThreadPool

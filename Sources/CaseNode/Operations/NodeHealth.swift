@@ -45,7 +45,8 @@ final class NodeHealth: Sendable {
         }
     }
 
-    /// Records that the node's components can no longer be queried.
+    /// Records that the node is shutting its components down, so that health checks stop querying
+    /// them.
     func ends() { phase.withLock { $0 = .stopping(nil) } }
 
     /// Runs the liveness check. A node that is still recovering at startup counts as alive.
@@ -58,7 +59,8 @@ final class NodeHealth: Sendable {
         while !livenessCheck.owing.isEmpty, SystemClock.monotonicMilliseconds() < end {
             try await Task.sleep(for: .milliseconds(Self.lookMilliseconds))
         }
-        // Ignore pings that another probe has just sent: they are not overdue yet.
+        // Report only pings that have gone unanswered for the full timeout. A concurrent health
+        // check may have just sent newer ones.
         return livenessCheck.owing.filter { $0.milliseconds >= Self.answerMillisecondsMax }.map {
             "\($0.name): no sign of life for \($0.milliseconds) ms"
         }

@@ -46,8 +46,8 @@ final class Operations: Sendable {
             address = host.contains(":") ? "[\(host)]:\(server.port)" : "\(host):\(server.port)"
         } catch {
             let reason = "can't listen on \(host):\(port): \(TransportError.systemWords(error))"
-            // If the port is only the default, continue without it. Serving clients matters more
-            // than monitoring.
+            // If the default monitoring port can't be bound, run without health probes and metrics.
+            // Fail only if the operator chose the port explicitly.
             guard configuration.operationsListenPort == .derived else {
                 throw ConfigurationError(option: "operations-listen-port", reason: reason)
             }
@@ -69,7 +69,8 @@ final class Operations: Sendable {
         watching.withLock { $0 = task }
     }
 
-    /// Stops pinging the node's threads, which are about to exit. Probes still get responses.
+    /// Stops pinging the node's threads, which are about to exit. The listener keeps answering
+    /// health probes.
     func leaveAlone() async {
         health.ends()
         let task = watching.withLock { task in

@@ -7,8 +7,8 @@ import Synchronization
 package enum OperationsProbe {
     /// The request timeout in seconds. Even an unhealthy node responds within two seconds.
     package static let secondsMax: Int64 = 5
-    /// The default size limit of a response in bytes. It is meant for a health report, not for the
-    /// metrics page.
+    /// The default size limit of a response in bytes. It fits a health report. Pass a higher limit
+    /// to fetch the metrics page.
     package static let answerBytesMax = 64 << 10
 
     /// The node's HTTP response.

@@ -8,7 +8,8 @@ import NIOPosix
 /// Serves `/livez`, `/readyz` and `/metrics` over HTTP/1.1. It has its own port and event loop, so
 /// it can still report when one of the node's loops stalls.
 final class OperationsServer: Sendable {
-    /// The idle timeout for connections. Probes open a new connection each time.
+    /// The idle timeout for connections. It can be short, because health probes do not reuse
+    /// connections.
     static let patience = ConnectionTable.Patience(strangers: .seconds(10), known: .seconds(10))
 
     /// A text response.

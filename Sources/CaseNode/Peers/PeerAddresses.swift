@@ -9,8 +9,8 @@ import RPC
 /// that the nodes can still find each other if all machines get new addresses.
 ///
 /// If `--join` has changed since the last start, this node takes its own address from that option
-/// and records it. An unchanged option is ignored, because it may be older than the recorded
-/// address. The list of initial members applies only until addresses are recorded.
+/// and records it. If `--join` is unchanged, the recorded address wins, because it may be newer.
+/// The list of initial members is used only until addresses are recorded.
 struct PeerAddresses {
     /// The addresses of the other nodes.
     let others: [NodeID: String]
@@ -27,7 +27,8 @@ struct PeerAddresses {
     let listenPort: Int
     /// True if this node knows of no other nodes.
     let isAlone: Bool
-    /// True if the port was not configured explicitly and no peer depends on it.
+    /// True if the node may listen on a port other than `listenPort`: the port was not configured
+    /// explicitly, and no peer depends on it.
     let mayTakeAnotherPort: Bool
 
     /// - Throws: if the node has peers but no configured or recorded address, or if the saved
@@ -74,7 +75,8 @@ struct PeerAddresses {
         guard let address = addresses[node], let target = RPCTarget(address) else {
             throw ConfigurationError(option: "initial-members", reason: "does not name this node")
         }
-        // The recorded address may be a loopback address from the time when this was the only node.
+        // Replace a recorded loopback address if the options now give a host that other machines
+        // can reach. The loopback address may date from when this was the only node.
         let host = Self.host(parts)
         let isReachedNow =
             target.isEachMachinesOwn && !RPCTarget(host: host, port: 0).isEachMachinesOwn
@@ -96,7 +98,8 @@ struct PeerAddresses {
         return isUse ? given : RPCTarget(parts.clientAddress)?.host ?? "127.0.0.1"
     }
 
-    /// Returns true if this node is already a member and `--join` differs from its saved value.
+    /// Returns true if this node is already a member, but `--join` has changed since it was last
+    /// saved in the data directory.
     private static func isMoved(_ parts: NodeAssembly, _ recorded: Member?) throws -> Bool {
         let configuration = parts.configuration
         guard recorded != nil, !configuration.join.isEmpty else { return false }

@@ -158,7 +158,8 @@ final class PeerNetwork: Sendable {
         do {
             return try await RPCServer.start(listening, router: router, group: group)
         } catch {
-            // In a single-node cluster no peer knows the port yet, so any free port works.
+            // Listening failed. A single node can fall back to any free port, because no peer knows
+            // its port yet.
             guard addresses.mayTakeAnotherPort else { throw error }
             var listening = listening
             listening.port = 0
@@ -179,7 +180,8 @@ final class PeerNetwork: Sendable {
         guard access(parts.directory.foundedPath, F_OK) != 0 else { return }
         let calls = RPCPeerClient(links: links)
         let time = TimeAmount.milliseconds(Self.registrationMilliseconds)
-        // A node without peers skips the check: no other node can depend on its earlier state.
+        // A node without peers skips the data-loss check, because no other node can depend on data
+        // that it has lost.
         while !links.peers.isEmpty {
             guard !links.isRemoved else { throw NodeRemoved(node: node) }
             var answers = 0
@@ -194,8 +196,8 @@ final class PeerNetwork: Sendable {
                 }
                 if knows == false { answers += 1 }
             }
-            // Stop once this node and the responding peers form a quorum. Fewer nodes could not
-            // bootstrap or make progress anyway.
+            // Stop asking once this node and the peers that responded form a quorum. Waiting for
+            // that costs nothing, because the cluster cannot work without a quorum.
             if answers + 1 > (links.peers.count + 1) / 2 { return }
             try await Task.sleep(for: .milliseconds(ClusterBootstrap.pauseMilliseconds))
         }
@@ -238,8 +240,8 @@ final class PeerNetwork: Sendable {
                 let command = StampedSystemCommand(at: .zero, command: .updateMember(wanted))
                 let isDone = await withCheckedContinuation { continuation in
                     context.system.propose(command) { outcome in
-                        // The update is refused while the address is still recorded for another
-                        // member.
+                        // Retry after a refusal too. The address may still be recorded for another
+                        // member, which can change.
                         if case .success(.accepted) = outcome {
                             continuation.resume(returning: true)
                         } else {
@@ -257,7 +259,8 @@ final class PeerNetwork: Sendable {
         }
     }
 
-    /// Saves the `--join` value. Later starts use the recorded address unless `--join` has changed.
+    /// Saves the `--join` value, so that a later start can tell whether it has changed. If it has
+    /// not, the node keeps the address that the cluster has recorded for it.
     private func rememberJoin() {
         guard !join.members.isEmpty else { return }
         do {

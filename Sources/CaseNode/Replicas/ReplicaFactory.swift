@@ -35,8 +35,8 @@ final class ReplicaFactory: ShardFactory {
             membership: machine.membership,
             founding: founding
         )
-        // Every node checks permissions against its local replica of this group, so commit
-        // notifications must not be delayed.
+        // Tell followers about commits immediately. Every node checks permissions against its own
+        // replica of the system group, so that replica must stay current.
         var limits = limits(groups: 1)
         limits.noticesAreHeld = false
         return try host(.system, machine, start, lane: parts.lanes[0], limits: limits)

@@ -9,17 +9,19 @@ import RaftCore
 import ReplicationLog
 import ShardRuntime
 
-// Turns rebuilt stores into the data of a new cluster.
+// Turns the restored stores into the data directory of a new cluster.
 //
-// The stores' contents depend on no clock and no random source, so nodes that restore the same
-// time get equal replicas without talking to each other. The new cluster's ID is a hash of all
-// inputs, so nodes that restored anything else refuse each other.
+// This step is deterministic, so nodes that restore to the same point in time get identical
+// replicas without communicating. The new cluster's ID is a hash of all inputs. Nodes that restored
+// different data therefore get different IDs and refuse to connect to each other.
 extension Restore {
-    /// The choices in which a restore and a recovery differ.
+    /// The options for `install`. A restore from a backup and a recovery from the node's own data
+    /// pass different values.
     struct Outcome {
-        /// Nil means the earliest time at which a shard ends.
+        /// The point in time that the data is restored to. If nil, the time of the least up-to-date
+        /// shard is used.
         var cut: Timestamp?
-        /// Empty means this node alone.
+        /// The members of the new cluster. If empty, this node is the only member.
         var members: [InitialMember] = []
         var erasures: [CaseID] = []
         var isReadOnly = false
@@ -27,7 +29,8 @@ extension Restore {
         var acceptsMissingShards = false
     }
 
-    /// The file with the token that reads all cases of a read-only copy.
+    /// The name of a token file that is created when a backup is restored read-only. The token
+    /// grants read access to all cases.
     package static let readerToken = "reader.token"
 
     func install(_ outcome: Outcome) throws -> RestoreReport {
@@ -137,7 +140,9 @@ extension Restore {
     private func clusterID(of inputs: [UInt8], isAlone: Bool) throws -> [UInt8] {
         guard !isAlone else { return ServiceContext.randomBytes(ClusterFounding.idBytes) }
         let id = Array(SHA256Digest(hashing: inputs).bytes.prefix(ClusterFounding.idBytes))
-        // A member that still has the data of the first attempt would be taken for one of the second.
+        // Refuse to repeat an identical restore, because it would produce the same cluster ID. A
+        // node that still has data from the earlier restore could then pass as a member of the new
+        // cluster.
         guard id != directory.clusterID || access(directory.foundedPath, F_OK) != 0 else {
             throw ConfigurationError(
                 option: "at",
@@ -148,11 +153,14 @@ extension Restore {
         return id
     }
 
-    /// As at a bootstrap, a member's peer address stands in for its client address until it starts.
+    /// Returns the members of the new cluster. Each member's client address is set to its peer
+    /// address, as a placeholder until that member starts.
     private func members(_ outcome: Outcome, _ former: SystemState) -> [Member] {
         var listed = outcome.members
         if listed.isEmpty {
-            // A recovered node stays on its machine. A restored one corrects its address when it starts.
+            // A node that recovers from its own data is still on the same machine, so it keeps its
+            // recorded address. A node that is restored from a backup registers its actual address
+            // when it starts.
             let recorded = outcome.cut == nil ? former.member(node)?.member.peerAddress : nil
             listed = [
                 InitialMember(
@@ -176,7 +184,8 @@ extension Restore {
         max(former.clusterVersion, SystemState.restoreVersion)
     }
 
-    /// Gives a shard its new voters, and repeats its later erasures.
+    /// Sets a restored shard's new voters. Cases that were erased after the restore point are
+    /// erased again.
     private func prepare(
         _ target: ShardTarget,
         _ outcome: Outcome,
@@ -208,7 +217,8 @@ extension Restore {
         return (target, store.state, erased, before.appliedIndex == .zero)
     }
 
-    /// The salt need not be secret, because the command names no person.
+    /// Returns the command that erases a case. The command contains no personal data, so the salt
+    /// for its hash need not be secret.
     private static func erasure(of id: CaseID) -> ShardCommand {
         let actor = Actor(id: PrincipalID(StoreLimits.systemName), role: .supervisor)
         return .onCase(
@@ -229,7 +239,8 @@ extension Restore {
         )
     }
 
-    /// Admins see no cases, so a read-only copy gets a supervisor.
+    /// Returns the commands that add a supervisor account for browsing a read-only restore. An
+    /// admin account would not be enough, because admins cannot see cases.
     private func addReader(_ cluster: [UInt8]) throws -> [SystemCommand] {
         let (reader, secret) = (
             PrincipalID("reader-\(Hex.encode(cluster.prefix(4)))"), TokenSecret.make()
@@ -260,7 +271,8 @@ extension Restore {
         }
     }
 
-    /// Starts the log of each group that this node holds at a snapshot, and removes the other stores.
+    /// Creates a new Raft log in which each of this node's groups starts from a snapshot. Deletes
+    /// the stores of the groups that are not assigned to this node.
     private func writeLog(
         cluster: [UInt8],
         _ groups: [(GroupID, SnapshotID, voters: [NodeID])]

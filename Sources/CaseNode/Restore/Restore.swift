@@ -7,12 +7,13 @@ import Foundation
 import RaftCore
 import ReplicationLog
 
-/// Makes a stopped node the member of a new cluster, from a backup or from its own replicas.
+/// Turns a stopped node into a member of a new cluster, using data from a backup or from the node's
+/// own replicas.
 ///
-/// The work is done in a folder of its own. The node's data stays untouched until that folder is
-/// complete, and is then moved aside, never deleted.
+/// The new data is built in a separate folder. The node's old data is not touched until that folder
+/// is complete. The old data is then moved aside, never deleted.
 package struct Restore: Sendable {
-    /// Bytes of entries that are read at a time.
+    /// The number of bytes of log entries to read at a time.
     private static let pageBytes = 4 << 20
 
     let configuration: NodeConfiguration
@@ -41,8 +42,9 @@ package struct Restore: Sendable {
     }
     var storePath: String { directory.restoringPath + "/store" }
 
-    /// Restores a backup. The members are the configuration's initial members, or this node alone.
-    /// `secretKeys` is the path of a former node's key file.
+    /// Restores a backup into a new cluster. Its members are the configured initial members, or
+    /// only this node if none are configured. `secretKeys` is the path of a key file from the
+    /// original cluster.
     package func run(
         from repository: Repository,
         at time: Timestamp?,
@@ -81,7 +83,8 @@ package struct Restore: Sendable {
                 restorer = try rebuild(from: repository, at: time, skipsLastCopy: false, scratch)
             } catch let damage as Damage {
                 progress("\(damage); trying older copies")
-                // The first error is the one that tells the operator what to do.
+                // If the older copies are damaged too, throw `damage` from the newest copy, because
+                // that error tells the operator what to do.
                 do {
                     restorer = try rebuild(from: repository, at: time, skipsLastCopy: true, scratch)
                 } catch is Damage { throw damage }
@@ -125,11 +128,12 @@ package struct Restore: Sendable {
         return restorer
     }
 
-    /// Makes a cluster of this node alone, with every entry in its log. An entry that is not known
-    /// to be committed counts too, because the leader may have acknowledged it.
+    /// Creates a single-node cluster from this node's own data. Applies every entry in the log,
+    /// even entries not known to be committed, because the old leader may have acknowledged them to
+    /// clients.
     package func recover(keepsTokens: Bool, acceptsMissingShards: Bool) throws -> RestoreReport {
         try staging { scratch in
-            // Opening a log or a store can repair it, so open copies.
+            // Work on copies, because opening a log or a store may modify its files to repair them.
             try FileManager.default.copyItem(atPath: directory.storePath, toPath: storePath)
             try FileManager.default.copyItem(
                 atPath: directory.logPath,
@@ -145,7 +149,8 @@ package struct Restore: Sendable {
             defer { log.close() }
             for group in found.groups { try replay(group, log) }
             for name in try SystemFiles().names(in: storePath) where !name.contains(".sqlite") {
-                // These files mark shards that had moved to other nodes.
+                // Delete the old cluster's marker files, which record shards that had moved off
+                // this node.
                 try SystemFiles().remove("\(storePath)/\(name)")
             }
             return try install(
@@ -161,8 +166,8 @@ package struct Restore: Sendable {
             kind: group.shard.map(StoreKind.shard) ?? .system
         ).recover(named: found.snapshot.map { SnapshotInfo(index: $0.index, term: $0.term) })
         try Restorer.replay(group, at: location) { applied in
-            // In a copy of a running node, the store can be ahead of the log or too far behind it.
-            // The store alone is then the latest consistent state.
+            // If the files were copied while the node was running, the log may not contain the next
+            // entry that the store needs. In that case, use the store without replaying the log.
             guard (found.base.index..<found.last.index).contains(applied) else { return nil }
             return try log.entries(
                 group,
@@ -184,7 +189,8 @@ package struct Restore: Sendable {
         return try result.get()
     }
 
-    /// Refuses a log or a store behind a link or on another disk, because it could not be moved aside.
+    /// Throws if the log or store directory is a symbolic link or a mount point. A restore must be
+    /// able to rename both directories.
     private func requireOneFileSystem() throws {
         var (home, part) = (stat(), stat())
         for path in [directory.logPath, directory.storePath] {
@@ -200,7 +206,8 @@ package struct Restore: Sendable {
         }
     }
 
-    /// Gives the files to the directory's owner, so that the service can use a restore made by root.
+    /// If running as root, changes the owner of all files to the owner of the data directory.
+    /// Otherwise the service's user could not access the restored files.
     private func giveToOwner() throws {
         var owner = stat()
         guard geteuid() == 0, stat(directory.path, &owner) == 0, owner.st_uid != 0 else { return }
@@ -217,16 +224,18 @@ package struct RestoreReport: Encodable {
     package struct Shard: Encodable {
         package let shard: UInt16
         package let cases: UInt64
-        /// The time of the shard's last entry. Nil if the node had no data of it.
+        /// The time of the shard's last log entry. Nil if this node had no replica of the shard.
         package let lastEntryAt: String?
     }
 
     package let cluster: String
     package let nodes: [UInt64]
-    /// Changes from this time on are missing after a restore, and may be after a recovery.
+    /// The time to which the data was restored. A restore from a backup loses all later changes. A
+    /// recovery from the node's own files may keep some of them.
     package let restoredTo: String
     package let shards: [Shard]
-    /// The number of cases that were erased after that time, and have been erased again.
+    /// The number of cases that the restore erased again, because they had been erased after the
+    /// time in `restoredTo`.
     package let erasedAgain: Int
     /// The mailboxes whose secret this node can't decrypt.
     package let mailboxesToSignIn: [String]

@@ -26,7 +26,7 @@ final class CertificateWatch: Sendable {
         var contexts: [TLSContext] = []
         var task: RepeatedTask?
         var looks = 0
-        /// The last error logged about unusable files.
+        /// The last error logged about certificate files that could not be loaded.
         var complaint = ""
     }
 
@@ -49,7 +49,8 @@ final class CertificateWatch: Sendable {
         state.withLock { $0.contexts.append(context) }
     }
 
-    /// The certificates in use. Of several with the same file and subject, the last to expire counts.
+    /// The validity periods of the certificates in use. If several certificates have the same file
+    /// and subject, only the one that expires last is included.
     var validities: [CertificateValidity] {
         var seen: Set<[String]> = []
         return state.withLock { $0.contexts }.flatMap(\.validities).sorted {
@@ -88,9 +89,10 @@ final class CertificateWatch: Sendable {
     private func reload(_ contexts: [TLSContext]) -> Bool {
         var isRenewed = false
         var complaint = ""
-        // The web UI's RPC client trusts the node's own certificate, so both must use the same file
-        // contents. If the server can't load a new certificate because the key file is still old,
-        // the client must not load it either.
+        // Reload servers before clients, and do not let a client load a file that a server failed
+        // to load (for example, because the private key is not renewed yet). Otherwise the web UI's
+        // RPC client would trust only the node's new certificate, while the server still presents
+        // the old one.
         var unusable: Set<String> = []
         for role in [HTTP2Handler.Role.server, .client] {
             for context in contexts where context.role == role {

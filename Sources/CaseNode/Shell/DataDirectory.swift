@@ -87,7 +87,8 @@ final class DataDirectory: Sendable {
     /// True if the node joined an existing cluster. Such a node starts without a vote in any group.
     var isJoiner: Bool { origin == .joined }
     let origin: Origin?
-    /// The cluster ID that the node's options implied before a restore. Such options stay valid.
+    /// The cluster's ID before it was restored. Start-up options that still refer to this ID are
+    /// accepted.
     let formerClusterID: [UInt8]?
     private let lock: Mutex<Int32?>
 
@@ -170,7 +171,7 @@ final class DataDirectory: Sendable {
         lock = Mutex(descriptor)
     }
 
-    /// True if a node has ever run here, or a restore has finished.
+    /// True if a node has ever run in this directory, or a backup has been restored into it.
     var hasData: Bool {
         access(foundedPath, F_OK) == 0 || access(storePath + "/system.sqlite", F_OK) == 0
     }
@@ -206,10 +207,10 @@ final class DataDirectory: Sendable {
         }
     }
 
-    /// The way in which a node that did not bootstrap came into its cluster.
+    /// Describes how a node became a member, if it did not bootstrap the cluster.
     enum Origin: Substring {
         case joined
-        /// A restore or a recovery made it the only member.
+        /// A restore or a recovery made this node the cluster's only member.
         case alone
     }
 
@@ -229,8 +230,8 @@ final class DataDirectory: Sendable {
         try Self.moveRestoredIn(path)
     }
 
-    /// Moves a restore's files into place, and the old ones aside. After a crash it runs again, so
-    /// the directory never mixes two clusters.
+    /// Moves the old data aside and the restored data into place. If a crash interrupts the move,
+    /// the next start completes it, so the node never runs on a mix of old and restored files.
     private static func moveRestoredIn(_ path: String) throws(DataDirectoryError) {
         func exists(_ name: String) -> Bool { access("\(path)/\(name)", F_OK) == 0 }
         guard exists("restored") else { return }
@@ -293,8 +294,8 @@ final class DataDirectory: Sendable {
         if let descriptor { close(descriptor) }
     }
 
-    /// Returns true if the directory has no identity file and holds more than the leftovers of an
-    /// interrupted first start.
+    /// Returns true if the directory holds unrelated data: it has files, but no node identity file.
+    /// Files left by an interrupted first start are ignored.
     private static func isForeign(_ path: String) throws(DataDirectoryError) -> Bool {
         let names: [String]
         do {

@@ -21,8 +21,8 @@ struct DescriptorShares: Equatable, Sendable {
     /// The maximum number of client connections. It bounds memory use: an idle connection takes
     /// about 20 KiB.
     static let callsMax = 4_096
-    /// The maximum number of connections to the web UI, which bounds memory use. It allows 2,000
-    /// browsers with three connections each, one of them for live updates.
+    /// The maximum number of connections to the web UI, which bounds memory use. It is more than
+    /// enough for 2,000 browsers with three connections each.
     static let deskMax = 8_192
     /// The maximum number of peer connections. Each node opens three to every other node.
     static let peersMax = 256
@@ -50,8 +50,9 @@ struct DescriptorShares: Equatable, Sendable {
         desk = min(Self.deskMax, max(Self.listenerMin, rest - peers - calls))
     }
 
-    /// Raises the soft descriptor limit to the hard limit and returns the limit in effect. Service
-    /// managers set the soft limit to 1,024 for programs that use `select`.
+    /// Raises the soft limit on file descriptors to the hard limit, and returns the limit in
+    /// effect. Service managers default the soft limit to only 1,024, because `select` cannot
+    /// handle more.
     static func raiseLimit() -> Int {
         let resource = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
         var limit = rlimit()
@@ -63,11 +64,11 @@ struct DescriptorShares: Equatable, Sendable {
     }
 }
 
-/// The connection slots of each of a node's listeners.
+/// The tables that limit the open connections on a node's peer, API and web UI ports.
 struct ListenerPlaces: Sendable {
-    /// The idle timeouts for connections to the web UI. Browsers reconnect automatically. A request
-    /// must also arrive completely within the timeout, so that a slow client can't occupy a
-    /// connection slot.
+    /// The idle timeouts for connections to the web UI. They also limit the time to receive a whole
+    /// request, so that a slow client can't hold a connection indefinitely. Browsers reconnect
+    /// automatically.
     static let deskPatience = ConnectionTable.Patience(
         strangers: .seconds(15),
         known: .seconds(120)

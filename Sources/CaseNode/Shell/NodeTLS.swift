@@ -24,8 +24,8 @@ enum NodeTLS {
         return (directory.tlsPath + "/node.pem", directory.tlsPath + "/node.key")
     }
 
-    /// Loads the configured certificate. By default, loads the certificate in the data directory,
-    /// and generates it if it is missing.
+    /// Loads the configured certificate. If none is configured, uses the one in the data directory,
+    /// and generates that if it is missing.
     static func context(_ parts: NodeAssembly) throws -> TLSContext? {
         let (configuration, directory) = (parts.configuration, parts.directory)
         guard let (certificate, key) = files(configuration, directory) else { return nil }
@@ -69,8 +69,8 @@ enum NodeTLS {
         }
     }
 
-    /// Issues the node's certificate. The file `node.names` is written last. If the process is
-    /// interrupted before that, the next start issues the certificate and key again.
+    /// Issues the node's certificate and key. The file `node.names` is written last, to mark
+    /// completion. If the process is interrupted before that, the next start issues both again.
     private static func issue(
         _ authority: CertificateAuthority,
         _ path: String,

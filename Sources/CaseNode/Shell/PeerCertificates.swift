@@ -14,8 +14,8 @@ enum PeerCertificates {
         case certificates(certificate: PEMSource, key: PEMSource, roots: PEMSource)
     }
 
-    /// Returns the configured peer credentials. Without them, a single node issues a peer
-    /// certificate from its own CA, so that other nodes can join later without a restart.
+    /// Returns the configured peer credentials. If none are configured, a node without peers issues
+    /// itself a certificate from its own CA, so that other nodes can join later without a restart.
     /// - Returns: nil if the node can't talk to peers: either it has peers but no credentials, or
     ///   its CA key was removed.
     static func find(
@@ -92,8 +92,8 @@ enum PeerCertificates {
                 days: NodeTLS.certificateDays
             )
         )
-        // Write the certificate last, so that the next start regenerates both files after an
-        // interruption.
+        // Write the key first. If the process stops between the two writes, the next start finds no
+        // certificate and generates both files again.
         try DataDirectory.writeDurably(issued.keyPEM, to: files.key, mode: 0o600)
         try DataDirectory.writeDurably(issued.certificatePEM, to: files.certificate, mode: 0o644)
     }

@@ -8,7 +8,7 @@
 // For information on using the generated types, please see the documentation:
 //   https://github.com/apple/swift-protobuf/
 
-/// Continuous backup, and the opening of a restored cluster.
+/// Manages the continuous backup, and resumes normal operation after a restore.
 
 import SwiftProtobuf
 
@@ -32,10 +32,11 @@ public nonisolated enum PBRestoreStage: SwiftProtobuf.Enum, Swift.CaseIterable {
   /// People can work, but no mailbox is read, no timer fires and no mail leaves.
   case closed // = 1
 
-  /// Mailboxes are being read again. Timers and outgoing mail follow by themselves.
+  /// The cluster is rereading its mailboxes. Afterwards, timers and outgoing mail resume
+  /// automatically.
   case opening // = 2
 
-  /// The cluster is a copy for looking things up, and can't be opened.
+  /// The cluster is a read-only copy for looking up data. It cannot be switched to normal operation.
   case readOnly // = 3
   case UNRECOGNIZED(Int)
 
@@ -113,10 +114,11 @@ public nonisolated struct PBCreateBackupRequest: Sendable {
   /// The secret of the S3 access key.
   public var secret: String = String()
 
-  /// 64 hexadecimal digits that encrypt the backup. Empty means no encryption.
+  /// The backup's encryption key, as 64 hexadecimal digits. Empty means no encryption.
   public var key: String = String()
 
-  /// How far back a restore can reach, in milliseconds. 0 means unchanged, or 30 days at first.
+  /// How far back a restore can reach, in milliseconds. 0 keeps the current value, or selects 30
+  /// days for a new backup.
   public var keep: Int64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -136,7 +138,7 @@ public nonisolated struct PBBackupRequest: Sendable {
   public init() {}
 }
 
-/// A rehearsed restore.
+/// A test restore that verifies the backup.
 public nonisolated struct PBBackupDrill: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -144,7 +146,7 @@ public nonisolated struct PBBackupDrill: Sendable {
 
   public var startedAt: Int64 = 0
 
-  /// 0 while the drill runs.
+  /// The time at which the test restore finished, or 0 while it runs.
   public var finishedAt: Int64 = 0
 
   /// The number of shards that are restored and verified.
@@ -153,7 +155,7 @@ public nonisolated struct PBBackupDrill: Sendable {
   /// The number of cases whose audit chain is intact.
   public var cases: UInt64 = 0
 
-  /// The reason why the drill failed. Empty if it has not.
+  /// The reason why the test restore failed. Empty unless it failed.
   public var problem: String = String()
 
   /// True if the backup itself is damaged, rather than out of reach.
@@ -205,7 +207,7 @@ public nonisolated struct PBBackupStatus: @unchecked Sendable {
     set {_uniqueStorage()._keep = newValue}
   }
 
-  /// The time of the last Create.
+  /// The time of the last `Create` call.
   public var requestedAt: Int64 {
     get {_storage._requestedAt}
     set {_uniqueStorage()._requestedAt = newValue}
@@ -217,7 +219,8 @@ public nonisolated struct PBBackupStatus: @unchecked Sendable {
     set {_uniqueStorage()._groups = newValue}
   }
 
-  /// The number of groups that were copied since the last Create.
+  /// The number of replication groups that have been copied to the backup since the last `Create`
+  /// call.
   public var groupsCopied: UInt32 {
     get {_storage._groupsCopied}
     set {_uniqueStorage()._groupsCopied = newValue}
@@ -239,13 +242,14 @@ public nonisolated struct PBBackupStatus: @unchecked Sendable {
     set {_uniqueStorage()._problems = newValue}
   }
 
-  /// The time of the last Verify. A drill that started earlier does not answer it.
+  /// The time at which a test restore was last requested with `Verify`. A test restore that started
+  /// before this time does not satisfy the request.
   public var drillRequestedAt: Int64 {
     get {_storage._drillRequestedAt}
     set {_uniqueStorage()._drillRequestedAt = newValue}
   }
 
-  /// The running or last drill.
+  /// The test restore that is running, or the most recent one.
   public var drill: PBBackupDrill {
     get {_storage._drill ?? PBBackupDrill()}
     set {_uniqueStorage()._drill = newValue}
@@ -255,7 +259,7 @@ public nonisolated struct PBBackupStatus: @unchecked Sendable {
   /// Clears the value of `drill`. Subsequent reads from it will return its default value.
   public mutating func clearDrill() {_uniqueStorage()._drill = nil}
 
-  /// The time at which a drill last passed.
+  /// The time of the last successful test restore.
   public var verifiedAt: Int64 {
     get {_storage._verifiedAt}
     set {_uniqueStorage()._verifiedAt = newValue}
@@ -290,11 +294,11 @@ public nonisolated struct PBOpenRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Only reports.
+  /// If true, the call returns its report but changes nothing.
   public var dryRun: Bool = false
 
-  /// Sends the mails that were waiting at the restored time. By default they count as failed, since
-  /// the former cluster may have sent them.
+  /// If true, sends the mails that were still unsent in the restored data. By default they are
+  /// marked as failed, because the original cluster may have sent them already.
   public var sendWaiting: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -307,19 +311,21 @@ public nonisolated struct PBOpenResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The stage after the call.
+  /// The cluster's restore stage after the call.
   public var stage: PBRestoreStage = .unspecified
 
-  /// Changes from this time on may be missing. 0 if the cluster was never restored.
+  /// The point in time that was restored. Changes from this time on may be missing. 0 if the cluster
+  /// was never restored.
   public var restoredTo: Int64 = 0
 
-  /// The number of mails that were waiting at the restored time.
+  /// The number of mails that were still unsent in the restored data.
   public var waitingMails: UInt64 = 0
 
   /// The number of mails that were written since the restore.
   public var newMails: UInt64 = 0
 
-  /// The number of overdue closings, reminders and erasures. They wait a day after the opening.
+  /// The number of overdue timers that close a case, send a reminder or erase a case. They are
+  /// delayed until one day after the cluster is opened.
   public var heldTimers: UInt64 = 0
 
   /// The mailboxes that still have to be read again.

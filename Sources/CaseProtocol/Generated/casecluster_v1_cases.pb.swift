@@ -1050,9 +1050,9 @@ public nonisolated struct PBListRequest: Sendable {
 
   /// Matches only cases of the requester with this principal ID.
   ///
-  /// An agent who can see one of these cases also gets summaries of the requester's cases in other
-  /// teams, provided that no other filter except `words` is set. The agent also gets such summaries
-  /// when `words` is an address, a phone number or a case ID.
+  /// If an agent can see one of these cases, the list also includes summaries of the requester's
+  /// cases in other teams. This requires that no other filter except `words` is set. Summaries are
+  /// also included when `words` is an address, a phone number or a case ID.
   public var requester: String = String()
 
   /// Matches only cases with this tag.
@@ -1078,8 +1078,8 @@ public nonisolated struct PBListRequest: Sendable {
   /// Matches only cases changed at or after this time.
   public var changedSince: Int64 = 0
 
-  /// Matches only cases that have alerted this supervisor because they need help. "me" means the
-  /// caller. Staff only.
+  /// Matches only cases for which this supervisor was alerted to help. "me" means the caller. Staff
+  /// only.
   public var needsHelpFrom: String = String()
 
   /// Search words or a case ID, at most 256 bytes. Staff only. Every word must occur as a substring
@@ -1412,7 +1412,8 @@ public nonisolated struct PBListResponse: Sendable {
   /// The token for the next page. Empty at the end of the list.
   public var nextPageToken: String = String()
 
-  /// How far the search got, for a list that has active cases first. Absent at the end of the list.
+  /// How far back the search has scanned. Set only if the sort order puts active cases first, and
+  /// absent on the last page.
   public var reach: PBListReach {
     get {_reach ?? PBListReach()}
     set {_reach = newValue}
@@ -1584,8 +1585,8 @@ public nonisolated struct PBWatchRequest: @unchecked Sendable {
     set {_uniqueStorage()._caseID = newValue}
   }
 
-  /// Watches only the cases in this list. A case that leaves the list is reported as `gone`. The
-  /// list must not set an order, page, tag, words or time.
+  /// Watches only the cases that match this filter. A case that stops matching is reported as
+  /// `gone`. The filter must not set a sort order, paging, a tag, search words or a time.
   public var list: PBListRequest {
     get {_storage._list ?? PBListRequest()}
     set {_uniqueStorage()._list = newValue}

@@ -218,7 +218,7 @@ public nonisolated struct PBStatusResponse: Sendable {
   /// The version of formats and rules that the cluster follows.
   public var clusterVersion: UInt32 = 0
 
-  /// Set while a restored cluster is not open.
+  /// Set after a restore from backup, until the cluster has resumed normal operation.
   public var restoreStage: PBRestoreStage = .unspecified
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -553,8 +553,8 @@ public nonisolated struct PBDrainNodeResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The number of groups that have no leader or no quorum without the node. At 0, a drained node
-  /// can be stopped.
+  /// The number of Raft groups that would have no leader or no quorum if the node stopped now. The
+  /// drained node can be stopped once this is 0.
   public var groupsNeeding: UInt32 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -663,7 +663,8 @@ public nonisolated struct PBNight: Sendable {
   /// True if all shards have finished.
   public var finished: Bool = false
 
-  /// The setting `erase-after` when the run began, in years; 0 for never.
+  /// The number of years after which cases are erased, or 0 for never. Copied from the setting
+  /// `erase-after` when the run began.
   public var eraseAfterYears: UInt32 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()

@@ -221,7 +221,8 @@ public nonisolated struct PBPrincipal: @unchecked Sendable {
     set {_uniqueStorage()._name = newValue}
   }
 
-  /// agent, supervisor, reviewer, AI agent, admin, intake or requester. Required.
+  /// The principal's role: agent, supervisor, reviewer, AI agent, admin, intake or requester.
+  /// Required.
   public var role: PBRole {
     get {_storage._role}
     set {_uniqueStorage()._role = newValue}
@@ -264,8 +265,8 @@ public nonisolated struct PBPrincipal: @unchecked Sendable {
     set {_uniqueStorage()._presence = newValue}
   }
 
-  /// For a caller signed in through a mail link, the only case that the link opens. Returned only by
-  /// Me.
+  /// If the caller signed in through a link in a mail, this is the only case that they may access.
+  /// Only the `Me` call sets this field.
   public var onlyCase: String {
     get {_storage._onlyCase}
     set {_uniqueStorage()._onlyCase = newValue}
@@ -284,14 +285,14 @@ public nonisolated struct PBPrincipal: @unchecked Sendable {
     set {_uniqueStorage()._skills = newValue}
   }
 
-  /// The help desk's name as shown to customers. Returned only by Me.
+  /// The help desk's name as shown to customers. Only the `Me` call sets this field.
   public var centre: String {
     get {_storage._centre}
     set {_uniqueStorage()._centre = newValue}
   }
 
   /// A stable 32-byte key unique to this person. The browser encrypts their unsent drafts with it,
-  /// because other people may share the browser. Returned only by Me.
+  /// because other people may share the browser. Only the `Me` call sets this field.
   public var draftKey: Data {
     get {_storage._draftKey}
     set {_uniqueStorage()._draftKey = newValue}
@@ -316,7 +317,8 @@ public nonisolated struct PBPrincipal: @unchecked Sendable {
     set {_uniqueStorage()._switchedAt = newValue}
   }
 
-  /// Set while a restored cluster is not open. Only Me fills it.
+  /// Set while the cluster has been restored from a backup but not yet opened for normal use. Only
+  /// the `Me` call sets this field.
   public var restoreStage: PBRestoreStage {
     get {_storage._restoreStage}
     set {_uniqueStorage()._restoreStage = newValue}
@@ -380,8 +382,8 @@ public nonisolated struct PBHereRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The case on which the caller is typing, or empty. The caller keeps that case for 10 minutes,
-  /// even after closing the web UI.
+  /// The case on which the caller is typing, or empty. For the next 10 minutes, the case is not
+  /// taken from the caller for being absent, even if they close the web UI.
   public var caseID: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -727,7 +729,8 @@ public nonisolated struct PBQueue: @unchecked Sendable {
     set {_uniqueStorage()._addresses = newValue}
   }
 
-  /// If true, a case becomes pending when its owner adds a public comment.
+  /// If true, a case changes to the status pending (waiting for the customer) when its owner adds a
+  /// public comment.
   public var commentPends: Bool {
     get {_storage._commentPends}
     set {_uniqueStorage()._commentPends = newValue}
@@ -795,10 +798,9 @@ public nonisolated struct PBQueue: @unchecked Sendable {
     set {_uniqueStorage()._zone = newValue}
   }
 
-  /// If true, a case alerts supervisors ("calls for help") when a reply or solution is late. The
-  /// case then appears in a separate list for supervisors and is served first within its priority.
-  /// The owner keeps the case. Urgent cases always raise the alert immediately, regardless of this
-  /// setting.
+  /// If true, supervisors are alerted when a reply or solution is late. The case then appears in a
+  /// separate list for supervisors, and is served before other cases of the same priority. The owner
+  /// keeps the case. Urgent cases always raise the alert immediately, regardless of this setting.
   public var callsForHelp: Bool {
     get {_storage._callsForHelp}
     set {_uniqueStorage()._callsForHelp = newValue}
@@ -837,23 +839,25 @@ public nonisolated struct PBQueue: @unchecked Sendable {
     set {_uniqueStorage()._reminder = newValue}
   }
 
-  /// How long a case waits for an answer before it becomes active again for its owner. This also
-  /// applies to a case parked without an end time. The time is counted as for remind_after. The
-  /// range is 1s to 90d; empty means 7d.
+  /// How long a case waits for an answer before it becomes active again for its owner. The same
+  /// limit applies to a case that was parked (put on hold) without an end time. Days are counted in
+  /// the queue's working days, and any remaining hours in its opening hours. The range is 1s to 90d;
+  /// empty means 7d.
   public var silenceAfter: String {
     get {_storage._silenceAfter}
     set {_uniqueStorage()._silenceAfter = newValue}
   }
 
-  /// If true, a case whose customer does not answer a human agent's question is resolved after
-  /// silence_after, and the customer is notified.
+  /// If true, a case is resolved automatically when the customer leaves a human agent's question
+  /// unanswered for the time in `silence_after`. The customer is notified.
   public var silenceSolves: Bool {
     get {_storage._silenceSolves}
     set {_uniqueStorage()._silenceSolves = newValue}
   }
 
-  /// The notice sent when silence_solves resolves a case, at most 1,024 bytes. Empty selects the
-  /// default text in the customer's language.
+  /// The message sent to a customer whose case is resolved because they did not answer (see
+  /// `silence_solves`). At most 1,024 bytes. Empty selects the default text in the customer's
+  /// language.
   public var silenceMessage: String {
     get {_storage._silenceMessage}
     set {_uniqueStorage()._silenceMessage = newValue}

@@ -28,7 +28,7 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
   typealias Version = _2
 }
 
-/// The outcome of submitting a contact.
+/// The outcome of submitting a mail, chat or call.
 public nonisolated enum PBSubmitOutcome: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
@@ -38,18 +38,18 @@ public nonisolated enum PBSubmitOutcome: SwiftProtobuf.Enum, Swift.CaseIterable 
   /// A case was created.
   case created // = 1
 
-  /// The contact was added to a case as the requester's comment.
+  /// The mail, chat or call was added to an existing case as the requester's comment.
   case commented // = 2
 
-  /// The contact was added to a case as a third party's comment, or as a note if it is an automatic
-  /// reply.
+  /// The message was added to an existing case as a third party's comment, or as an internal note if
+  /// it is an automatic reply.
   case attached // = 3
 
-  /// The contact refers to an ended case, so a linked follow-up case was created.
+  /// The message refers to a case that has ended, so a linked follow-up case was created.
   case followUp // = 4
 
-  /// The contact is a delivery report for a mail that we did not send, which means that our address
-  /// was forged. No case was created.
+  /// The mail is a delivery report for a mail that we did not send, which means that our address was
+  /// forged. No case was created.
   case refused // = 5
   case UNRECOGNIZED(Int)
 
@@ -93,7 +93,7 @@ public nonisolated enum PBSubmitOutcome: SwiftProtobuf.Enum, Swift.CaseIterable 
 
 }
 
-/// One unparsed contact.
+/// One incoming mail, chat or call, as raw bytes.
 public nonisolated struct PBSubmitRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -130,7 +130,7 @@ public nonisolated struct PBSubmitRequest: Sendable {
     set {contact = .call(newValue)}
   }
 
-  /// Overrides the queue that the contact's address routes to. May be empty.
+  /// The queue for the case. If empty, the recipient's address determines the queue.
   public var queue: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -150,23 +150,23 @@ public nonisolated struct PBSubmitRequest: Sendable {
   public init() {}
 }
 
-/// The result of submitting a contact.
+/// The result of submitting a mail, chat or call.
 public nonisolated struct PBSubmitResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The contact's case. Empty if it has none.
+  /// The case that the mail, chat or call belongs to. Empty if there is none.
   public var caseID: String = String()
 
   /// The outcome. A duplicate reports the original outcome, except that ATTACHED is reported as
   /// COMMENTED.
   public var outcome: PBSubmitOutcome = .unspecified
 
-  /// True if the contact had already been accepted, so this call changed nothing.
+  /// True if the same message was accepted earlier, so this request changed nothing.
   public var duplicate: Bool = false
 
-  /// The key that identifies the contact.
+  /// The key that identifies the mail, chat or call, such as its Message-ID.
   public var externalKey: String = String()
 
   /// The case's status now.

@@ -56,7 +56,7 @@ public nonisolated enum PBCaseStatus: SwiftProtobuf.Enum, Swift.CaseIterable {
   /// Waits for the customer or an external party.
   case pending // = 6
 
-  /// A solution was sent. The case waits for the customer until due_at.
+  /// A solution was sent. The customer can respond until `due_at`, when the case closes.
   case resolved // = 7
 
   /// Finished.
@@ -65,8 +65,8 @@ public nonisolated enum PBCaseStatus: SwiftProtobuf.Enum, Swift.CaseIterable {
   /// The case was moved to the archive during the night after it was closed.
   case archived // = 9
 
-  /// The case is in the bin, visible only to supervisors. At due_at its content is erased, but the
-  /// audit chain is kept.
+  /// The case is in the recycle bin, visible only to supervisors. Its content is erased at the time
+  /// `due_at`, but its audit hash chain is kept.
   case deleted // = 10
   case UNRECOGNIZED(Int)
 
@@ -147,13 +147,14 @@ public nonisolated enum PBRole: SwiftProtobuf.Enum, Swift.CaseIterable {
   /// A program that handles incoming cases. It never makes the final decision.
   case aiAgent // = 5
 
-  /// Manages the cluster and its directory; no rights on cases.
+  /// An admin manages the cluster and its directory, but has no access to cases.
   case admin // = 6
 
-  /// The coordinator's role. No token ever has it.
+  /// The role in which the cluster itself acts, for example when a timer fires. No token ever has
+  /// this role.
   case system // = 7
 
-  /// A channel that submits incoming contacts.
+  /// A program that submits incoming mails, chats or calls.
   case intake // = 8
   case UNRECOGNIZED(Int)
 
@@ -263,7 +264,7 @@ public nonisolated enum PBPriority: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
-/// The channel through which a contact arrived.
+/// The channel through which a customer's message arrived.
 public nonisolated enum PBChannel: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
@@ -327,7 +328,7 @@ public nonisolated enum PBLinkKind: SwiftProtobuf.Enum, Swift.CaseIterable {
   /// Not set. The server refuses this value.
   case unspecified // = 0
 
-  /// This case continues the other, which had ended.
+  /// This case is a follow-up to the linked case, which had already ended.
   case followUpOf // = 1
 
   /// The two cases are related.
@@ -371,8 +372,8 @@ public nonisolated enum PBLinkKind: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
-/// Classifies a mail sender other than the requester, within one case. The classification never
-/// grants access to the case.
+/// Describes how a case treats mail from an address other than the requester's. None of these values
+/// gives the sender access to the case.
 public nonisolated enum PBSenderKind: SwiftProtobuf.Enum, Swift.CaseIterable {
   public typealias RawValue = Int
 
@@ -383,8 +384,8 @@ public nonisolated enum PBSenderKind: SwiftProtobuf.Enum, Swift.CaseIterable {
   /// mails.
   case other // = 1
 
-  /// The customer, writing from another address. Their mails change the case's status, and create
-  /// follow-up cases in the customer's name.
+  /// The sender is the customer, writing from another address. Mail from this address changes the
+  /// case's status. A follow-up case created by such a mail belongs to the customer.
   case customer // = 2
 
   /// A person involved in the case. Their mails change the case's status, and they are copied on
@@ -508,7 +509,7 @@ public nonisolated enum PBEntryKind: SwiftProtobuf.Enum, Swift.CaseIterable {
   /// A field, tag or link changed.
   case field // = 6
 
-  /// A contact was attached.
+  /// A mail, chat or call was attached to the case.
   case interaction // = 7
 
   /// The survey was answered.
@@ -642,8 +643,8 @@ public nonisolated struct PBCaseLink: Sendable {
   /// The other case's id, 13 characters.
   public var caseID: String = String()
 
-  /// If the other case was split off from a history entry of this case, the number of that entry.
-  /// Otherwise 0. Output only.
+  /// If the linked case was created from a message of this case, this is the number of that
+  /// message's history entry. Otherwise 0. Output only.
   public var entry: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -766,7 +767,7 @@ public nonisolated struct PBSurvey: Sendable {
   public init() {}
 }
 
-/// A mail address that staff have classified on a case.
+/// A sender's mail address, with the role that staff gave that sender on a case.
 public nonisolated struct PBSender: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -939,8 +940,9 @@ public nonisolated struct PBCase: @unchecked Sendable {
     set {_uniqueStorage()._resolvedAt = newValue}
   }
 
-  /// The time at which the coordinator closes or resumes the case, withdraws an offer, or stops
-  /// waiting for a reply. 0 if no timer is set.
+  /// The time of the next automatic action, or 0 if none is scheduled. Depending on the status, the
+  /// action closes the case, resumes it, withdraws its offer to an agent, or stops waiting for a
+  /// reply.
   public var dueAt: Int64 {
     get {_storage._dueAt}
     set {_uniqueStorage()._dueAt = newValue}
@@ -1102,7 +1104,8 @@ public nonisolated struct PBCase: @unchecked Sendable {
     set {_uniqueStorage()._silenceSolves = newValue}
   }
 
-  /// True if the customer may need no further help. See ListRequest. Staff only.
+  /// True if the customer may need no further help: they replied to a solution or to an AI agent, or
+  /// left a question unanswered. Staff only.
   public var mayBeOver: Bool {
     get {_storage._mayBeOver}
     set {_uniqueStorage()._mayBeOver = newValue}
@@ -1116,7 +1119,8 @@ public nonisolated struct PBCase: @unchecked Sendable {
     set {_uniqueStorage()._messageIsOptional = newValue}
   }
 
-  /// The senders that staff have classified. Staff only.
+  /// The mail addresses to which staff gave a role on this case, such as customer or participant.
+  /// Staff only.
   public var senders: [PBSender] {
     get {_storage._senders}
     set {_uniqueStorage()._senders = newValue}
@@ -1346,7 +1350,8 @@ public nonisolated struct PBEntry: @unchecked Sendable {
     set {_uniqueStorage()._attachments = newValue}
   }
 
-  /// Details of the contact that carried the message, such as its channel and Message-ID.
+  /// Details of the mail, chat or call in which the message arrived, such as its channel and
+  /// Message-ID.
   public var interaction: [PBNamedValue] {
     get {_storage._interaction}
     set {_uniqueStorage()._interaction = newValue}
@@ -1364,8 +1369,8 @@ public nonisolated struct PBEntry: @unchecked Sendable {
     set {_uniqueStorage()._actorName = newValue}
   }
 
-  /// If the actor used a mail link, the address that the link was sent to; otherwise empty. The
-  /// actor may be anyone who has that mail.
+  /// If the actor signed in through a link in a mail, this is the address that the mail was sent to.
+  /// Otherwise empty. It does not prove the actor's identity, because mail can be forwarded.
   public var linkSentTo: String {
     get {_storage._linkSentTo}
     set {_uniqueStorage()._linkSentTo = newValue}
@@ -1443,7 +1448,8 @@ public nonisolated struct PBReceipt: Sendable {
   public init() {}
 }
 
-/// Carried in the trailer `casecluster-error-bin` beside grpc-status and grpc-message.
+/// Details of a failed call. The server sends them in the gRPC trailer `casecluster-error-bin`, in
+/// addition to grpc-status and grpc-message.
 public nonisolated struct PBErrorDetail: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1455,7 +1461,7 @@ public nonisolated struct PBErrorDetail: Sendable {
   /// The field or action that the error refers to, or empty.
   public var field: String = String()
 
-  /// For stale-version: the current version.
+  /// The case's current version. Set if `kind` is stale-version.
   public var currentVersion: UInt64 = 0
 
   /// True if the command may still take effect. Retry with the same idempotency key.
@@ -1464,7 +1470,7 @@ public nonisolated struct PBErrorDetail: Sendable {
   /// True if the refusal is committed and stored, so that the same request gets the same refusal.
   public var refused: Bool = false
 
-  /// For not-leader: the address of the leader, if known.
+  /// The leader's address, if `kind` is not-leader and the leader is known.
   public var leader: String = String()
 
   /// The suggested delay before a retry, in milliseconds. 0 if there is no suggestion.

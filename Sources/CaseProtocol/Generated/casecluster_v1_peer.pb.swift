@@ -229,13 +229,13 @@ public nonisolated struct PBPeerFailure: Sendable {
   /// The reason.
   public var kind: PBPeerFailure.Kind = .unspecified
 
-  /// For not-leader: the leader, 0 if unknown.
+  /// The leader's node ID if `kind` is KIND_NOT_LEADER. 0 if the leader is unknown.
   public var leader: UInt64 = 0
 
-  /// For overloaded and too-large: the actual amount.
+  /// The count or size that exceeded the limit. Set for KIND_OVERLOADED and KIND_TOO_LARGE.
   public var found: UInt64 = 0
 
-  /// For overloaded and too-large: the allowed amount.
+  /// The limit that was exceeded. Set for KIND_OVERLOADED and KIND_TOO_LARGE.
   public var limit: UInt64 = 0
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -451,8 +451,8 @@ public nonisolated struct PBLookResponse: Sendable {
   /// The system wall clock, in milliseconds since 1970.
   public var wallMs: Int64 = 0
 
-  /// True if the caller has run as a member of this cluster before, and must therefore still have
-  /// its data.
+  /// True if the calling node has run as a member of this cluster before. If the caller's data
+  /// directory is empty nevertheless, it has lost its data.
   public var knowsCaller: Bool = false
 
   /// The nodes that currently respond to this node's messages, in ascending order.
@@ -566,7 +566,8 @@ public nonisolated struct PBAnnounceRequest: Sendable {
   /// The shard's group.
   public var group: UInt32 = 0
 
-  /// The earliest due time that was set, in milliseconds since 1970; 0 for none.
+  /// The due time of the earliest newly set timer, in milliseconds since 1970. 0 if no timer was
+  /// set.
   public var dueAt: Int64 = 0
 
   /// True if cases were created, or changed in a way that affects their assignment.

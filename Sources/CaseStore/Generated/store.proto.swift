@@ -47,7 +47,8 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage {
     /// Matches only cases whose first contact arrived through this channel.
     package var channel: Channel?
     package var tag: String?
-    /// Matches only cases with an unread closing comment from the customer.
+    /// Matches only cases in which the customer left a comment when closing the case, and staff have
+    /// not read it.
     package var isUnread: Bool
     /// Matches cases that have all of these words in the title or in the customer's name, address or
     /// phone number.

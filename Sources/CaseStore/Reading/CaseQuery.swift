@@ -27,13 +27,15 @@ extension CaseSortKey: Comparable {
         parts = endedAt.map { [1, -$0.rawValue, -id] } ?? [0, -id]
     }
 
-    /// True if this `liveFirst` key belongs to a case that has ended.
+    /// True if this sort key belongs to a case that has ended. Applies only to the `liveFirst`
+    /// order.
     var isEnded: Bool { parts.first == 1 }
 
-    /// Describes which cases a `liveFirst` list has covered up to this key.
+    /// Describes how far a paginated `liveFirst` list has progressed at this key. Such a list
+    /// returns active cases before ended ones.
     ///
-    /// If `hasEnded` is false, the list has covered the active cases created from `since` onward.
-    /// If true, it has covered all active cases, plus the cases that ended from `since` onward.
+    /// If `hasEnded` is false, the list has covered the active cases created at or after `since`.
+    /// If true, it has covered all active cases, plus the cases that ended at or after `since`.
     package var reach: (hasEnded: Bool, since: Timestamp) {
         guard !isEnded else { return (true, Timestamp(rawValue: -parts[1])) }
         let id = parts.count > 1 ? CaseID(rawValue: UInt64(bitPattern: -parts[1])) : nil
@@ -71,9 +73,9 @@ extension CaseQuery {
         words != nil && sort == .liveFirst && requesters.isEmpty && scope?.role != .requester
     }
 
-    /// True if the query can be evaluated in SQL, without decoding the case records. Even then, the
-    /// record is needed for a case that was shared with another team, escalated to another team, or
-    /// withdrawn by its requester.
+    /// True if the query's filters use only SQL columns, so that most case records need not be
+    /// decoded. The exceptions are cases that were shared with another team, escalated to another
+    /// team, or withdrawn by their requester.
     package var isByColumns: Bool {
         tag == nil && words == nil && !mayBeOver && scope?.onlyCase == nil
             && scope?.role != .requester

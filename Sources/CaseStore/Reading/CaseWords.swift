@@ -15,8 +15,8 @@ package struct CaseWords: Hashable, Sendable {
     /// True if the search text is a mail address, a phone number or a case id.
     package var isName: Bool { id != nil || !number.isEmpty || ContactURI.mail(text) != nil }
 
-    /// The minimum number of digits in a phone number. A shorter number may be part of an order
-    /// number.
+    /// The search text is treated as a phone number only if it has at least this many digits. Fewer
+    /// digits could be part of an order number.
     private static let digitsMin = 5
 
     /// Splits the text into terms at spaces. A phone number may contain spaces, brackets, dashes
@@ -41,7 +41,8 @@ package struct CaseWords: Hashable, Sendable {
 
     func fit(_ record: CaseRecord) -> Bool { fit(record.id, Array(Self.text(of: record).utf8)) }
 
-    /// Returns whether a case matches, given its id and the result of `text(of:)`.
+    /// Returns whether a case matches the search terms. `text` is the case's searchable text, from
+    /// `text(of:)`.
     func fit(_ id: CaseID, _ text: [UInt8]) -> Bool {
         if id == self.id { return true }
         let folded = TextFold.fold(text)

@@ -12,9 +12,11 @@ extension ShardReader {
         )
     }
 
-    /// Returns the cases that were erased in a period. It reads every case last changed then.
+    /// Returns the cases that were erased in `period`. The query scans every case whose last update
+    /// is in that period.
     package func erasedCases(in period: ClosedRange<Timestamp>) throws(StoreError) -> [CaseID] {
-        // Only an erased case has no requester. The plus keeps SQLite on the index of `updated_at`.
+        // An empty requester identifies an erased case. The unary `+` disables the indexes on those
+        // columns, so that SQLite uses the index on `updated_at`.
         try ids(
             where:
                 "updated_at BETWEEN ?1 AND ?2 AND +requester = '' AND +status = \(CaseStatus.deleted.rawValue)",
@@ -41,8 +43,9 @@ extension ShardReader {
         return ids
     }
 
-    /// Counts the unsent mails up to and after `latest`, and the timers that an opening at `now`
-    /// would delay.
+    /// Counts the work that is paused after a restore. `waiting` counts unsent mails created up to
+    /// `latest`, and `new` counts later ones. `timers` counts the timers that would be postponed if
+    /// the cluster resumed service at `now`.
     package func held(
         latest: Timestamp,
         now: Timestamp

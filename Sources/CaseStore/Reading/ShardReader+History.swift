@@ -3,12 +3,12 @@ import ClusterPrimitives
 
 /// Reads a case's history and audit chain from the `changes` table.
 extension ShardReader {
-    /// Returns a page of a case's entries in ascending order.
+    /// Returns a page of a case's history entries in ascending order.
     ///
-    /// `after` is the last number already read, or 0 for the first page. `limit` is clamped to
-    /// 1...`StoreLimits.readPageMax`. A page is also limited to `StoreLimits.readPageBytesMax`, so
-    /// only an empty page marks the end. For a requester, pass false as `includeStaff`; the `staff`
-    /// column is then not selected.
+    /// `after` is the number of the last entry already read, or 0 for the first page. `limit` is
+    /// clamped to 1...`StoreLimits.readPageMax`. `StoreLimits.readPageBytesMax` can cut a page
+    /// short, so keep reading until a page is empty. For a requester, pass false as `includeStaff`,
+    /// so that staff-only text (the `staff` column) is not read.
     package func entries(
         of id: CaseID,
         after: UInt64 = 0,
@@ -101,7 +101,8 @@ extension ShardReader {
             guard try select.step() else { return row }
             (row.names, row.salt) = (select.bytes(0), select.bytes(1))
             (row.publicContents, row.staffContents) = (select.bytes(2), select.bytes(3))
-            // An empty row is valid only if the case was erased.
+            // Erasing a case empties its rows, so return nil to skip the content check. If the case
+            // was not erased, an empty row must be checked like any other.
             let isEmpty =
                 row.salt.isEmpty && row.publicContents.isEmpty && row.staffContents.isEmpty
             return isEmpty && record.isErased ? nil : row

@@ -19,7 +19,8 @@ extension ShardReader {
         return page
     }
 
-    /// Reads a page from each given part of the shard and merges the pages.
+    /// Reads one page from each set of cases in `parts`, such as live or archived cases, and merges
+    /// the pages.
     private func page(
         of parts: [CaseSelection.Part],
         _ query: CaseQuery,
@@ -54,7 +55,8 @@ extension ShardReader {
         }
         for (group, places) in groups {
             let queues = places.compactMap { group.queue == nil ? queries[$0].queue : nil }
-            // A query for all queues needs a separate count.
+            // If only some of the queries filter by queue, count twice: once per queue, and once
+            // across all queues.
             let isMixed = queues.count < places.count && !queues.isEmpty
             let found = queues.isEmpty ? [:] : try count(group, in: queues)
             let all = queues.isEmpty || isMixed ? try count(group, in: [])[Self.all] ?? 0 : 0
@@ -269,7 +271,8 @@ struct CaseSelection {
 
     private static func concerns(_ query: CaseQuery, _ part: Part) -> Bool {
         if part == .live, query.after?.isEnded == true { return false }
-        // An archived case stays in the `archived` table even if it is erased later.
+        // A query for deleted cases must also read the `archived` table, because archived cases
+        // stay there when they are erased.
         guard part == .archived else { return true }
         guard query.sort != .queue, query.sort != .due, query.needsHelpIn == nil else {
             return false
@@ -342,8 +345,8 @@ struct CaseSelection {
         case .requester:
             addAny("requester", ([actor.id] + actor.aliases).map(\.rawValue))
         case .agent:
-            // An agent may also see two kinds of cases from other teams: escalated cases that are
-            // still waiting or on offer, and shared cases that are still new.
+            // An agent may also see two kinds of cases from other teams: escalated cases that no
+            // agent has accepted yet, and new cases that were addressed to several teams.
             let places = actor.teams.map { _ in "?" }.joined(separator: ", ")
             // This must match the partial index's condition, so that SQLite can use the index.
             let others = "(status IN (2, 3)\(isArchived ? "" : " OR shared = 1"))"
@@ -373,8 +376,8 @@ struct CaseSelection {
         case .queue: conditions.append("(-priority, -turn, queued_at, id) > (?, ?, ?, ?)")
         case .due: conditions.append("(promised_at, id) > (?, ?)")
         case .liveFirst:
-            // Active and ended cases are queried separately. Apply the cursor only to the group
-            // that it points into.
+            // Active and ended cases are queried separately. Use the page cursor only if it points
+            // at the kind of case that this query lists.
             guard after.isEnded == (part != .live) else { return }
             parts.removeFirst()
             conditions.append(after.isEnded ? "(\(endedAt), id) < (?, ?)" : "id < ?")

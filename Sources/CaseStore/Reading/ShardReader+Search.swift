@@ -4,8 +4,8 @@ import ClusterPrimitives
 /// Text search. Scans an index of the searchable texts, newest case first, and reads only the
 /// matching records.
 extension ShardReader {
-    /// The maximum number of texts scanned for one page (about 50 ms). Reading a record counts as
-    /// `textsPerRecord` texts.
+    /// The maximum number of cases whose searchable text is scanned for one page of results (about
+    /// 50 ms). Loading a matching case's record is slower, so it counts as `textsPerRecord` more.
     private static let textsMax = 100_000
     private static let textsPerRecord = 10
 

@@ -1,7 +1,7 @@
 import CaseModel
 import ClusterPrimitives
 
-/// The mails and cases that wait in some shards.
+/// The backlog of unsent mails and waiting cases, summed over several shards.
 package struct WaitingWork: Sendable {
     package struct Line: Sendable {
         package private(set) var count: Int64 = 0
@@ -19,7 +19,8 @@ package struct WaitingWork: Sendable {
 
     package init() {}
 
-    /// Adds one shard. The cost grows with its backlog, not with its size.
+    /// Adds one shard's backlog to the totals. Only waiting mails and cases are read, so the cost
+    /// does not depend on the shard's total size.
     package mutating func add(_ shard: ShardReader) throws(StoreError) {
         let unsent = try PreparedStatement(shard.db, "SELECT count(*), min(since) FROM deliveries")
         defer { unsent.reset() }

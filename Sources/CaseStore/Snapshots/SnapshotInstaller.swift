@@ -47,11 +47,11 @@ package struct SnapshotInstaller: Sendable {
 
     /// Checks the received file and makes it durable under a name that contains its index and term.
     ///
-    /// The snapshot is removed unless it is newer than `applied`, the current store's applied
-    /// index. This guards against a duplicate of an installed snapshot. The log still refers to
-    /// that snapshot, so after a crash `recover` would install the duplicate over newer data.
+    /// Deletes the snapshot instead if it is not newer than `applied`, the store's applied index.
+    /// It could be a second copy of the snapshot that the log records as installed. After a crash,
+    /// `recover` would install that copy and overwrite newer data.
     /// - Returns: the snapshot's metadata, including its membership, or nil if the snapshot was
-    ///   removed as outdated.
+    ///   deleted as outdated.
     /// - Throws: `.foreignFile`, `.wrongShard`, `.otherFormat` or `.corrupt`, after which the
     ///   caller should request the snapshot again. After an I/O error, stop the node.
     @discardableResult
@@ -78,8 +78,8 @@ package struct SnapshotInstaller: Sendable {
         return found
     }
 
-    /// Removes a prepared file that is not needed. Never call this for a snapshot recorded in the
-    /// log.
+    /// Deletes a snapshot file that `prepare` accepted but that will not be installed. Never call
+    /// this once the snapshot is recorded in the log.
     package func discard(_ info: SnapshotInfo) throws(StoreError) {
         try removeWithSidecars(prepared(info).path)
     }

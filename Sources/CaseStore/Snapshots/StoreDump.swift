@@ -4,18 +4,22 @@ import GRDBSQLite
 
 // Dumps a store as blocks of rows, and loads it again.
 //
-// A row's own bytes decide whether a block ends after it. Unchanged rows therefore give the same
-// blocks on every replica and on every day, and a backup stores them once. The file's pages would
-// not: they differ between replicas, and index pages change all over the file.
+// Block boundaries depend on the rows' content (content-defined chunking). Unchanged rows therefore
+// produce identical blocks in every dump and on every replica, so a backup stores them only once.
+// SQLite pages could not be deduplicated like this: they differ between replicas, and index updates
+// change pages throughout the file.
 extension StoreDump {
-    /// The average size of a block. Smaller blocks cost more requests; larger ones repeat more rows.
+    /// The average size of a block. Smaller blocks need more upload requests. With larger blocks,
+    /// more unchanged rows are uploaded again when one row changes.
     private static let blockBytes = 512 << 10
-    /// A block ends after the row that reaches this size.
+    /// The size limit of a block. The row that brings a block to this size is its last row.
     private static let blockBytesMax = 4 << 20
-    /// The leading bytes of a row that decide on a block's end. They include the row's key.
+    /// The number of bytes at the start of a row that determine whether the block ends after that
+    /// row. These bytes include the row's key.
     private static let keyBytes = 64
 
-    /// Reads a snapshot file. `save` stores a block and returns its name.
+    /// Splits the rows of a snapshot file into blocks. `save` must store each block and return its
+    /// name.
     package init(of location: StoreLocation, save: (RowBlock) throws -> String) throws {
         self.init()
         let queue = try DatabaseQueue(path: location.uri)
@@ -60,7 +64,8 @@ extension StoreDump {
         return block.rows.isEmpty ? names : names + [try save(block)]
     }
 
-    /// Creates a store's file, which must not exist yet. `fetch` returns the block of a name.
+    /// Creates a store's file from the dump. The file must not exist yet. `fetch` returns the block
+    /// with the given name.
     package func load(
         as kind: StoreKind,
         at location: StoreLocation,
@@ -96,7 +101,8 @@ extension StoreDump {
         try queue.close()
     }
 
-    /// Runs one statement of the schema. Other SQL in a forged dump could write to any file.
+    /// Runs one CREATE statement from a dump. Other statements are rejected, because a forged dump
+    /// could use them to write to any file.
     private static func create(_ sql: String, _ db: Database) throws {
         guard sql.hasPrefix("CREATE ") else {
             throw StoreError.corrupt(detail: "a dump has a foreign statement")

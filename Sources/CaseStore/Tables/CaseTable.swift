@@ -2,8 +2,8 @@ import CaseModel
 import ClusterPrimitives
 import GRDB
 
-/// A case record and the table that holds it. This is a class because copying a record retains
-/// about twenty references.
+/// A case record, and whether it is in the `archived` table. This is a class for speed: copying a
+/// struct would increment about twenty reference counts.
 final class StoredCase: Sendable {
     let record: CaseRecord
     let isArchived: Bool
@@ -36,7 +36,7 @@ private struct CaseColumn: Sendable {
     }
 
     let name: String
-    /// The version whose migration adds the column.
+    /// The cluster version whose schema migration adds this column.
     var since = ClusterVersion.first
     let value: @Sendable (StoredCase) -> Value
 
@@ -205,7 +205,8 @@ final class CaseTable {
         return try ids(selectClosed)
     }
 
-    /// Returns archived cases that are neither erased nor in the bin, oldest first.
+    /// Returns archived cases that were closed before `instant`, oldest first. Deleted and erased
+    /// cases are excluded.
     func archived(closedBefore instant: Timestamp, limit: Int) throws(StoreError) -> [CaseID] {
         selectExpired.bind(1, instant)
         selectExpired.bind(2, Int64(limit))

@@ -2,13 +2,14 @@ import CaseModel
 import ClusterPrimitives
 import GRDB
 
-/// Records that an incoming contact's key, such as a Message-ID, has been seen.
+/// Records that a mail, chat or call has been received, so that duplicates can be detected by their
+/// key, such as a Message-ID.
 package struct Claim: Hashable, Sendable {
-    /// SHA-256 of the contact's bytes.
+    /// The SHA-256 digest of the received mail, chat or call.
     package var contentHash: SHA256Digest
-    /// The shard's time when the key was claimed.
+    /// The time at which the message's key was first recorded, by the shard's clock.
     package var at: Timestamp
-    /// The case that the contact was added to, or nil until that is recorded.
+    /// The case that the mail, chat or call was added to, or nil until that is recorded.
     package var caseID: CaseID?
 
     /// Returns a claim's lookup key: the SHA-256 of the length-prefixed channel and key.
@@ -20,7 +21,8 @@ package struct Claim: Hashable, Sendable {
     }
 }
 
-/// Maps contact keys, such as Message-IDs, to their cases. The rows never expire.
+/// Maps the keys of incoming mails, chats and calls, such as Message-IDs, to their cases. The rows
+/// never expire.
 struct ClaimTable {
     static let selectSQL =
         "SELECT digest, content_hash, at, case_id, seq FROM claims WHERE prefix = ?"

@@ -15,7 +15,8 @@ package struct Delivery: Hashable, Sendable {
     package var since: Timestamp
     /// The number of attempts so far, including any attempt in flight.
     package var tries: UInt32
-    /// True if the case waits for this delivery, as it does for a staff reply.
+    /// True if the case counts this mail in `undelivered`, which keeps it from closing
+    /// automatically. This is so for a staff reply, but not for an automatic acknowledgement.
     package var isAwaited: Bool
     /// The reason why the last attempt failed. Empty before the first attempt and while one is in
     /// flight.

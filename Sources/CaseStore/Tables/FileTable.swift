@@ -46,7 +46,9 @@ struct FileTable {
 
     /// Removes a case's files, except those that another case uses.
     func erase(_ id: CaseID) throws(StoreError) {
-        // A retried upload leaves a row behind, which would keep the file for a day.
+        // First remove the rows that mark this case's files as pending uploads (case ID 0). A
+        // retried upload leaves such a row, and it would keep the file from being deleted for
+        // another day.
         try release("case_id = 0 AND file IN (SELECT file FROM file_uses WHERE case_id = ?1)") {
             $0.bind(1, id)
         }

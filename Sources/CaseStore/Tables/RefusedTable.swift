@@ -30,7 +30,8 @@ struct RefusedTable {
         )
     }
 
-    /// Adds a mail. Returns false if its key is already listed.
+    /// Records a refused incoming mail. Returns false if a mail with this `key` is already
+    /// recorded.
     func add(
         _ mail: RefusedMail,
         key: String,

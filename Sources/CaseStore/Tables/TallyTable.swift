@@ -54,8 +54,8 @@ struct TallyTable {
         }
         add.bind(4, more)
         try add.run()
-        // Delete rows whose count is zero, to keep replicas identical. Replicas group log entries
-        // into transactions differently, so another replica may never have written such a row.
+        // Delete rows whose count is zero, to keep replicas identical. Another replica may apply
+        // the +1 and the -1 in one transaction, and then never creates the row.
         if more < 0 { try tidy.run() }
     }
 }

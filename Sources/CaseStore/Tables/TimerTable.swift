@@ -2,10 +2,11 @@ import CaseModel
 import ClusterPrimitives
 import GRDB
 
-/// The case timers that the coordinator's sweep fires. There is one row per timer, ordered by due
-/// time.
+/// Stores the case timers, one row per timer, ordered by due time. The coordinator requests that
+/// they be fired when they are due.
 struct TimerTable {
-    /// The timers that a sweep skips: those of some kinds that are due up to a time.
+    /// Selects timers that must not fire yet. A timer is skipped if its kind is in `kinds` and it
+    /// is due at or before `through`.
     struct Hold: Equatable {
         let kinds: [CaseTimer.Kind]
         let through: Timestamp
@@ -79,8 +80,8 @@ struct TimerTable {
     ) throws(StoreError) -> [(timer: CaseTimer, id: CaseID)] {
         selectDue.bind(1, instant)
         selectDue.bind(2, Int64(limit))
-        // Hold back these timers while incoming mail may still be unread. They should fire only if
-        // the customer has not replied.
+        // Skip the timers selected by `hold`. They assume that the customer has not replied, but a
+        // reply may still be unread in a mailbox.
         selectDue.bind(3, hold.mask)
         selectDue.bind(4, hold.through)
         var found: [(timer: CaseTimer, id: CaseID)] = []

@@ -175,7 +175,8 @@ public struct ProtoReader: ~Copyable {
         return UnsafeBufferPointer(rebasing: bytes[position..<position + length])
     }
 
-    /// Reads a length prefix and sets `end` to the end of that value.
+    /// Reads a value's length prefix, and limits further reading to that value by moving `end`.
+    /// Returns the previous `end` and `field`.
     @usableFromInline mutating func narrow() throws(DecodingFault) -> Outer {
         let length = try fitting(try varint())
         defer { end = position + length }

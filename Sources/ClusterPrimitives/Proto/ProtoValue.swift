@@ -91,8 +91,8 @@ extension DecodingFault {
     }
 }
 
-/// A type that is encoded as its raw value, such as an id, a time or an enum. A `.proto` field
-/// selects the type with the option `swift`.
+/// A type that is encoded as its raw value, such as an id, a time or an enum. To give a `.proto`
+/// field such a type, name the type in the field's `swift` option.
 public protocol ProtoWrapper: ProtoValue {
     associatedtype RawValue: ProtoValue
     var rawValue: RawValue { get }
@@ -164,8 +164,8 @@ extension String: ProtoValue {
 
     public init(from reader: inout ProtoReader) throws(DecodingFault) {
         let bytes = try reader.delimited()
-        // Decode leniently and compare with the input. This is faster than `String(validating:)`,
-        // which looks up generic types at run time.
+        // Validate the UTF-8 by decoding it and checking that no bytes were replaced. This is
+        // faster than `String(validating:)`, which looks up generic types at run time.
         self.init(decoding: bytes, as: UTF8.self)
         let isIntact = withUTF8 {
             UnsafeRawBufferPointer($0).hasSameBytes(as: UnsafeRawBufferPointer(bytes))

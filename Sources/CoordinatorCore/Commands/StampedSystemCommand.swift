@@ -13,7 +13,8 @@ extension ClusterFounding {
 package struct SystemOutcome: Hashable, Sendable {
     /// The result returned to the proposer.
     package var result: SystemResult
-    /// The rows to write, in order, in the transaction that raises the applied index.
+    /// The row changes to write, in order. They are written in the same transaction that updates
+    /// the applied index.
     package var mutations: [SystemMutation]
 }
 

@@ -205,8 +205,8 @@ package struct PresenceSign: Hashable, Sendable, ProtoMessage {
     package var id: PrincipalID
     /// The time since the person's last activity. Nil if there was none.
     package var idle: TimeSpan?
-    /// The time since the person closed their last page of the desk (the agents' web UI) on this node.
-    /// Zero while a page is open, and nil if none was ever opened.
+    /// The time since the person closed their last browser tab that was connected to this node. Zero
+    /// while a tab is open, and nil if none was ever opened.
     package var closed: TimeSpan?
     package var typing: [PresenceSign.Typing]
 
@@ -393,8 +393,8 @@ package struct DispatchBoard: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The fields of a case that the dispatcher needs to assign cases to agents. The case may be waiting
-/// for an owner, in progress, or no longer in either state.
+/// The fields of a case that the dispatcher needs to assign cases to agents. Also used to report
+/// that a case is no longer waiting or in progress.
 package struct DispatchCase: Hashable, Sendable, ProtoMessage {
     /// The case ID, which also identifies the shard.
     package var id: CaseID
@@ -417,7 +417,8 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
     package var escalationTarget: EscalationTarget?
     /// The last agent who declined the case, if known.
     package var declinedBy: PrincipalID?
-    /// The agent who did not accept the case in time, if this change is the expiry of an offer.
+    /// The agent who did not accept the case in time. Set only when this record reports an expired
+    /// offer.
     package var missedBy: PrincipalID?
 
     package init(

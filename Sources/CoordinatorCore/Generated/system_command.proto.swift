@@ -12,7 +12,8 @@ package struct StampedSystemCommand: Hashable, Sendable, ProtoMessage {
     package var by: PrincipalID?
     /// The caller's network address. Empty for the cluster's internal commands.
     package var origin: String
-    /// The key under which the result is stored. Nil if the command is naturally idempotent.
+    /// The idempotency key under which the result is stored. Nil if the command is safe to repeat
+    /// without one.
     package var scope: IdempotencyScope?
     /// A precondition that must hold when the command is applied.
     package var condition: SystemCondition?
@@ -83,7 +84,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     /// Replaces a member that lost its disk or is being retired. A new node joins and takes over the
     /// replicas, and then the old member is removed.
     case replaceMember(NodeID, with: Member)
-    /// Sets the target placement of voters. Sent by the coordinator.
+    /// Sets which nodes should be the Raft voters of each shard. Sent by the coordinator.
     case placeShards([ShardTarget], epoch: Epoch)
     /// A shard's leader reports its Raft configuration and that configuration's log index.
     case reportShard(shard: ShardID, voters: [NodeID], learners: [NodeID], configurationIndex: LogIndex)
@@ -142,18 +143,20 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     /// changed since the node read it as `old`.
     case updateMailbox(old: Mailbox, new: Mailbox)
     case putProvider(MailProvider)
-    /// Drains a member, or ends its drain. Only one member is drained at a time.
+    /// Drains a node for maintenance, which moves leadership and clients away from it, or ends the
+    /// drain. Only one node is drained at a time.
     case drainMember(NodeID, isDrained: Bool)
-    /// Starts a backup, or changes it.
+    /// Starts the continuous backup, or changes its configuration.
     case putBackup(BackupPlan)
     case stopBackup
     /// A node reports why it can't write to the backup. An empty reason clears the report.
     case reportBackup(BackupProblem)
     case requestDrill
-    /// The coordinator reports a drill's progress or result.
+    /// The coordinator reports the progress or result of a drill, which is a test restore of the
+    /// backup.
     case reportDrill(BackupDrill)
-    /// Turns a restored state into that of a new, closed cluster. It is applied offline, never
-    /// proposed.
+    /// Turns restored data into the state of a new cluster. Mail and timers stay paused until an
+    /// admin opens that cluster. This command is applied offline and never goes through Raft.
     case restore(Restoration, clusterID: [UInt8], members: [Member], keepsTokens: Bool)
     case openCluster(sendsWaiting: Bool)
 

@@ -49,16 +49,16 @@ package struct BackupTarget: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A rehearsed restore.
+/// A test restore that verifies the backup.
 package struct BackupDrill: Hashable, Sendable, ProtoMessage {
     package var startedAt: Timestamp
-    /// 0 while the drill runs.
+    /// The time at which the test restore finished, or 0 while it runs.
     package var finishedAt: Timestamp
     /// The number of shards that are restored and verified.
     package var shards: UInt32
     /// The number of cases whose audit chain is intact.
     package var cases: UInt64
-    /// The reason why the drill failed. Empty if it has not.
+    /// The reason why the test restore failed. Empty unless it failed.
     package var problem: String
     /// True if the backup itself is damaged, rather than out of reach.
     package var foundDamage: Bool
@@ -500,7 +500,7 @@ package struct MemberRecord: Hashable, Sendable, ProtoMessage {
     /// The node that takes over this member's replicas before this member is removed. Nil unless the
     /// member is being replaced.
     package var successor: NodeID?
-    /// True while an admin keeps leadership and callers away from the node.
+    /// True while an admin has drained the node, so that leadership and clients move to other nodes.
     package var isDrained: Bool
 
     package init(
@@ -635,7 +635,7 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
     /// If true, new cases are reserved for AI agents until `offerTime` has passed. This applies only
     /// if AI agents may reply in this queue.
     package var isAIFirst: Bool
-    /// How long an agent has to accept an offer.
+    /// How long an agent has to accept a case that is offered to them.
     package var offerTime: TimeSpan
     /// If true, a mail that creates a case gets an automatic acknowledgement.
     package var acknowledges: Bool
@@ -1026,7 +1026,8 @@ package struct NightRecord: Hashable, Sendable, ProtoMessage {
     package var shardsDone: ShardSet
     /// The time at which all shards had finished. Nil while the run is in progress.
     package var finishedAt: Timestamp?
-    /// The setting `erase-after` when the run was planned, in years; 0 for never.
+    /// The number of years after which cases are erased, or 0 for never. Copied from the setting
+    /// `erase-after` when the run was planned.
     package var eraseAfterYears: UInt32
 
     package init(
@@ -1612,9 +1613,11 @@ package struct Mailbox: Hashable, Sendable, ProtoMessage {
     package var connectedAt: Timestamp
     package var problem: String
     package var takesTags: Bool
-    /// A time at which all mail in the inbox had been taken. It is renewed a few times a day.
+    /// A recent time at which all mail in the inbox had been imported. It is updated a few times a
+    /// day.
     package var emptiedAt: Timestamp
-    /// True after a restore, until the mail taken since `emptied_at` has been read again.
+    /// True after a restore from backup, until the mail that arrived since `emptied_at` has been
+    /// imported again.
     package var needsRereading: Bool
 
     package init(
@@ -1761,7 +1764,7 @@ package struct MailProvider: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// An admin's order to keep a backup.
+/// The configuration of the continuous backup, as set by an admin.
 package struct BackupPlan: Hashable, Sendable, ProtoMessage {
     package var target: BackupTarget
     /// The S3 secret and the backup's key, encrypted with a key that the nodes hold. Empty if unused.
@@ -1769,11 +1772,13 @@ package struct BackupPlan: Hashable, Sendable, ProtoMessage {
     package var key: [UInt8]
     /// How far back a restore can reach.
     package var keep: TimeSpan
-    /// The time in the target's manifest.
+    /// The time at which the backup was first created, as recorded in its manifest.
     package var begunAt: Timestamp
-    /// Every group needs a copy that is newer than this.
+    /// The time at which an admin last requested the backup. Every Raft group must write a copy of its
+    /// data after this time.
     package var requestedAt: Timestamp
-    /// Older objects may be damaged. New copies do not use them, and drills do not read them.
+    /// Backup objects written before this time may be damaged. New copies do not reuse them, and test
+    /// restores do not read them.
     package var trustedFrom: Timestamp
 
     package init(
@@ -1815,14 +1820,15 @@ package struct BackupPlan: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The cluster's backup. Its progress is kept in the target, since it changes every few seconds.
+/// The configuration and health of the cluster's backup. The backup's progress changes every few
+/// seconds, so it is kept in the backup storage instead of here.
 package struct BackupRecord: Hashable, Sendable, ProtoMessage {
     package var plan: BackupPlan
-    /// Sorted by node.
+    /// The errors that nodes report when writing the backup, sorted by node ID.
     package var problems: [BackupProblem]
     package var drillRequestedAt: Timestamp
     package var drill: BackupDrill
-    /// The time at which a drill last passed.
+    /// The time of the last successful test restore.
     package var verifiedAt: Timestamp
 
     package init(
@@ -1858,13 +1864,13 @@ package struct BackupRecord: Hashable, Sendable, ProtoMessage {
 
 /// Records that the cluster was made from a backup, or from one disk of a former cluster.
 package struct Restoration: Hashable, Sendable, ProtoMessage {
-    /// Changes from this time on may be missing.
+    /// The point in time that was restored. Changes from this time on may be missing.
     package var cut: Timestamp
-    /// The time of the former cluster's last change that was kept.
+    /// The time of the newest change in the restored data.
     package var latest: Timestamp
     package var isReadOnly: Bool
     package var openedAt: Timestamp?
-    /// True if the admin chose to send the former cluster's waiting mails.
+    /// True if the admin chose to send the mails that were still unsent in the restored data.
     package var sendsWaiting: Bool
 
     package init(

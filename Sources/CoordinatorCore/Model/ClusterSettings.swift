@@ -53,7 +53,7 @@ package struct ClusterSettings: Hashable, Sendable {
     package private(set) var zone = "Etc/UTC"
     /// How long results are remembered under idempotency keys.
     package private(set) var keyRetention = TimeSpan.days(1)
-    /// How long a shard keeps feed items available to consumers.
+    /// How long a shard keeps the items of its change feed.
     package private(set) var feedRetention = TimeSpan.days(7)
     /// The queue for incoming mails, chats and calls whose recipient address belongs to no queue.
     package private(set) var defaultQueue = QueueID("default")
@@ -62,7 +62,7 @@ package struct ClusterSettings: Hashable, Sendable {
     /// not set.
     package private(set) var countryCode = ""
 
-    /// The rate limit for each staff member or channel, in calls per second per node.
+    /// The rate limit for each staff member or intake channel, in API calls per second per node.
     package private(set) var staffRate: Int64 = 2_000
     /// The rate limit for each requester, in calls per second per node.
     package private(set) var requesterRate: Int64 = 50
@@ -72,7 +72,7 @@ package struct ClusterSettings: Hashable, Sendable {
     package private(set) var mailRelay = ""
     /// The web UI's public URL, without a path. If empty, mails contain no link to the web UI.
     package private(set) var deskAddress = ""
-    /// The centre's name as shown to customers.
+    /// The help desk's name as shown to customers.
     package private(set) var centreName = ""
     /// The maximum number of mails per minute that the cluster sends to the relay, or 0 for no
     /// limit.
@@ -82,18 +82,18 @@ package struct ClusterSettings: Hashable, Sendable {
     package private(set) var mailReturnTags = true
     /// The maximum number of automatic mails per address and hour.
     package private(set) var automaticMails: Int64 = 4
-    /// The maximum number of acknowledgement mails per hour for the whole centre.
+    /// The maximum number of acknowledgement mails per hour for the whole help desk.
     package private(set) var acknowledgements: Int64 = 200
-    /// The names that the centre's mail server uses in Authentication-Results headers, in lower
+    /// The names that the help desk's mail server uses in Authentication-Results headers, in lower
     /// case.
     package private(set) var trustedMailServers: [String] = []
-    /// The centre's mail domains, in lower case. If empty, the domains of the queues' addresses are
-    /// used.
+    /// The help desk's mail domains, in lower case. If empty, the domains of the queues' addresses
+    /// are used.
     package private(set) var mailDomains: [String] = []
     /// The addresses of web forms and mailing groups that send mail on behalf of customers, in
     /// lower case.
     package private(set) var mailForms: [String] = []
-    /// The years after its closing at which a case is erased; 0 for never.
+    /// How many years a closed case is kept before it is erased. 0 keeps cases forever.
     package private(set) var eraseAfterYears: UInt32 = 0
 
     /// Creates the default settings.
@@ -121,7 +121,8 @@ package struct ClusterSettings: Hashable, Sendable {
     /// The maximum length of a time zone name in bytes. The longest name in the zone database has
     /// 32.
     static let zoneBytesMax = 64
-    /// The name of the retention period, which exists from cluster version 4 on.
+    /// The name of the setting for how long closed cases are kept. It requires cluster version 4 or
+    /// later.
     package static let eraseAfter = "erase-after"
     private static let yearBounds: ClosedRange<UInt32> = 1...100
     private static let reopenBounds = TimeSpan.seconds(1)...TimeSpan.days(365)
@@ -292,8 +293,7 @@ package struct ClusterSettings: Hashable, Sendable {
         ),
     ]
 
-    /// The maximum number of items in a list setting. It is ample for a centre's mail servers,
-    /// domains or forms.
+    /// The maximum number of items in a list setting, such as the list of mail domains.
     private static let wordsMax = 32
 
     /// Splits a list at spaces and lowercases the items for comparison. Returns nil unless all
@@ -337,7 +337,8 @@ package struct ClusterSettings: Hashable, Sendable {
         return true
     }
 
-    /// Accepts no unit but years, so that `7d` or `6m` typed by mistake can't erase the archive.
+    /// Parses a retention period such as `7y` or `never`. Only years are accepted, so that `7d` or
+    /// `6m` typed by mistake can't erase the archived cases.
     private static func years(_ text: String) -> UInt32? {
         if text == "never" { return 0 }
         guard text.hasSuffix("y"), let years = UInt32(text.dropLast()) else { return nil }
@@ -439,7 +440,8 @@ package struct ClusterSettings: Hashable, Sendable {
 
 extension ClusterSettings: ProtoWrapper {
     package var rawValue: SettingValues {
-        // Leave out an unset retention period: programs before version 4 refuse its name.
+        // Omit `erase-after` unless it is set. Nodes older than cluster version 4 would reject it
+        // as an unknown setting.
         SettingValues(values: rendered.filter { $0.name != Self.eraseAfter || eraseAfterYears > 0 })
     }
 

@@ -2,15 +2,16 @@ import CaseModel
 import ClusterPrimitives
 
 extension DirectoryChange {
-    /// The hash that the next change stores as `previous`. The encoding is canonical, so
-    /// `encodedBytes` equals the stored bytes.
+    /// This change's hash, which the next change stores in `previous`. It equals the hash of the
+    /// stored row, because a change always encodes to the same bytes.
     package var hash: SHA256Digest { SHA256Digest(hashing: encodedBytes) }
 
     /// The `previous` hash of the first change.
     static let root = SHA256Digest(hashing: [])
 
-    /// Verifies the hash chain of consecutive changes and returns the number of the first invalid
-    /// one. `count` and `head` come from `SystemState.lastChange`.
+    /// Verifies the hash chain of `changes`. Returns the number of the first invalid change, or nil
+    /// if the chain is intact. `count` and `head` are the newest change's number and hash, from
+    /// `SystemState.lastChange`.
     package static func firstFault(
         in changes: [DirectoryChange],
         count: UInt64,
@@ -29,7 +30,7 @@ extension DirectoryChange {
 }
 
 extension DirectoryChange {
-    /// The record kind under which the store keeps changes.
+    /// The `RecordKind` of the stored rows that hold directory changes.
     package static let recordKind = RecordKind.change.rawValue
     package static func recordKey(_ number: UInt64) -> String {
         SystemRecord.changeKey(number).key
@@ -88,7 +89,8 @@ package enum DirectoryContent: Sendable {
     }
 }
 
-/// The entry that a command changes, with its previous content.
+/// Identifies the record that a command changes, such as a team or queue, and holds its content
+/// before the change.
 struct ChangedRow {
     let subject: DirectoryChange.Subject
     let name: String
@@ -147,13 +149,13 @@ extension SystemState {
         }
     }
 
-    /// Appends a change to the audit chain if the command modified the row.
+    /// Appends an entry to the directory's audit log if the command modified the row.
     mutating func recordChange(of row: ChangedRow, _ stamped: StampedSystemCommand, role: Role) {
         guard let by = stamped.by else { return }
         let after = record(of: row.subject, row.name)
         guard row.before?.encodedBytes != after?.encodedBytes else { return }
-        // Keep customer data out of the audit trail. Check the old and the new entry separately,
-        // because a customer may have become staff or the reverse.
+        // Keep customer data out of the audit trail. Check the directory entry both before and
+        // after the change, because the change may turn a customer into staff or the reverse.
         let sides = [row.before, after].map { side in side.flatMap { isOfCustomer($0) ? nil : $0 } }
         let isStaffs = sides.contains { $0 != nil }
         let change = DirectoryChange(

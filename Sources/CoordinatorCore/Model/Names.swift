@@ -4,8 +4,7 @@
 /// marks. Two ids with different bytes are therefore never equivalent in Unicode, so shards can
 /// safely compare ids with `String`'s `==`.
 enum IDText {
-    /// The allowed Unicode scalars. They are all unaffected by normalisation or already in composed
-    /// form.
+    /// The Unicode scalars allowed in an id. All are in composed normal form (NFC).
     static let ranges: [ClosedRange<UInt32>] = [
         0x21...0x7E,
         0xC0...0x17F,  // Latin-1 letters, Latin Extended-A

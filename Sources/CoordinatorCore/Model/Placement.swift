@@ -32,9 +32,9 @@ package enum Placement {
     /// Returns a new target (the planned list of nodes) for each shard that should move. Empty if
     /// no move is needed.
     ///
-    /// A leaving node is replaced by its successor immediately. Other moves wait until the shard's
-    /// voters match its current target. As a result, a node has certainly left a shard if it is in
-    /// neither the target nor the membership that the leader last reported.
+    /// A node that is being replaced is swapped for its successor immediately. Any other change
+    /// waits until the shard has finished its previous move. Otherwise a node could be a member of
+    /// the shard without appearing in the shard map, either as a target or as a reported member.
     package static func changes(_ state: SystemState) -> [ShardTarget] {
         let eligible = state.nodesForReplicas
         guard !eligible.isEmpty else { return [] }
@@ -48,9 +48,9 @@ package enum Placement {
             targets[position] = loads.fill(targets[position], from: position)
         }
         for (position, placement) in state.shardMap.enumerated() where eligible.count == 2 {
-            // The planned voters drop to two if a third node was added and then removed before the
-            // shard moved. Keep only one voter, because a shard with two voters stops if either
-            // fails.
+            // If only two of a shard's planned voters remain, plan for one instead: with two, the
+            // shard stops if either fails. This happens if a third node joins and is removed again
+            // before the shard has moved.
             guard targets[position].count == 2, placement.target.count > 2 else { continue }
             let stays = placement.voters.first { targets[position].contains($0) }
             targets[position] = [stays ?? targets[position][0]]
@@ -62,7 +62,8 @@ package enum Placement {
         }
     }
 
-    /// Replaces each leaving node in a target with its successor, or drops the node if it has none.
+    /// Updates a shard's planned nodes (`target`). Each node that is leaving the cluster is
+    /// replaced by its successor, or dropped if it has none.
     private static func succeeded(_ target: [NodeID], _ state: SystemState) -> [NodeID] {
         var nodes: [NodeID] = []
         for node in target {
@@ -83,10 +84,12 @@ private struct Loads {
         counts = nodes.map { node in targets.count { $0.contains(node) } }
     }
 
-    /// Adds the least loaded nodes to `target` until it has enough replicas.
+    /// Adds the least loaded nodes to `target`, a shard's planned nodes, until it has enough
+    /// replicas.
     ///
-    /// The node list, rotated by `start`, breaks ties and orders the result. The first node is the
-    /// preferred leader, so the rotation spreads leaders across nodes.
+    /// The node list is first rotated to begin at index `start`. That order breaks ties between
+    /// equally loaded nodes, and the result keeps it. The result's first node is the preferred
+    /// leader, so different `start` values spread the leaders across nodes.
     mutating func fill(_ target: [NodeID], from start: Int) -> [NodeID] {
         let turned = nodes.indices.map { ($0 + start) % nodes.count }
         var chosen = Set(target)
@@ -133,7 +136,8 @@ extension SystemState {
         members.filter { $0.joinedAt == cluster?.createdAt }.map(\.member.id)
     }
 
-    /// Returns a shard's initial voters, with which the initial members bootstrap their replicas.
+    /// Returns the voters that a shard had when the cluster was created. Nodes use this list to
+    /// bootstrap the shard's replicas.
     package func firstVoters(of shard: ShardID) -> [NodeID] {
         let first = Placement.spread(shardCount: shardCount, over: founders)
         return Int(shard.rawValue) < first.count ? first[Int(shard.rawValue)].nodes : []
@@ -150,8 +154,8 @@ extension SystemState {
 
     /// Returns the nodes that should be learners of a shard.
     ///
-    /// In a cluster of fewer than `SystemLimits.replicasTarget` nodes, every non-voter is a
-    /// learner. When another node joins, the data then has to be copied only to that node.
+    /// While the cluster has fewer than `SystemLimits.replicasTarget` nodes, every non-voter is a
+    /// learner. It then already has the data when the cluster grows and it becomes a voter.
     package func learnersWanted(of placement: ShardPlacement) -> [NodeID] {
         let eligible = nodesForReplicas
         guard eligible.count < SystemLimits.replicasTarget else { return [] }
@@ -165,7 +169,7 @@ extension SystemState {
             && Set(placement.learners) == Set(learnersWanted(of: placement))
     }
 
-    /// The members that are being replaced but still belong to a shard.
+    /// The nodes that are being replaced but are still members of at least one shard.
     package var nodesLeaving: [NodeID] {
         members.filter { record in
             record.isActive && record.successor != nil

@@ -28,8 +28,8 @@ package enum ShardAnswer: Hashable, Sendable {
     /// The command was applied. Reports the number of cases processed, whether more remain, and
     /// when the shard's next timer is due.
     case page(count: UInt32, more: Bool, nextDueAt: Timestamp?)
-    /// The command failed (no leader, overload, temporary refusal) or its outcome is unknown. This
-    /// attempt will not be proposed later.
+    /// The command failed (no leader, overload, temporary refusal) or its outcome is unknown. It
+    /// may already be in the shard's log, but no node will propose it later.
     case failed
     /// The shard refused the command, because the shard's clock has not yet reached the time given
     /// in the command.
@@ -58,7 +58,7 @@ package enum ProposalAnswer: Hashable, Sendable {
     /// The system group has seen a newer epoch, so this coordinator must stop.
     case staleEpoch
 
-    /// Converts a system command's result.
+    /// Maps a system command's result to `applied`, `staleEpoch` or `failed`.
     package init(_ result: SystemResult) {
         switch result {
         case .accepted: self = .applied
@@ -73,9 +73,11 @@ package enum CoordinatorEffect: Hashable, Sendable {
     /// Propose a command at the shard's leader, and give up after
     /// `PlannerLimits.tellMillisecondsMax`. Respond with `.shardAnswered`.
     case tell(ShardID, ShardCommand, AttemptID)
-    /// Read the shard's next page after the cursor, linearizably. Respond with `.shardRead`.
+    /// Read the next page of cases from the shard, starting after the given cursor. The read must
+    /// be linearizable. Respond with `.shardRead`.
     case read(ShardID, DispatchPlace, AttemptID)
-    /// Propose a command to the system group without a principal. Respond with `.proposalAnswered`.
+    /// Propose a command to the system group on behalf of the cluster itself, not a user. Respond
+    /// with `.proposalAnswered`.
     case propose(SystemCommand, AttemptID)
     /// Discard this coordinator, because a newer one exists.
     case stop

@@ -9,7 +9,7 @@ package enum CoordinatorEvent: Sendable {
     case tick(now: Timestamp, state: SystemState, zone: ZoneRules)
     /// A shard responded or could not be reached.
     case shardAnswered(AttemptID, ShardAnswer)
-    /// The system group responded, or the proposal was lost.
+    /// A proposal to the system group was answered or was lost.
     case proposalAnswered(AttemptID, ProposalAnswer)
     /// A shard announced when its next timer is due. It does so when that time moves earlier, and
     /// when it has a new leader.
@@ -20,18 +20,20 @@ package enum CoordinatorEvent: Sendable {
     case shardRead(AttemptID, DispatchPage?)
     /// A node reported the activity of its users.
     case presence(PresenceReport)
-    /// A shard accepted or refused an assignment for which an agent's capacity was reserved.
+    /// A shard accepted or refused the assignment of a case to an agent. The `Reservation` held
+    /// room for that case within the agent's case limit.
     case reservationUsed(Reservation, wasAccepted: Bool)
 }
 
-/// The coordinator's state machine for one epoch. It drives sweeps, nightly runs, notices about
-/// removed owners, replica placement and case dispatch.
+/// The coordinator's state machine for one epoch. It fires case timers, runs the nightly archiving
+/// job, notifies shards of removed agents, places replicas and assigns cases.
 ///
-/// The system group's leader creates one after its `beginEpoch` is applied, and discards it on
-/// losing leadership or on `.stop`. Each effect gets at most one response; effects without a
-/// response are retried.
+/// The system group's leader creates a coordinator after its `beginEpoch` command is applied. It
+/// discards the coordinator on losing leadership or on `.stop`. Each effect gets at most one
+/// response; effects without a response are retried.
 package struct Coordinator: Sendable {
-    /// The epoch that fences this coordinator's commands.
+    /// This coordinator's epoch. Its commands carry the epoch, so that they are refused once a
+    /// newer coordinator has taken over.
     package let epoch: Epoch
     private var sweeps: SweepPlanner
     private var nights: NightPlanner
@@ -40,7 +42,7 @@ package struct Coordinator: Sendable {
     private var dispatcher: Dispatcher
     private var attempts: UInt64 = 0
     private var isStopped = false
-    /// True while a restored cluster fires no timers.
+    /// True while case timers are suspended after the cluster was restored from a backup.
     private var isOnHold = false
 
     /// Creates a coordinator with no knowledge of the shards. It starts by querying all of them.
@@ -67,7 +69,8 @@ package struct Coordinator: Sendable {
             return tick(now: now, state, zone)
         case .shardAnswered(let attemptID, _) where attemptID.epoch != epoch,
             .proposalAnswered(let attemptID, _) where attemptID.epoch != epoch:
-            // Ignore responses meant for an earlier coordinator on this node, even `.staleEpoch`.
+            // Ignore responses meant for an earlier coordinator on this node. In particular, their
+            // `.staleEpoch` must not stop this coordinator.
             return []
         case .shardAnswered(_, .staleEpoch), .proposalAnswered(_, .staleEpoch):
             return stop()
@@ -107,7 +110,7 @@ package struct Coordinator: Sendable {
         isStopped ? nil : dispatcher.reserve(for: agent, caseID)
     }
 
-    /// The current presence of staff.
+    /// Tracks which staff members are currently present.
     package var presence: PresenceBook { dispatcher.presence }
 
     /// Returns the agents' loads and the waiting cases, or nil until all shards have been read.

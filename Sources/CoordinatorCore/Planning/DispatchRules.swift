@@ -24,8 +24,8 @@ struct DispatchAgent: Sendable {
     }
 }
 
-/// The sort key of a waiting case. Cases are ordered by priority, then by `CaseRecord.turn`, then
-/// by waiting time.
+/// The sort key of a waiting case. Cases are ordered by priority, then by `CaseRecord.turn` (which
+/// favours returned and escalated cases, for example), then by waiting time.
 struct WaitingCase: Hashable, Comparable, Sendable {
     let id: CaseID
     let queuedAt: Timestamp
@@ -78,7 +78,7 @@ struct DispatchLane: Hashable, Comparable, Sendable {
         (left.queue, left.team, left.need.rawValue) < (right.queue, right.team, right.need.rawValue)
     }
 
-    /// Returns whether the agent is eligible for this lane's cases. Supervisors get only cases
+    /// Returns whether the agent may take this group of waiting cases. Supervisors get only cases
     /// escalated to a supervisor.
     func fits(_ agent: DispatchAgent, _ state: SystemState) -> Bool {
         isFor(agent.facts) && hasSkills(agent.skills, state)
@@ -109,7 +109,8 @@ struct DispatchLane: Hashable, Comparable, Sendable {
         return now + TimeSpan(milliseconds: -queue.offerTime.milliseconds)
     }
 
-    /// Returns the reason why no agent can take this lane's cases now, or nil if one can.
+    /// Returns the reason why no agent can take this group of waiting cases now, or nil if an agent
+    /// can.
     func obstacle(
         _ owners: [DirectoryEntry],
         _ state: SystemState,

@@ -25,10 +25,10 @@ struct Dispatcher: Sendable {
         /// The shard must cancel all reservations up to this number. Nil if there are none to
         /// cancel. The initial value, 0, cancels only the previous coordinator's reservations.
         var ending: UInt64? = 0
-        /// The value of `ending` that was last sent to the shard.
+        /// The shard was last told to cancel all reservations up to this number.
         var endingTold: UInt64 = 0
         var place: DispatchPlace?
-        /// True if there may be unread data after the cursor `place`.
+        /// True if the shard may have changes that the dispatcher has not read yet.
         var hasNews = true
         /// True once the shard has been read completely.
         var isKnown = false
@@ -44,8 +44,9 @@ struct Dispatcher: Sendable {
         var agent: PrincipalID
         var caseID: CaseID
         var sinceTick: UInt64
-        /// The sequence number of the first shard read that will show whether the case was
-        /// assigned. Nil until the assignment command has finished.
+        /// The dispatcher numbers its reads of each shard. This is the number of the first read
+        /// that is sure to show whether the case was assigned. Nil until the assignment command has
+        /// finished.
         var shownBy: UInt64?
     }
 
@@ -59,30 +60,30 @@ struct Dispatcher: Sendable {
     private var state = SystemState()
     private var agents: [DispatchAgent] = []
     private var directoryVersion: UInt64?
-    /// The current presence of staff.
+    /// Tracks which staff members are currently present.
     private(set) var presence: PresenceBook
-    /// Agents who missed a ringing call or chat. They get no offers until the given tick, or until
-    /// the directory shows them as unavailable.
+    /// Agents who did not answer a call or chat. They are offered no cases until the stored tick,
+    /// or until the directory has recorded them as unavailable.
     private var missed: [PrincipalID: UInt64] = [:]
-    /// A cache of the principals who may own cases, with its directory version. Only `board` uses
-    /// it.
+    /// The principals who may own cases, cached for `board`. `version` is the directory version at
+    /// which they were read.
     private var owners: (version: UInt64, entries: [DirectoryEntry]) = (0, [])
     private var shards: [Shard]
     private var unknownShards: Int
     private var cases = Table<CaseID, DispatchCase>()
     /// The cases with status `assigned` or `open`, by owner.
     private var inHand = Table<TextKey, Set<CaseID>>()
-    /// Agents who appear to have reached their case limit. Before the dispatcher refuses them
-    /// another case, it reads the shards again to confirm this. Each value lists the required
-    /// reads.
+    /// For each agent who appears to be at their case limit, the shard reads that must confirm
+    /// this. The dispatcher waits for those reads before it refuses the agent another case.
     private var doubts = Table<TextKey, Doubt>()
     /// For each tracked case, the agents who declined it and the tick at which they did.
     private var declines = Table<CaseID, [TextKey: UInt64]>()
     private var waiting = Table<DispatchLane, [WaitingCase]>()
     private var places = Table<UInt64, Place>()
     private var lastPlace: UInt64 = 0
-    /// The number of each agent's latest reservation. Among equally loaded agents, the one who has
-    /// waited longest gets the next case.
+    /// For each agent, the sequence number of the last reservation made to assign them a case.
+    /// Among equally loaded agents, the one with the lowest number has waited longest and gets the
+    /// next case.
     private var lastPlaceOf = Table<TextKey, UInt64>()
     private var endings = RetryQueue<ShardID>(limit: PlannerLimits.sweepsInFlightMax)
     private var reads = RetryQueue<ShardID>(limit: PlannerLimits.sweepsInFlightMax)
@@ -245,8 +246,8 @@ struct Dispatcher: Sendable {
         return effects + work(&attempts)
     }
 
-    /// Drops a shard's cases before a full scan. This happens on the first read, and when the feed
-    /// position has expired.
+    /// Discards the cached cases of a shard before all of them are read again. This happens on the
+    /// first read, and when the shard's change feed no longer reaches back to the last read.
     private mutating func forget(_ shard: ShardID) {
         if shards[Int(shard.rawValue)].isKnown { unknownShards += 1 }
         shards[Int(shard.rawValue)].isKnown = false
@@ -314,9 +315,8 @@ struct Dispatcher: Sendable {
 
     // MARK: Places
 
-    /// Reserves the agent's capacity for a case. Returns nil if it is not known yet how many cases
-    /// the agent has; the caller should retry. The caller releases the reservation with `used`.
-    /// Otherwise it is cancelled after a timeout.
+    /// Reserves the agent's capacity for a case, until the caller calls `used` or the reservation
+    /// times out. Returns nil if the agent's case count is not known yet; the caller should retry.
     ///
     /// Repeated reservations for the same case, for example after a lost response, count once.
     mutating func reserve(for agent: PrincipalID, _ caseID: CaseID) -> Room? {
@@ -327,10 +327,9 @@ struct Dispatcher: Sendable {
         let others = (inHand[key] ?? []).subtracting([caseID])
         guard others.union(placed(with: agent)).subtracting([caseID]).count < Int(entry.maximum)
         else {
-            // Refuse the reservation only if the agent is certainly at the limit, because every
-            // retry with the same idempotency key gets the same refusal. The count may be too high:
-            // assignments in flight can fail, and the agent may have finished cases since the last
-            // read.
+            // The count above may be too high: assignments in flight can fail, and the agent may
+            // have finished cases meanwhile. Return `.full` only once the count is confirmed,
+            // because that refusal is final. Until then return nil, so that the caller retries.
             let isFull = others.count >= Int(entry.maximum) && areStillTheirs(others, key, caseID)
             return isFull ? .full(maximum: entry.maximum) : nil
         }
@@ -338,7 +337,7 @@ struct Dispatcher: Sendable {
         return .reserved(Reservation(epoch: epoch, number: take(caseID, for: agent)))
     }
 
-    /// Records that a command with a reservation was accepted or refused.
+    /// Records whether the shard accepted the assignment that used reservation `number`.
     mutating func used(
         _ number: UInt64,
         wasAccepted: Bool,
@@ -348,9 +347,9 @@ struct Dispatcher: Sendable {
         return work(&attempts)
     }
 
-    /// Returns true once fresh reads of the shards have confirmed that the agent still owns
-    /// `cases`. Only reads started after the reservation request count. The first call schedules
-    /// these reads.
+    /// Checks that the agent still owns `cases`, before a reservation is refused. The first call
+    /// schedules new reads of their shards and returns false. A later call returns true once those
+    /// reads have finished.
     private mutating func areStillTheirs(
         _ cases: Set<CaseID>,
         _ key: TextKey,
@@ -401,9 +400,9 @@ struct Dispatcher: Sendable {
         return lastPlace
     }
 
-    /// Records that the command that used a reservation has finished. The assigned case counts
-    /// toward the agent's load only after the next read of the shard's feed, so the reservation is
-    /// kept until then.
+    /// Records that the assignment that used reservation `number` has finished. The reservation is
+    /// kept until the shard's change feed is read again. Releasing it sooner would leave the case
+    /// out of the agent's load.
     private mutating func noteThrough(_ number: UInt64) {
         #if CASECLUSTER_FAULTS
         if DeliberateFault.freesPlacesEarly.isOn { return release(number) }
@@ -444,8 +443,8 @@ struct Dispatcher: Sendable {
                 continue
             }
             guard heads[next].waits.id == item.id else {
-                // The first cases in this lane cannot be assigned. Skip them and compare the lanes
-                // again, because a case in another lane may now be next.
+                // The cases at the front of this waiting list cannot be assigned. Skip them and
+                // compare the lists again, because a case in another list may now be next.
                 heads[next].waits = WaitingCase(item)
                 continue
             }
@@ -479,7 +478,8 @@ struct Dispatcher: Sendable {
         return theirs.contains { cases[$0]?.isRinging == true } || !placed(with: agent).isEmpty
     }
 
-    /// Returns the lane's first assignable case and the chosen agent's index in `free`.
+    /// Returns the first assignable case in the waiting list `lane`, and the chosen agent's index
+    /// in `free`.
     private func match(
         _ lane: DispatchLane,
         _ free: [(agent: DispatchAgent, load: Int)]
@@ -488,8 +488,8 @@ struct Dispatcher: Sendable {
         guard !fitting.isEmpty, let line = waiting[lane] else { return nil }
         let ripeBefore = lane.ripeBefore(now, state)
         let ripe = line.lazy.filter { [shards] in
-            // Skip unresponsive shards, so that their reservations don't block agents who could
-            // take other cases.
+            // Skip cases on unresponsive shards. Offering such a case would reserve an agent who
+            // could take another case instead.
             $0.queuedAt <= ripeBefore && shards[Int($0.id.shard.rawValue)].ending == nil
         }
         for waits in ripe.prefix(PlannerLimits.laneCasesMax) {
@@ -513,7 +513,7 @@ struct Dispatcher: Sendable {
         return (one.load, lastPlaceOf[key] ?? 0, key)
     }
 
-    /// Handles the outcome of an offer.
+    /// Handles the shard's response to a command that offered a case to an agent.
     mutating func offered(
         _ number: UInt64,
         _ answer: ShardAnswer,
@@ -523,24 +523,26 @@ struct Dispatcher: Sendable {
         switch answer {
         case .page(count: 1, _, _): noteThrough(number)
         case .page:
-            // The shard refused the offer. Either the case has changed (the feed will show it), the
-            // agent is not eligible (try another agent), or the reservation was voided.
+            // The shard refused the offer. If the case has changed or the agent is not eligible,
+            // record a decline, so that another agent is tried. Do not record one if the offer's
+            // reservation was cancelled.
             let shard = shards[Int(place.caseID.shard.rawValue)]
             if cases[place.caseID] != nil, number > shard.endingTold {
                 noteDecline(place.caseID, place.agent)
             }
             noteThrough(number)
         case .ahead, .staleEpoch, .failed:
-            // The shard may still apply the offer, so keep the reservation until the shard has
-            // cancelled it.
+            // The outcome is unknown, so the shard may still assign the case. Keep the agent's
+            // capacity reserved until the shard has cancelled the reservation.
             end(number, of: place)
             endings.want(place.caseID.shard)
         }
         return work(&attempts)
     }
 
-    /// Schedules a command that cancels the reservation on its shard. This is needed when it is
-    /// unknown whether the reservation was used.
+    /// Schedules a command that makes the case's shard reject any later use of this reservation of
+    /// an agent's capacity. This is needed when the assignment's outcome is unknown, because it
+    /// could still arrive.
     private mutating func end(_ number: UInt64, of place: Place) {
         let shard = Int(place.caseID.shard.rawValue)
         shards[shard].ending = max(shards[shard].ending ?? 0, number)

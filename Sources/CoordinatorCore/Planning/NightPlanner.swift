@@ -1,11 +1,12 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Starts each nightly run when it is due, has every shard archive its closed cases and erase its
-/// expired ones, and records which shards have finished.
+/// Runs the nightly job, in which every shard archives its closed cases and erases cases past their
+/// retention period.
 ///
-/// Progress is stored in the system group, so a new coordinator resumes an unfinished run. If a
-/// shard's completion was not recorded, the shard runs again and finds nothing to archive.
+/// The system group records which shards have finished, so a new coordinator can resume an
+/// unfinished run. If a shard's completion was not recorded, the shard runs again and finds nothing
+/// to archive.
 struct NightPlanner: Sendable {
     /// The part of the system state that the planner needs.
     struct View: Sendable {
@@ -36,15 +37,16 @@ struct NightPlanner: Sendable {
     private var archived: Table<ShardID, Bool> = Table()
     private var shards = RetryQueue<ShardID>(limit: PlannerLimits.nightShardsInFlightMax)
     private var records = RetryQueue<Record>(limit: PlannerLimits.proposalsInFlightMax)
-    /// The shards that have no expired case left in the current run.
+    /// The shards that have finished erasing cases past their retention period in the current
+    /// nightly run.
     private var erased: Table<ShardID, Bool> = Table()
     private var erasures = RetryQueue<ShardID>(limit: 1)
     private var eraseRestTicks = 0
 
     init(epoch: Epoch) { self.epoch = epoch }
 
-    /// Starts the work that remains according to `view`, the locally applied state. `now` is the
-    /// timestamp that a proposal would get; it may go backwards.
+    /// Starts the remaining steps of the nightly job, based on the local state in `view`. `now` is
+    /// the node's current time, which may go backwards.
     mutating func tick(
         now: Timestamp,
         _ view: View,

@@ -30,17 +30,19 @@ struct NoticePlanner: Sendable {
     private static let noticesAtOnce = 4
 
     private let epoch: Epoch
-    /// The notices being processed, by generation.
+    /// The notices currently being sent to shards, keyed by `OwnerNotice.generation`. Each says
+    /// that an agent was removed or restored.
     private var notices = Table<UInt64, OwnerNotice>()
-    /// The notices that shards have applied but that the system group may not have recorded yet.
+    /// Tracks which shards have confirmed each notice that an agent was removed or restored.
+    /// Confirmations appear here before the system group stores them.
     private var told = Table<Key, Bool>()
     private var shards = RetryQueue<Key>(limit: PlannerLimits.noticesInFlightMax)
     private var records = RetryQueue<Key>(limit: PlannerLimits.proposalsInFlightMax)
 
     init(epoch: Epoch) { self.epoch = epoch }
 
-    /// Starts the remaining work. `pending` holds the notices that some shard still lacks,
-    /// according to the locally applied state.
+    /// Sends notices about removed or restored agents to the shards. `pending` holds the notices
+    /// that at least one shard has not applied yet, according to the local state.
     mutating func tick(
         _ pending: [OwnerNotice],
         shardCount: Int,

@@ -6,7 +6,8 @@ import CaseModel
 /// The remaining work is derived from the replicated state, so a new coordinator continues where
 /// the previous one stopped.
 struct PlacementPlanner: Sendable {
-    /// The only key in the retry queue. A single proposal carries all changed targets.
+    /// Identifies the only item in the retry queue. One item is enough, because a single proposal
+    /// carries the placement changes of all shards.
     private static let key = 0
 
     private let epoch: Epoch

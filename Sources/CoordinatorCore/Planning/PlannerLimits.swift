@@ -1,17 +1,17 @@
 /// The limits of the coordinator's planners. Delays are counted in timer ticks, so that clock jumps
 /// do not affect retries.
 package enum PlannerLimits {
-    /// The maximum tick interval in milliseconds. Work must start within 1 s of being due. With ten
-    /// ticks per second, nine attempts can fail before that deadline is missed.
+    /// The maximum tick interval in milliseconds. Work must start within 1 s of being due, and ten
+    /// ticks per second allow up to ten attempts in that time.
     package static let tickMillisecondsMax: Int64 = 100
     /// The timeout of a shard command or proposal, in ticks. It allows about four round trips
     /// through a busy shard. Retrying is harmless.
     package static let timeoutTicks: UInt64 = 20
     /// The time limit for proposing a shard command on any node, in milliseconds.
     ///
-    /// It is half of an attempt's timeout, so a command cannot be proposed after the coordinator
-    /// has given up on it. Otherwise a delayed `ownerGone` could enter the log after the
-    /// `ownerBack` that followed it.
+    /// It is half of the coordinator's timeout, so a command cannot be proposed after the
+    /// coordinator has given up on it. Otherwise commands could be reordered: a delayed "agent
+    /// removed" could be applied after a later "agent restored".
     package static let tellMillisecondsMax: Int64 = 1_000
     /// The maximum retry backoff in ticks. The backoff starts at one tick and doubles with each
     /// failure. A shard that regains a leader is retried within half a second.
@@ -25,12 +25,11 @@ package enum PlannerLimits {
     package static let noticesInFlightMax = 8
     /// The maximum number of proposals in flight per planner.
     package static let proposalsInFlightMax = 16
-    /// Ticks after which an unused reservation is cancelled. This is five seconds, which is longer
-    /// than a command takes on a shard that has a leader.
+    /// The number of ticks (five seconds) after which an unused reservation of an agent's capacity
+    /// is cancelled. An assignment takes less time than this if its shard has a leader.
     package static let placeTicksMax: UInt64 = 50
-    /// The interval in ticks for polling a shard that has announced no change (ten seconds). An
-    /// announcement can be lost when the leader changes, and polling limits how long a waiting case
-    /// then goes unnoticed.
+    /// The interval in ticks (ten seconds) for polling a shard for changed cases. Shards also
+    /// announce their changes, but an announcement can be lost when the leader changes.
     package static let dispatchRecheckTicks: UInt64 = 100
     /// Ticks before a case can be offered again to an agent who declined it (one minute).
     package static let declineTicks: UInt64 = 600
@@ -38,12 +37,13 @@ package enum PlannerLimits {
     /// waiting cases. If all free agents have declined these cases, the cases behind them must wait
     /// too.
     package static let laneCasesMax = 100
-    /// The maximum number of cases in one batch of background work. Concurrent batches share this
-    /// limit. Two cores process this many cases in a third of a tick, which leaves time for other
-    /// writers (see `RetryQueue.pause`).
+    /// The maximum number of cases that the coordinator's batch commands process at once, across
+    /// all shards. On two cores, processing this many takes a third of a tick, which leaves time
+    /// for other writes (see `RetryQueue.pause`).
     package static let pageCasesMax: UInt32 = 250
-    /// The nightly run erases this many cases of one shard, and then rests for this many ticks. Each
-    /// batch makes a small shard rewrite its file, which can block it for half a second.
+    /// The nightly job erases `erasePageCases` cases of one shard, then pauses for
+    /// `eraseRestTicks`. The pause is needed because a small shard rewrites its database file after
+    /// each batch, which can block the shard for half a second.
     static let erasePageCases: UInt32 = 100
     static let eraseRestTicks = 20
 
@@ -54,7 +54,7 @@ package enum PlannerLimits {
     }
 
     /// Caps the estimate of how far a shard's clock is behind the coordinator's, in milliseconds.
-    /// Ten minutes is enough, because a smaller difference already raises an alarm.
+    /// Lags above ten minutes need no handling, because a clock alarm is raised before that.
     package static let lagMillisecondsMax: Int64 = 600_000
     /// The interval in ticks for asking a shard when its next timer is due (one minute). Shards
     /// also announce this time, but an announcement can be lost when the leader changes.

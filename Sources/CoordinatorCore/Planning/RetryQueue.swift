@@ -67,8 +67,8 @@ struct RetryQueue<Key: Hashable & Comparable & Sendable>: Sendable {
         keyByAttempt = Table()
     }
 
-    /// Starts ready keys up to the concurrency limit. `attempts` is the counter from which each
-    /// attempt gets its number.
+    /// Starts an attempt for each queued key, until `limit` attempts are in flight. Numbers each
+    /// attempt by incrementing `attempts`.
     mutating func start(_ attempts: inout UInt64) -> [(key: Key, attempt: UInt64)] {
         let free = min(limit - keyByAttempt.count, queue.count)
         guard free > 0 else { return [] }
@@ -84,7 +84,8 @@ struct RetryQueue<Key: Hashable & Comparable & Sendable>: Sendable {
         return started
     }
 
-    /// Returns an attempt's key, or nil if the attempt is no longer in flight.
+    /// Returns the key of the work item that `attempt` belongs to, or nil if the attempt is no
+    /// longer in flight.
     func key(of attempt: UInt64) -> Key? { keyByAttempt[attempt] }
 
     /// Returns true if an attempt for the key is in flight.
@@ -93,14 +94,14 @@ struct RetryQueue<Key: Hashable & Comparable & Sendable>: Sendable {
         return false
     }
 
-    /// Returns true if any key in flight satisfies the condition.
+    /// Returns true if any attempt in flight has a key that satisfies `condition`.
     func anyOut(_ condition: (Key) -> Bool) -> Bool {
         keyByAttempt.sorted.contains(where: condition)
     }
 
-    /// Restarts the timeout of an attempt that continues with another page. The attempt keeps its
-    /// slot.
-    /// - Returns: the key, or nil if the attempt is not in flight.
+    /// Restarts an attempt's timeout, so that it can continue with its next batch of work. The
+    /// attempt still counts toward the concurrency limit.
+    /// - Returns: the key under which the work was queued, or nil if the attempt is not in flight.
     mutating func renew(_ attempt: UInt64) -> Key? {
         guard let key = keyByAttempt[attempt] else { return nil }
         entries[key] = Entry(phase: .out(attempt: attempt, sinceTick: now), failures: 0)
@@ -108,8 +109,8 @@ struct RetryQueue<Key: Hashable & Comparable & Sendable>: Sendable {
     }
 
     /// Ends an attempt that did only part of its work. The next attempt for that key is delayed by
-    /// as long as this one took, and by at least one tick. Other writers thus get half of the time,
-    /// however large the backlog is.
+    /// as long as this one took, and by at least one tick. Background work thus uses at most half
+    /// of the time, however large its backlog is.
     mutating func pause(_ attempt: UInt64) {
         guard let key = keyByAttempt[attempt], case .out(_, let since) = entries[key]?.phase
         else { return }
@@ -127,7 +128,8 @@ struct RetryQueue<Key: Hashable & Comparable & Sendable>: Sendable {
     }
 
     /// Records a failed attempt and schedules a retry with exponential backoff.
-    /// - Returns: the key, or nil if the attempt is not in flight.
+    /// - Returns: the key of the work item that was attempted, or nil if the attempt is not in
+    ///   flight.
     mutating func fail(_ attempt: UInt64) -> Key? {
         guard let key = keyByAttempt[attempt] else { return nil }
         keyByAttempt[attempt] = nil

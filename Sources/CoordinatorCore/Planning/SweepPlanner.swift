@@ -4,26 +4,26 @@ import ClusterPrimitives
 /// Sends a sweep command to a shard when one of its timers is due. The command makes the shard fire
 /// its due timers.
 ///
-/// A timer never fires early. It fires on the next tick, unless the shard's clock has fallen
-/// further behind. A new planner knows no due times, so it sweeps every shard. This also fires the
-/// timers that became due while there was no coordinator. Duplicate sweeps are harmless, because
-/// the shard checks each case again.
+/// A timer never fires early, and normally fires on the first tick after it is due. A new planner
+/// knows no due times, so it sweeps every shard. This also fires the timers that became due while
+/// there was no coordinator. Duplicate sweeps are harmless, because the shard checks each case
+/// again.
 ///
-/// Each sweep carries a time, and a shard refuses the sweep if its own clock has not reached that
-/// time. The planner then doubles its estimate of the shard's clock lag, and retries with an
-/// earlier time within half a second. A shard that is 1 s behind sweeps at most 3 s late the first
-/// time, and about 1 s late afterwards. No timer is missed, because the shard's time decides what
-/// is due.
+/// A shard's clock may lag behind the coordinator's. Each sweep carries a time, and the shard
+/// refuses the sweep if its clock has not reached that time. The planner then doubles its estimate
+/// of the lag, and retries with an earlier time within half a second. A shard that is 1 s behind
+/// sweeps at most 3 s late the first time, and about 1 s late afterwards. Lag delays timers but
+/// never skips them.
 ///
-/// The lag can also shrink. To detect this, the planner tries half the estimate whenever a timer is
-/// due only by the coordinator's clock.
+/// The shard's clock may also catch up. To detect this, the planner tries half the estimated lag
+/// whenever that estimate is all that keeps a timer from being due.
 ///
-/// Due times come from sweep responses and shard announcements, and are kept only in memory.
-/// Replicating them would duplicate the shards' own index.
+/// Due times come from sweep responses and shard announcements. They are kept only in memory,
+/// because the shards already store them.
 struct SweepPlanner: Sendable {
     /// The time at which a shard's next timer is due.
     private enum Due: Hashable, Sendable {
-        /// The due time is unknown, so the shard is swept immediately.
+        /// The next due time is unknown, so the shard is told immediately to fire any due timers.
         case unknown
         case at(Timestamp)
         case never
@@ -47,15 +47,17 @@ struct SweepPlanner: Sendable {
 
     private struct Shard: Sendable {
         var due = Due.unknown
-        /// The time up to which the sweep in flight fires timers. It is the coordinator's time
-        /// minus `toldLag`, the clock lag assumed for the shard.
+        /// The cutoff of the current sweep command: the shard fires all timers due by this time. It
+        /// is the coordinator's time minus `toldLag`, an estimate of how far the shard's clock is
+        /// behind.
         var asOf = Timestamp.zero
         var toldLag = TimeSpan(milliseconds: 0)
         /// An estimate of how far the shard's clock is behind the coordinator's. It is needed
         /// because a shard refuses to fire timers for a time that its own clock has not reached.
         var lag = TimeSpan(milliseconds: 0)
-        /// The earliest due time announced since the last sweep was sent. The sweep's response may
-        /// not include it.
+        /// The earliest timer that the shard has announced since the last sweep command was sent.
+        /// It is kept apart from `due`, so that an outdated response to that command cannot
+        /// overwrite it.
         var announced: Timestamp?
         var answeredAtTick: UInt64 = 0
     }
@@ -71,8 +73,8 @@ struct SweepPlanner: Sendable {
         shards = [Shard](repeating: Shard(), count: shardCount)
     }
 
-    /// Starts the sweeps that are due. `now` is the timestamp that a proposal would get; it may go
-    /// backwards.
+    /// Sends a sweep command, which fires due timers, to each shard that needs one. `now` is the
+    /// node's current time, which may go backwards.
     mutating func tick(now: Timestamp, _ attempts: inout UInt64) -> [CoordinatorEffect] {
         self.now = now
         ticks += 1
@@ -119,8 +121,9 @@ struct SweepPlanner: Sendable {
     ) -> [CoordinatorEffect] {
         guard let shard = slots.key(of: attempt) else { return [] }
         let position = Int(shard.rawValue)
-        // The planner sometimes tries a smaller clock lag than it estimates. Raise the estimate
-        // only if the shard refused a sweep that allowed for the full estimate.
+        // `.ahead` means that the sweep's time was ahead of the shard's clock, even after
+        // subtracting `toldLag`. Raise the estimate of how far that clock lags (`lag`), unless the
+        // sweep subtracted less than the estimate.
         if case .ahead = answer, shards[position].toldLag >= shards[position].lag {
             shards[position].lag = Self.longer(shards[position].lag)
         }
@@ -184,13 +187,13 @@ struct SweepPlanner: Sendable {
             && !isDue(position) && shards[position].due.holds(at: now)
     }
 
-    /// Returns half the lag, to test whether the shard has caught up.
+    /// Halves the estimated clock lag, to test whether the shard's clock has caught up.
     private static func nearer(_ lag: TimeSpan) -> TimeSpan {
         TimeSpan(milliseconds: lag.milliseconds / 2)
     }
 
-    /// Doubles the lag estimate after a refusal, so that a few attempts find a time that the shard
-    /// has reached.
+    /// Doubles the estimate of how far a shard's clock is behind. Called when the shard refuses a
+    /// command as too early. With doubling, only a few retries are needed.
     private static func longer(_ lag: TimeSpan) -> TimeSpan {
         let next = max(2 * lag.milliseconds, PlannerLimits.tickMillisecondsMax)
         return TimeSpan(milliseconds: min(next, PlannerLimits.lagMillisecondsMax))
@@ -203,8 +206,8 @@ struct SweepPlanner: Sendable {
         TimeSpan(milliseconds: lag.milliseconds * 63 / 64)
     }
 
-    /// Reduces the lag estimate by an eighth after an accepted sweep, so that one refusal does not
-    /// delay timers forever.
+    /// Reduces the estimate of a shard's clock lag by an eighth after the shard accepts a command.
+    /// Otherwise an estimate that is too high would delay timers forever.
     private static func shorter(_ lag: TimeSpan) -> TimeSpan {
         TimeSpan(milliseconds: lag.milliseconds * 7 / 8)
     }

@@ -1,13 +1,13 @@
 import CaseModel
 import ClusterPrimitives
 
-/// The coordinator's view of which staff are present, meaning that they recently typed, clicked, or
-/// were in a call or chat.
+/// Tracks which staff are present, meaning that they recently typed, clicked, or were in a call or
+/// chat.
 ///
-/// Nodes report continuously and the state is kept only in memory, so activity causes no writes. A
-/// new coordinator treats everyone as present for one inactivity timeout (`PresenceTimes.quiet`).
-/// The timeout pauses for users of a node that stops reporting, so that they lose no cases because
-/// of its outage.
+/// Nodes report activity continuously. The coordinator keeps it only in memory, so activity causes
+/// no writes. A new coordinator treats everyone as present for one inactivity timeout
+/// (`PresenceTimes.quiet`). If a node stops reporting, the timeout pauses for its users, so that
+/// the outage does not cause their cases to be reassigned.
 package struct PresenceBook: Sendable {
     private struct Person: Sendable {
         var activeAt = Timestamp.zero
@@ -39,8 +39,9 @@ package struct PresenceBook: Sendable {
             let isLong = silence.milliseconds > 3 * times.report.milliseconds
             if isLong || report.age <= silence { forgiveOutage(of: node, at: now) }
             heardAt[node] = now
-            // Treat a person's web UI as closed if the report does not list it as open. A restarted
-            // node cannot report that connections from before its restart were closed.
+            // Treat a person's web UI on this node as closed unless the report lists it as open.
+            // Waiting for a "closed" report would not work, because a restarted node has forgotten
+            // its earlier connections.
             let open = Set(report.people.filter { $0.closed?.milliseconds == 0 }.map(\.id))
             for id in people.keys where !open.contains(id) { people[id]?.desks.remove(node) }
         }
@@ -104,8 +105,8 @@ package struct PresenceBook: Sendable {
         }
         guard let beganAt else { return nil }
         let person = people[id]
-        // Ignore an offline status set before this coordinator started. The person may have been
-        // active since, unknown to this coordinator.
+        // Ignore an offline status that was set before this coordinator started. The person may
+        // have returned since then, and only the previous coordinator would have seen that.
         let lastKnown = max(person?.activeAt ?? .zero, beganAt)
         if let said, said.presence == .offline, said.since >= lastKnown { return said.since }
         let now = time(of: person, now)
@@ -117,7 +118,7 @@ package struct PresenceBook: Sendable {
         return leftAt <= now ? leftAt : nil
     }
 
-    /// Presence as colleagues see it.
+    /// Returns the status that colleagues see for this person: available, away or offline.
     package func state(
         of id: PrincipalID,
         _ state: SystemState,
@@ -155,9 +156,9 @@ package struct PresenceBook: Sendable {
         )
     }
 
-    /// Returns the time against which a person's timeouts are checked. This is the time of their
-    /// node's last report, so the timeouts pause while that node is down. It is never more than
-    /// `times.outage` before `now`.
+    /// Returns the time to use as "now" when checking whether a person is inactive. It is the time
+    /// of the last report from the person's node, so an outage of that node does not count as
+    /// inactivity. The result is at most `times.outage` before `now`.
     private func time(of person: Person?, _ now: Timestamp) -> Timestamp {
         guard let person, let heardAt = heardAt[person.node] else { return now }
         return max(heardAt, now + TimeSpan(milliseconds: -times.outage.milliseconds))

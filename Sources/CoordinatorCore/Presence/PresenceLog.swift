@@ -26,8 +26,9 @@ package struct PresenceLog: Sendable {
 
     package init(_ times: PresenceTimes = PresenceTimes()) { self.times = times }
 
-    /// Records a keystroke or click. `typed` is the case being written on, if any. Returns true if
-    /// the person had been idle for a while, so the coordinator must be notified immediately.
+    /// Records a keystroke or click. `typed` is the case in which the person is typing, if any.
+    /// Returns true if they had been idle for a while; the caller must then notify the coordinator
+    /// immediately.
     package mutating func acted(_ id: PrincipalID, on typed: CaseID?, at now: Timestamp) -> Bool {
         var person = people[id] ?? Person()
         let pause = TimeSpan(milliseconds: times.quiet.milliseconds / 2)
@@ -95,7 +96,7 @@ package struct PresenceLog: Sendable {
         return people.keys.sorted().compactMap { sign(of: $0, at: now) }
     }
 
-    /// Returns one person's activity for a report.
+    /// Returns one person's recent activity, for this node's presence report to the coordinator.
     package func sign(of id: PrincipalID, at now: Timestamp) -> PresenceSign? {
         guard let person = people[id] else { return nil }
         func age(_ time: Timestamp) -> TimeSpan {

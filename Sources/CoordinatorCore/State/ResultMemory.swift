@@ -3,7 +3,7 @@ import ClusterPrimitives
 /// Stores command results by idempotency key, and keeps them in expiry order (by time, then
 /// digest).
 ///
-/// The replicated time never decreases, so nearly every result is appended at the end.
+/// Command timestamps never decrease, so nearly every result is appended at the end.
 struct ResultMemory: Sendable {
     private var byDigest: [SHA256Digest: RememberedResult] = [:]
     /// The results in expiry order, sorted by (at, digest). Elements before `head` count as
@@ -22,8 +22,8 @@ struct ResultMemory: Sendable {
         }
     }
 
-    /// The number of removed elements allowed at the front before the array is compacted. This
-    /// makes removal amortised O(1).
+    /// The number of removed elements that may stay at the front of `order` before the array is
+    /// compacted. Compacting rarely makes removal amortised O(1).
     private static let slack = 1_024
 
     init() {}

@@ -59,8 +59,8 @@ extension SystemState {
         return result
     }
 
-    /// Checks a command's idempotency key and the principal that it belongs to. Unlike other
-    /// results, a refusal from this check is not stored for retries.
+    /// Validates a command's idempotency key, and checks that the key belongs to the caller. If
+    /// this check fails, the refusal is not stored under the key.
     private func refusal(of scope: IdempotencyScope, by principal: PrincipalID?) -> SystemRefusal? {
         guard let principal, TextKey(principal.rawValue) == TextKey(scope.principal.rawValue) else {
             return .invalid(field: "principal", reason: "is not the one whose key it is")
@@ -154,8 +154,8 @@ extension SystemState {
         guard cluster != nil else { throw .notInitialized }
     }
 
-    /// Executes a command, or throws before changing anything. If `returns` is true, a removed
-    /// principal may be restored.
+    /// Executes a command, or throws before changing anything. The flag `returns` allows the
+    /// command to bring back a principal that was removed.
     /// - Returns: the id of the changed entry, or an empty string if there is none.
     private mutating func perform(
         _ command: SystemCommand,
@@ -198,7 +198,8 @@ extension SystemState {
         case .revokeToken(let id): try revoke(id)
         case .beginSession(let token): try begin(session: token)
         case .endSession(let id, let token): try end(session: token, of: id)
-        // Nothing to do here: every accepted command makes its epoch the current one.
+        // Nothing to do here. `beginEpoch` only has to record the coordinator's epoch, which
+        // happens for every accepted command that carries an epoch.
         case .beginEpoch: ""
         case .beginIncarnation(let number): try begin(incarnation: number)
         case .planNight(let number, let boundary, let epoch):

@@ -1,7 +1,7 @@
 import CaseModel
 import ClusterPrimitives
 
-// The backup's plan and drills.
+// Commands that configure the backup and record its drills (test restores).
 extension SystemState {
     mutating func put(_ plan: BackupPlan) -> String {
         var record = BackupRecord(plan: plan)
@@ -31,7 +31,8 @@ extension SystemState {
 
     mutating func report(_ drill: BackupDrill) throws(SystemRefusal) -> String {
         try changeBackup { record in
-            // Ignore a former coordinator's drill, and a drill of a former target.
+            // Ignore an outdated report: this drill (test restore) started before the latest
+            // recorded drill, or before the current backup was configured.
             guard drill.startedAt >= max(record.drill.startedAt, record.plan.requestedAt) else {
                 return
             }
@@ -54,29 +55,36 @@ extension SystemState {
     }
 }
 
-// The steps from a restored state to an open cluster.
+// Commands that restore a cluster from a backup and then resume its normal operation.
 extension SystemState {
-    /// The first version whose clusters can wait to be opened. A restore raises older data to it.
+    /// The first cluster version in which a restored cluster stays paused until an admin resumes
+    /// it. Restoring an older backup upgrades it to this version.
     package static let restoreVersion: ClusterVersion = 4
-    /// How long overdue closings wait after the opening, so that people can repeat lost changes.
+    /// Overdue cases are not closed automatically for this long after a restored cluster resumes
+    /// service. This gives users time to redo the changes that the restore lost.
     private static let graceAfterRestore = TimeSpan.days(1)
 
-    /// True from a restore until an admin opens the cluster.
+    /// True if the cluster was restored and an admin has not yet opened it for normal operation.
     package var isClosed: Bool { restoration != nil && restoration?.openedAt == nil }
 
-    /// True while no timer may fire and no mail may leave. After the opening, customers' lost
-    /// replies are read first. A mailbox that can't be read holds nothing up.
+    /// True while timers and outgoing mail are paused after a restore.
+    ///
+    /// The pause lasts until an admin opens the cluster and the mailboxes have been read again, to
+    /// recover lost customer replies. Mailboxes that report an error are not waited for.
     package var isOnHold: Bool {
         guard restoration != nil else { return false }
         return isClosed || mailboxTable.count { $0.needsRereading && $0.problem.isEmpty } > 0
     }
 
-    /// Returns the time of the opening while overdue closings and erasures still wait, else nil.
+    /// Returns when an admin opened the restored cluster, or nil unless that was less than
+    /// `graceAfterRestore` ago. During that grace period, overdue cases are not yet closed or
+    /// erased.
     package func recentOpening(at now: Timestamp) -> Timestamp? {
         restoration?.openedAt.flatMap { now < $0 + Self.graceAfterRestore ? $0 : nil }
     }
 
-    /// Whether a mail written at `time` must stay unsent, since the former cluster may have sent it.
+    /// Returns true if a mail written at `time` must not be sent after a restore, because the
+    /// original cluster may have sent it already.
     package func withholdsMail(writtenAt time: Timestamp) -> Bool {
         restoration.map { time <= $0.latest && !$0.sendsWaiting } ?? false
     }
@@ -93,7 +101,8 @@ extension SystemState {
         store(.cluster(identity))
         _ = try begin(incarnation: identity.incarnation + 1)
         store(.restoration(restoration))
-        // The target belongs to the former cluster, which may still be running.
+        // Stop backing up. The original cluster may still be running and writing to the same backup
+        // location.
         _ = stopBackup()
 
         for record in members { erase(.member(record)) }
@@ -103,9 +112,11 @@ extension SystemState {
             store(.mailbox(mailbox))
         }
         if !keepsTokens {
-            // A token that was revoked after the restored time would be valid again.
+            // Revoke all tokens except customers'. Otherwise a token that was revoked after the
+            // restore point would become valid again.
             for entry in principals where entry.role != .requester { endTokens(of: entry.id) }
-            // Agents can't sign in yet, so they must not be given cases.
+            // Set all agents offline, so that no cases are assigned to them. Their tokens were just
+            // revoked, so they can't sign in.
             for record in presences { erase(.presence(record)) }
         }
         meta.directoryVersion += 1

@@ -374,8 +374,8 @@ extension SystemState {
         }
     }
 
-    /// Records that a shard has applied a notice. Does nothing if a newer notice for the principal
-    /// has replaced it.
+    /// Records that a shard now knows that `principal` lost or regained the right to own cases.
+    /// Does nothing if `generation` is outdated.
     mutating func told(
         _ principal: PrincipalID,
         generation: UInt64,
@@ -408,8 +408,8 @@ extension SystemState {
         }
         let old = presenceRecord(of: id)
         let isNew = old?.presence ?? .offline != presence
-        // If the person is already offline and is set offline again, still update the timestamp,
-        // because they were active in between.
+        // Store a repeated "offline" too, to update `since`. The command is repeated when the
+        // person has been active again in the meantime.
         guard isNew || presence == .offline else { return id.rawValue }
         let turnsSwitch = isNew && (old?.presence == .available || presence == .available)
         let new = PresenceRecord(

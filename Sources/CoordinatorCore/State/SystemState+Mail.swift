@@ -11,7 +11,7 @@ extension SystemState {
         return MailFacts(domain: String(domain), incarnation: cluster.incarnation)
     }
 
-    /// The domains of the centre's own mail, in lower case.
+    /// The help desk's own mail domains, in lower case.
     package var mailDomains: [String] {
         guard settings.mailDomains.isEmpty else { return settings.mailDomains }
         let addresses = queues.flatMap(\.recipients).compactMap { ContactURI.address(in: $0) }

@@ -59,7 +59,8 @@ extension SystemState {
         if let known = self.mailbox(mailbox.address) {
             (mailbox.emptiedAt, mailbox.needsRereading) = (known.emptiedAt, known.needsRereading)
         } else if let restoration, isClosed {
-            // The former cluster may have connected this mailbox after the restored time.
+            // Read the mailbox again from the restore point. The original cluster may have fetched
+            // mails from it after that point, and the restored data lacks them.
             (mailbox.emptiedAt, mailbox.needsRereading) = (restoration.cut, true)
         }
         store(.mailbox(mailbox))

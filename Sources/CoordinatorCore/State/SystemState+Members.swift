@@ -158,8 +158,8 @@ extension SystemState {
         guard activeMembers.count < SystemLimits.membersActiveMax else {
             throw .tooMany(field: "members", limit: UInt32(SystemLimits.membersActiveMax))
         }
-        // The join time must be after the cluster's creation even if the clock has not advanced.
-        // `founders` relies on this.
+        // Make the join time later than the cluster's creation time, even if the clock has not
+        // advanced. `founders` compares these times to identify the initial members.
         let founded = cluster?.createdAt ?? meta.now
         let joinedAt = max(meta.now, founded + TimeSpan(milliseconds: 1))
         store(.member(MemberRecord(member: member, joinedAt: joinedAt)))
@@ -189,23 +189,25 @@ extension SystemState {
         return member.clientAddress != member.peerAddress
     }
 
-    /// Returns a shard in which the member is a voter or is planned to become one. If the member
-    /// has never started, only shards in which it is already a voter count.
+    /// Returns a shard that needs `node` as a current or planned voter, or nil if there is none.
+    /// Plans are ignored for a node that has never started.
     package func shardNeeding(_ node: NodeID) -> ShardID? {
         shardMap.first {
             $0.voters.contains(node) || hasTakenPart(node) && $0.target.contains(node)
         }?.shard
     }
 
-    /// Removes a member that no shard needs as a voter. If it is a learner, the shard leaders drop
-    /// it automatically.
+    /// Removes a node from the cluster. Throws if a shard still needs it as a voter. Shards in
+    /// which it is only a learner drop it automatically.
     mutating func removeMember(_ id: NodeID) throws(SystemRefusal) -> String {
         guard var known = memberTable[id] else { throw .notFound(field: "member.id", id: "\(id)") }
         guard known.isActive else { return "\(id)" }
         if let shard = shardNeeding(id) {
             throw .inUse(field: "member.id", id: "\(id)", by: "shard \(shard)")
         }
-        assert(activeMembers.count > 1)  // Another member holds the shards.
+        // Another member must exist, because every shard has voters and this node is not one of
+        // them.
+        assert(activeMembers.count > 1)
         known.removedAt = meta.now
         store(.member(known))
         meta.mapVersion += 1
@@ -215,7 +217,8 @@ extension SystemState {
     /// The member that an admin has drained, if any.
     package var drainedNode: NodeID? { members.first { $0.isActive && $0.isDrained }?.member.id }
 
-    /// Drains one member at most, so that two admins are never both told that their node may stop.
+    /// Marks a member as drained for maintenance, or clears the mark. Only one member may be
+    /// drained at a time, so that two admins don't stop two nodes at once.
     mutating func drain(_ id: NodeID, _ isDrained: Bool) throws(SystemRefusal) -> String {
         guard var known = memberTable[id], known.isActive else {
             throw .notFound(field: "member.id", id: "\(id)")
@@ -283,7 +286,9 @@ extension SystemState {
         }
         var changed = settings
         for pair in pairs {
-            // Refuse exactly as an older program does, because the result is stored.
+            // Reject `erase-after` as an unknown setting until the cluster is at version 4.
+            // Replicas with older software do not know it, and all replicas must reach the same
+            // result.
             if pair.name == ClusterSettings.eraseAfter, clusterVersion < 4 {
                 throw .notFound(field: "setting", id: pair.name)
             }

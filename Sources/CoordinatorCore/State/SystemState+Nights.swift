@@ -8,13 +8,16 @@ extension SystemState {
     /// run. The next run's cutoff must be later than this time.
     package var nightsBehind: Timestamp { lastNight?.boundary ?? cluster?.createdAt ?? .zero }
 
-    /// The number of nightly runs by which erasure lags behind the setting and the clock. An admin
-    /// has a week to notice that either is wrong.
+    /// Automatic erasure of old cases is delayed by this many nightly runs. This gives an admin a
+    /// week to notice a wrong retention setting or a wrong clock before data is lost.
     package static let erasureDelayNights = 7
 
-    /// The latest nightly run erases the cases closed before this time. Nil if it erases none.
+    /// The latest nightly run erases the cases that were closed before this time. Nil if it erases
+    /// no cases.
     ///
-    /// The cutoff uses the longest period of the last runs, and the time of the first of them.
+    /// To avoid erasing too early, the calculation starts from the run `erasureDelayNights` before
+    /// the latest. It subtracts the longest retention period that was configured in that run or
+    /// since.
     package var erasureCutoff: Timestamp? {
         let runs = nights.suffix(Self.erasureDelayNights + 1)
         let periods = runs.map(\.eraseAfterYears) + [settings.eraseAfterYears]

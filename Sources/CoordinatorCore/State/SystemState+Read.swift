@@ -54,8 +54,8 @@ extension SystemState {
         principalTable[TextKey(id.rawValue)]
     }
 
-    /// Returns all requester ids under which a customer may appear in cases. `text` is a directory
-    /// name, a mail address or a phone number; otherwise the result is empty.
+    /// Returns all requester ids under which a customer may appear in cases. Returns an empty array
+    /// unless `text` is a name in the directory, a mail address or a phone number.
     package func requesters(named text: String) -> [PrincipalID] {
         let given = PrincipalID(text)
         if let entry = principal(given) { return [given] + entry.contacts.map { PrincipalID($0) } }
@@ -87,8 +87,9 @@ extension SystemState {
     /// Returns the token's principal with their current permissions. Nil if the token is unknown,
     /// expired or revoked, or if the principal was removed or changed role.
     ///
-    /// A one-time sign-in token is accepted only if `toSignIn` is true. It passes this check even
-    /// after use, because the sign-in call may be retried.
+    /// A one-time sign-in token is accepted only if `toSignIn` is true. This method does not check
+    /// whether it was already used, because a retry of the same sign-in call must still
+    /// authenticate.
     package func authenticate(
         tokenHash: SHA256Digest,
         at now: Timestamp,
@@ -137,7 +138,8 @@ extension SystemState {
         )
     }
 
-    /// Each queue's team and service targets. Shards keep a copy.
+    /// The team and the service-level targets of each queue. Every shard stores a copy of this
+    /// data.
     package var service: [QueueID: QueueService] {
         let known = queues.map { queue in
             var service = queue.service
@@ -192,7 +194,7 @@ extension SystemState {
         return found
     }
 
-    /// Returns true if the mail address belongs to one of the centre's queues.
+    /// Returns true if the mail address belongs to one of the help desk's queues.
     package func isOwn(address: String) -> Bool {
         ContactURI.mail(address).flatMap(queueID(serving:)) != nil
     }
@@ -222,7 +224,8 @@ extension SystemState {
     /// sorted by principal. A notice of a lost right is kept even after every shard has applied it.
     package var notices: [OwnerNotice] { noticeTable.sorted }
 
-    /// The notices that at least one shard has not applied yet, sorted by principal.
+    /// The entries of `notices` (case owners who were removed or added back) that some shard has
+    /// not applied yet, sorted by principal.
     package var pendingNotices: [OwnerNotice] {
         noticeTable.sorted { $0.shardsDone.count < shardCount }
     }

@@ -16,7 +16,8 @@ extension SystemState {
         )
     }
 
-    /// Validates the fields of a new token that do not depend on its principal.
+    /// Checks that a new token has a valid, unused ID and an unused secret, and has not already
+    /// expired.
     func checkNew(_ token: NewToken) throws(SystemRefusal) {
         try IDText.check(token.id, field: "token.id")
         guard self.token(token.id) == nil else {
@@ -44,9 +45,9 @@ extension SystemState {
         let held = tokens(of: entry.id).filter { $0.kind != .session }
         var dropped = held.filter { !$0.isLive(at: meta.now) }
         if held.count - dropped.count >= SystemLimits.tokensPerPrincipalMax {
-            // At the token limit, only a recovery token may replace the oldest token. A node issues
-            // a recovery token when an admin has lost all their tokens, so the oldest one is no
-            // longer in use.
+            // The principal has reached the token limit, so refuse the new token. The exception is
+            // a recovery token that a node issues for a locked-out admin. It replaces the oldest of
+            // the admin's lost tokens.
             guard token.kind == .node, let oldest = held.oldest(at: meta.now) else {
                 throw .tooMany(
                     field: "tokens of the principal",
@@ -76,8 +77,8 @@ extension SystemState {
         if let known, known.revokedAt == nil {
             try checkAdmins { TextKey($0.id) == TextKey(id) }
         }
-        // Also end the sessions started with this token, even if it is a used or already deleted
-        // sign-in link. An attacker may have used the link.
+        // Also end all sessions that were started with this token. Do so even for a sign-in link
+        // that is already used or deleted, because an attacker may have signed in with it.
         let ended = [known].compactMap { $0?.revokedAt == nil ? $0 : nil } + tokensBegun(with: id)
         guard known != nil || !ended.isEmpty else { throw .notFound(field: "token.id", id: id) }
         guard !ended.isEmpty else { return id }
@@ -122,8 +123,8 @@ extension SystemState {
     }
 }
 
-// Starting or ending a session changes no permissions, so it does not increase the directory
-// version. The version that a client read earlier therefore stays current.
+// Commands that start and end sessions. They change no permissions, so they leave the directory
+// version unchanged. A sign-in therefore does not invalidate a version that a client has read.
 extension SystemState {
     mutating func begin(session token: NewToken) throws(SystemRefusal) -> String {
         guard token.kind == .session, let expiresAt = token.expiresAt else {
@@ -175,8 +176,8 @@ extension SystemState {
         return id
     }
 
-    /// Deletes expired and revoked sessions. Signing in cleans up a principal's own sessions; this
-    /// covers principals who don't sign in again.
+    /// Deletes all expired and revoked sessions. A user's old sessions are normally deleted at
+    /// their next sign-in, but some users never sign in again.
     mutating func dropEndedSessions() {
         guard sessionCount > 0 else { return }
         for token in tokenTable.sorted(where: { $0.kind == .session && !$0.isLive(at: meta.now) }) {

@@ -38,8 +38,8 @@ package struct SystemState: Sendable, Equatable {
 
     // The following indexes are derived from the tables. Only `store` and `erase` update them.
     private var queueByRecipient = Table<TextKey, QueueID>()
-    /// The sorted queues in which the owner's public comment sets a case to pending. Cached because
-    /// every case command carries the list.
+    /// The queues in which a case automatically becomes pending when its owner replies to the
+    /// customer, sorted. The list is cached because it is attached to every case command.
     package private(set) var queuesWhereCommentPends: [QueueID] = []
     private var principalByContact = Table<TextKey, PrincipalID>()
     /// Maps a secret's hexadecimal hash to its token id.
@@ -50,7 +50,7 @@ package struct SystemState: Sendable, Equatable {
     /// The number of principals per role, indexed by the role's raw value.
     private var principalsByRole = [Int](repeating: 0, count: 16)
 
-    /// Changes since the last command began; empty between commands.
+    /// The rows that the current command has written or deleted so far. Empty between commands.
     var mutations: [SystemMutation] = []
 
     package init() {}

@@ -22,8 +22,8 @@ extension NightSchedule {
             let found = floorDivide(through.rawValue, period) * period
             return found > after.rawValue ? Timestamp(rawValue: found) : nil
         case .daily(let minute):
-            // Start one day ahead. If clocks were set back across midnight, the next day's run time
-            // may have passed already.
+            // Search backwards, starting with the day after `through`. That day's run time may
+            // already have passed if clocks were set back across midnight.
             var day = zone.day(at: through).next
             for _ in 0..<Self.daysAround {
                 if let found = zone.instant(of: day, minute: minute), found <= through {

@@ -48,8 +48,8 @@ struct PosixZone: Hashable, Sendable {
     /// Returns the transitions of a year and both adjacent years, which determine the offset
     /// throughout that year.
     func changes(around year: Int64) -> [ZoneRules.Change] {
-        // This relies on a stable sort. If daylight saving time ends at the same instant as it
-        // starts for the next year, the start sorts last and takes effect.
+        // The sort must be stable. With all-year daylight saving time, one year's end and the next
+        // year's start have the same time, and the start must stay last.
         (year - 1...year + 1).flatMap { changes(in: $0) }.sorted { $0.at < $1.at }
     }
 }

@@ -129,7 +129,8 @@ extension OpeningHours {
     }
 
     private static func offsets(_ rules: ZoneRules, from now: Timestamp) -> [Offset] {
-        // Start one year back, because service times may still be computed for cases that old.
+        // Start one year in the past, because service-level deadlines may still be computed for
+        // year-old cases.
         var seconds = now.rawValue / 1_000 - 366 * CivilDay.seconds
         let end = seconds + years * 366 * CivilDay.seconds
         var found = [Offset(from: .zero, ahead: .seconds(rules.offset(at: seconds)))]

@@ -94,7 +94,8 @@ package struct ZoneRules: Hashable, Sendable {
     }
 
     /// Returns the first instant at which the local time on `day` is `minute` minutes after
-    /// midnight. A skipped time maps to the end of the gap. Nil if the zone skipped the whole day.
+    /// midnight. If the clocks jump over that time, as when daylight saving starts, returns the
+    /// instant of the jump. Nil if they jump over the whole day.
     func instant(of day: CivilDay, minute: Int) -> Timestamp? {
         let begin = firstInstant(atOrAfterLocal: day.localSeconds)
         guard begin + self.offset(at: begin) < day.next.localSeconds else { return nil }
@@ -109,8 +110,9 @@ package struct ZoneRules: Hashable, Sendable {
         return CivilDay(localSeconds: seconds + offset(at: seconds))
     }
 
-    /// Returns `count` local days ending with the day of `time`, followed by the next day. Each has
-    /// its start time and its date, such as `2026-12-19`. Days that the zone skipped are omitted.
+    /// Returns `count` + 1 consecutive local days, of which the last is the day after `time`. Each
+    /// has its start time and its date, such as `2026-12-19`. Dates that do not exist in this time
+    /// zone are skipped.
     package func days(_ count: Int, through time: Timestamp) -> [(start: Timestamp, name: String)] {
         var day = self.day(at: time).next
         var found: [(start: Timestamp, name: String)] = []

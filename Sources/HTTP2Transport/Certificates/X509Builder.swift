@@ -100,8 +100,8 @@ final class X509Builder {
         guard X509_add_ext(certificate, made, -1) == 1 else { throw .openSSL(OpenSSLErrors.take()) }
     }
 
-    /// Adds the subject alternative names. They are passed as raw bytes so that OpenSSL does not
-    /// parse them again.
+    /// Adds the subject alternative names. They are passed as raw bytes, so that OpenSSL does not
+    /// interpret them as its configuration syntax.
     func addNames(_ request: CertificateRequest) throws(TransportError) {
         if request.dnsNames.isEmpty, request.addresses.isEmpty, request.uris.isEmpty { return }
         guard let names = shim_names_new() else { throw .openSSL(OpenSSLErrors.take()) }

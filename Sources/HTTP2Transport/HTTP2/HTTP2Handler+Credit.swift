@@ -29,7 +29,8 @@ extension HTTP2Handler {
         return stream.heldBytes == 0
     }
 
-    /// Ends a stream's turn after a complete message, and gives credit to the next waiting stream.
+    /// Lets the next waiting stream get flow-control credit, if it is currently the turn of stream
+    /// `id`. Called when that stream has received a complete message.
     func yieldCredit(_ id: Int32) {
         guard creditHolder == id else { return }
         creditHolder = nil
@@ -37,8 +38,8 @@ extension HTTP2Handler {
         if hasWithheldCredit { passWithheldCredit() }
     }
 
-    /// Gives withheld credit to waiting streams in round-robin order, as far as the limit allows.
-    /// Called when bytes are freed or a turn ends.
+    /// Sends withheld flow-control credit to the waiting streams in round-robin order, as far as
+    /// the buffer limit allows. Called when buffered bytes are freed or a stream's turn ends.
     func passWithheldCredit() {
         let waiting = streams.values.filter { $0.withheldCredit > 0 }.sorted { $0.id < $1.id }
         let later = waiting.filter { $0.id > lastCreditHolder }

@@ -78,8 +78,8 @@ struct HTTP2StateMachine: Sendable {
     }
 
     /// Admits a stream opened by the peer, or returns false if it must be refused. Also lets the
-    /// peer send more frames without application data, because it may need WINDOW_UPDATE frames to
-    /// receive the response.
+    /// peer send more control frames before it counts as flooding, because receiving the response
+    /// may require WINDOW_UPDATE frames.
     mutating func admitStream() -> Bool {
         idleFrames.refund(limits.idleFramesPerUse)
         guard phase != .closed, running < limits.concurrentStreamsMax,
@@ -96,14 +96,14 @@ struct HTTP2StateMachine: Sendable {
         lastStreamEnded = now
     }
 
-    /// Records that a stream is closed on the wire while its handler still runs. This frees a slot
-    /// for another stream.
+    /// Records that a stream is closed on the wire while its handler still runs. The stream no
+    /// longer counts toward the limit on concurrent streams.
     mutating func streamAbandoned(now: NIODeadline) {
         streamEnded(now: now)
         abandoned += 1
     }
 
-    /// The handler of an abandoned stream has ended.
+    /// Records the end of a request handler that kept running after its stream was closed.
     mutating func abandonedEnded() {
         precondition(abandoned > 0, "an abandoned handler ended twice")
         abandoned -= 1
@@ -121,8 +121,8 @@ struct HTTP2StateMachine: Sendable {
         }
     }
 
-    /// Records that a DATA frame was sent. This lets the peer send more frames without application
-    /// data, because it may respond with WINDOW_UPDATE.
+    /// Records that a DATA frame was sent. Raises the peer's allowance of control frames, because
+    /// the peer may respond with WINDOW_UPDATE.
     mutating func dataSent() { idleFrames.refund(limits.idleFramesPerUse) }
 
     /// Counts a received frame that carries no application data. Returns false if the rate limit is

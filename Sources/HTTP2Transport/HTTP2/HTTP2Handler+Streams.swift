@@ -209,7 +209,8 @@ extension HTTP2Stream {
             throw .outboundQueueFull(limitBytes: limits.connectionOutboundBytesMax)
         }
         if queued > limits.smallMessageBytes, let memory = limits.memory {
-            // Half of the memory budget is reserved for authenticated callers.
+            // An unauthenticated connection must leave half of the memory budget free for
+            // authenticated ones.
             let reserve = connection.isStranger ? memory.bytesMax / 2 : 0
             guard memory.hasRoom(for: bytes.count + reserve) else {
                 throw .outboundQueueFull(limitBytes: memory.bytesMax)
@@ -249,8 +250,8 @@ extension HTTP2Stream {
         if nghttp2_session_get_stream_remote_window_size(session, id) <= 0
             || nghttp2_session_get_remote_window_size(session) <= 0
         {
-            // Submit the trailers without waiting for the body to end. That would need flow-control
-            // credit, whereas a HEADERS frame needs none.
+            // Submit the trailers directly. Ending the body first would have to wait for
+            // flow-control credit, whereas a HEADERS frame can always be sent.
             connection.submitTrailers(self, fixed, trailers)
             connection.scheduleFlush()
         } else {

@@ -28,7 +28,7 @@ package protocol HTTP2ConnectionDelegate: AnyObject {
 package final class HTTP2Handler: ChannelInboundHandler {
     /// Plain bytes from the socket or from TLS.
     package typealias InboundIn = ByteBuffer
-    /// Plain bytes to the socket or to TLS.
+    /// Unencrypted bytes, written to the socket or to the TLS handler.
     package typealias OutboundOut = ByteBuffer
 
     /// Which end of the connection this is.
@@ -64,9 +64,11 @@ package final class HTTP2Handler: ChannelInboundHandler {
     /// True if some streams are waiting for flow-control credit because too much received data is
     /// buffered.
     var hasWithheldCredit = false
-    /// The only stream that gets credit while too much received data is buffered.
+    /// While too much received data is buffered, only one stream at a time gets flow-control
+    /// credit. This is that stream's ID.
     var creditHolder: Int32?
-    /// The previous `creditHolder`. The round-robin order continues after this stream.
+    /// The stream that was `creditHolder` last. Streams take turns receiving flow-control credit,
+    /// so the search for the next one starts after it.
     var lastCreditHolder: Int32 = 0
     /// A fatal error detected inside an nghttp2 callback. The connection is closed after the
     /// callback returns.
@@ -207,7 +209,8 @@ package final class HTTP2Handler: ChannelInboundHandler {
         closeError = error
         guard let context else { return finish(error: error) }
         let channel = context.channel
-        // An empty write completes only after all earlier bytes are written to the socket.
+        // Write an empty buffer and close when that write completes. By then, all earlier bytes
+        // have reached the socket.
         if channel.isActive, channel.isWritable, error != .keepaliveTimeout {
             let written = context.eventLoop.makePromise(of: Void.self)
             context.writeAndFlush(wrapOutboundOut(ByteBuffer()), promise: written)
@@ -233,8 +236,9 @@ package final class HTTP2Handler: ChannelInboundHandler {
         delegate.connectionClosed(self, error: error)
     }
 
-    /// Shuts down gracefully: sends a warning GOAWAY and a final GOAWAY, waits for open streams to
-    /// end, then closes the connection. Idempotent.
+    /// Shuts down gracefully: tells the peer with GOAWAY to open no more streams, waits for open
+    /// streams to end, then closes the connection. A server sends an advance GOAWAY before the
+    /// final one. Idempotent.
     package func drain() {
         eventLoop.assertInEventLoop()
         guard state.drain(now: eventLoop.now) else { return }

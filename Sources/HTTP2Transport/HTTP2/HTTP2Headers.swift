@@ -1,6 +1,7 @@
 import CNghttp2
 
-/// A received header list, or the per-call part of a header list to send.
+/// A list of HTTP/2 header fields. When sending, it holds only the fields that vary between calls;
+/// `StaticHeaders` holds the rest.
 package struct HTTP2Headers: Sendable, Equatable {
     package struct Field: Sendable, Equatable {
         /// The name in lower case.

@@ -45,34 +45,36 @@ package struct HTTP2Limits: Sendable {
     /// The bytes batched into one socket write, enough to amortize the system call.
     package var writeBatchBytes = 64 * 1024
 
-    /// The burst limit for stream resets that this side sends because of peer errors. By provoking
-    /// resets, a peer could otherwise cause work while staying below the stream limit.
+    /// The burst limit for stream resets that this side sends because of peer errors. A reset
+    /// stream no longer counts as open, so a peer could otherwise bypass the stream limit by
+    /// provoking resets.
     package var sentResetsBurst = 200
     /// The refill rate of `sentResetsBurst`.
     package var sentResetsPerSecond = 20
 
     /// The burst limit for stream resets sent by the peer. nghttp2 enforces it.
     package var receivedResetsBurst = 1_000
-    /// The refill rate of `receivedResetsBurst`. It is twice `concurrentStreamsMax`, to tolerate a
-    /// caller whose calls all keep timing out after one second.
+    /// The refill rate of `receivedResetsBurst`. It is twice `concurrentStreamsMax`, so that a
+    /// client is not disconnected even if all its calls time out and are reset every second.
     package var receivedResetsPerSecond = 512
 
     /// The burst limit for frames without application data (PING, SETTINGS, PRIORITY,
     /// WINDOW_UPDATE, empty DATA, unknown types). Each stream opened and each DATA frame sent
     /// allows `idleFramesPerUse` more frames.
     ///
-    /// This limit must be reached before nghttp2's own limit of 1,000 queued acknowledgements, so
-    /// that we can tell the peer why it is disconnected.
+    /// Keep this below nghttp2's own limit of 1,000 queued acknowledgements. If nghttp2 ends the
+    /// connection first, we cannot tell the peer why.
     package var idleFramesBurst = 500
-    /// The refill rate of `idleFramesBurst`.
+    /// The number of frames without application data that a peer may send per second once
+    /// `idleFramesBurst` is used up.
     package var idleFramesPerSecond = 100
-    /// The number of extra frames without application data that the peer may send for each stream
-    /// opened or DATA frame sent. Clients send two window updates, one for the stream and one for
-    /// the connection, often as soon as they open a stream.
+    /// The number of extra control frames that the peer may send for each stream that it opens and
+    /// each DATA frame that it receives. The value is 2 because clients typically send one
+    /// WINDOW_UPDATE for the stream and one for the connection.
     package var idleFramesPerUse = 2
 
-    /// The timeout for the TLS handshake and the HTTP/2 preface. Even a silent connection uses
-    /// memory.
+    /// The timeout for the TLS handshake and the HTTP/2 preface. Without it, a peer that sends
+    /// nothing would hold memory indefinitely.
     package var handshakeTime: TimeAmount = .seconds(10)
 
     /// A connection without streams is drained after this time. Nil keeps idle connections open.

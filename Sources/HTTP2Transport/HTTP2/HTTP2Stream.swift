@@ -19,10 +19,11 @@ package protocol HTTP2StreamDelegate: AnyObject {
 }
 
 /// The reference from streams to their connection. It is cleared when the connection leaves its
-/// pipeline.
+/// pipeline. Confined to the connection's event loop.
 ///
-/// A weak reference would be slower: it moves the object's reference counts to a side table, and
-/// they change about fifty times per call. Confined to the connection's event loop.
+/// This class replaces a weak reference, which would be slower. Swift moves the reference counts of
+/// a weakly referenced object to a side table, and the connection's counts change about fifty times
+/// per call.
 final class ConnectionLink {
     /// Set in `handlerAdded` and cleared in `handlerRemoved`.
     var handler: HTTP2Handler?

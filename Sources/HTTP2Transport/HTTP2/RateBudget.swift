@@ -23,8 +23,8 @@ struct RateBudget: Sendable {
     mutating func take(now: NIODeadline) -> Bool {
         let seconds = (now - refilled).nanoseconds / 1_000_000_000
         if seconds > 0 {
-            // Advance by whole seconds only, so that frequent calls do not lose fractions of a
-            // second.
+            // Advance `refilled` by whole seconds instead of setting it to `now`, so that the
+            // leftover fraction counts toward the next refill.
             let (refill, overflow) = perSecond.multipliedReportingOverflow(by: Int(seconds))
             tokens = overflow ? burst : min(burst, tokens + min(burst, refill))
             refilled = refilled + .seconds(seconds)

@@ -2,10 +2,11 @@ import NIOCore
 import Synchronization
 
 /// Tracks and limits the connections of one listener. A new connection is always accepted. If the
-/// table is full, the unauthenticated connection that has been idle longest is evicted.
+/// table is full, another connection is evicted, usually the unauthenticated one that has been idle
+/// longest.
 ///
-/// Unauthenticated callers, customers and staff each have a reserved share of the slots. A flood
-/// from one class can therefore evict only connections of that class.
+/// Unauthenticated callers, customers and staff each have a reserved share of the connection limit,
+/// so a flood from one class cannot lock out the others.
 ///
 /// There is no per-address limit, because a whole support centre may share one address.
 package final class ConnectionTable: Sendable {
@@ -41,9 +42,10 @@ package final class ConnectionTable: Sendable {
     private let state = Mutex(State())
 
     /// - Parameters:
-    ///   - descriptorsMax: The file descriptor limit. One eighth is reserved for closing
-    ///     connections.
-    ///   - patience: The idle timeouts. The default suits callers that reconnect each time.
+    ///   - descriptorsMax: The file descriptor limit. One eighth is reserved for connections that
+    ///     are still closing.
+    ///   - patience: The idle timeouts. The default suits clients that open a new connection for
+    ///     each request.
     ///   - onCut: Called for each evicted connection. Must not block.
     package init(
         descriptorsMax: Int,
@@ -132,14 +134,15 @@ package final class ConnectionTable: Sendable {
         }
     }
 
-    /// Marks whether the server is processing a fully received request. While set, other
-    /// connections are evicted first and the idle timeout is suspended. Never set it while waiting
-    /// for the client, or a slow client could hold the slot.
+    /// Marks whether the server is processing a fully received request on this connection. A marked
+    /// connection has no idle timeout, and unmarked ones are evicted first. Never set the mark
+    /// while waiting for the client, or a slow client could keep the connection open forever.
     package func keepsPlace(_ channel: any Channel, _ keepsPlace: Bool) {
         change(channel) { $0.keepsPlace = keepsPlace }
     }
 
-    /// Returns the class of caller on the connection, as far as it is known.
+    /// Returns the kind of caller on the connection, such as customer or staff. Returns `.stranger`
+    /// if the caller is not known.
     package func caller(_ channel: any Channel) -> Caller {
         state.withLock { $0.entries[ObjectIdentifier(channel)]?.caller } ?? .stranger
     }
@@ -187,8 +190,9 @@ extension ConnectionTable {
         var first = 0
     }
 
-    /// Invariants: each connection has exactly one valid `Mark`, in the LRU queue for its caller
-    /// class and `keepsPlace` value. `counts` holds the number of connections per caller class.
+    /// Invariants: `lines` has one LRU queue for each combination of `Caller` and `keepsPlace`.
+    /// Each connection has exactly one valid activity record (`Mark`), in the queue that matches
+    /// it. `counts` holds the number of connections per `Caller`.
     private struct State {
         var entries: [ObjectIdentifier: Entry] = [:]
         var counts = [Int](repeating: 0, count: Caller.allCases.count)
@@ -207,8 +211,8 @@ extension ConnectionTable {
             put(ObjectIdentifier(channel), Entry(channel: channel), now)
         }
 
-        /// Stores an entry and appends it to its LRU queue as the most recently active. The entry
-        /// must not be included in `counts` yet.
+        /// Stores an entry as the most recently active in its LRU queue. This increments `counts`,
+        /// so the caller must first subtract an entry that is already counted.
         mutating func put(_ id: ObjectIdentifier, _ entry: Entry, _ now: NIODeadline) {
             var entry = entry
             stamp += 1
@@ -216,7 +220,7 @@ extension ConnectionTable {
             counts[entry.caller.rawValue] += 1
             entries[id] = entry
             lines[entry.line].marks.append(Mark(id: id, stamp: stamp, time: now))
-            // Remove stale marks once they outnumber the valid marks.
+            // Remove outdated records from the LRU queue once they outnumber the current ones.
             if lines[entry.line].marks.count > 2 * entries.count + 64 { tidy(entry.line) }
         }
 
@@ -232,7 +236,8 @@ extension ConnectionTable {
             lines[line] = Line(marks: valid)
         }
 
-        /// Returns the first valid mark in `lines[line]`.
+        /// Returns the `Mark` of the longest-idle connection in the given LRU queue. Skips a mark
+        /// if its connection has since been used again or removed.
         private mutating func oldest(_ line: Int) -> Mark? {
             while lines[line].first < lines[line].marks.count {
                 let mark = lines[line].marks[lines[line].first]
@@ -249,9 +254,11 @@ extension ConnectionTable {
             return channel
         }
 
-        /// Removes and returns a connection to evict. Each class of caller has a quota of slots.
-        /// Unauthenticated connections are evicted first if they fill their quota. Otherwise the
-        /// connection comes from an authenticated class that exceeds its quota.
+        /// Removes and returns a connection to evict. `places` is the connection limit.
+        ///
+        /// Picks an unauthenticated connection if those use at least a quarter of the limit.
+        /// Otherwise picks a customer's connection if customers use more than a quarter, or else a
+        /// staff connection.
         mutating func takeVictim(of places: Int) -> (any Channel)? {
             let share = places / 4
             let (strangers, customers) = (counts[0], counts[1])

@@ -48,7 +48,8 @@ package enum Listener {
     }
 }
 
-/// Puts accepted connections into the table. Confined to the listening socket's loop.
+/// Adds accepted connections to the `ConnectionTable`. Confined to the listening socket's event
+/// loop.
 private final class Doorkeeper: ChannelInboundHandler {
     typealias InboundIn = any Channel
     typealias InboundOut = any Channel
@@ -103,7 +104,7 @@ private final class Doorkeeper: ChannelInboundHandler {
         do {
             try channel.syncOptions?.setOption(.autoRead, value: isOn)
         } catch {
-            // The listener has closed.
+            // Ignore the error, which means that the listener has closed.
         }
     }
 }

@@ -2,15 +2,15 @@ import Glibc
 import NIOCore
 import Synchronization
 
-/// The in-flight DNS lookups of the whole process.
+/// Runs the DNS lookups of the whole process.
 ///
-/// NIO's resolver looks up one name at a time per event loop. If the DNS server does not respond
-/// for one host, such as a removed container, each query takes tens of seconds and delays
-/// connections to all other hosts.
+/// It replaces NIO's resolver, which looks up one name at a time per event loop. There, one
+/// unanswered query, for example for a removed container, delays connections to all other hosts by
+/// tens of seconds.
 ///
-/// A lookup cannot be cancelled, so callers share a recently started lookup. If that lookup is
-/// slow, another one starts, because the host may be back by now. The first successful result goes
-/// to all callers.
+/// Lookups cannot be cancelled. To keep them from piling up, callers for the same host share a
+/// recently started lookup. If that lookup is slow, the next caller starts another, because the
+/// host may be back by now. The first successful result goes to all callers.
 final class HostLookups: Sendable {
     /// The addresses of a host, in the system's order.
     struct Addresses: Sendable {
@@ -22,15 +22,15 @@ final class HostLookups: Sendable {
     typealias Lookup = @Sendable (_ host: String, _ port: Int) -> Result<Addresses, any Error>
     typealias Reply = @Sendable (Result<Addresses, any Error>) -> Void
 
-    /// The age at which a lookup is considered slow, so that the next caller starts another one.
-    /// The threshold doubles with each lookup in flight. On a healthy network, a lookup takes a few
-    /// milliseconds.
+    /// If a DNS lookup has run for this long, the next caller starts another one in parallel. This
+    /// time doubles with each running lookup. A healthy lookup takes a few milliseconds.
     static let freshMillisecondsMin: Int64 = 500
-    /// The upper limit for the slow-lookup threshold, which starts at `freshMillisecondsMin` and
-    /// doubles. A host that becomes available again is found within this time.
+    /// The longest time that a DNS lookup may run before another one is started in parallel. A host
+    /// that comes back is therefore found within this time.
     static let freshMillisecondsMax: Int64 = 4_000
-    /// The maximum number of in-flight lookups per host. Each blocks a thread. The limit is high
-    /// enough that new lookups can keep starting until the first one times out after 40 s.
+    /// The maximum number of in-flight DNS lookups per host. Each blocks a thread. If lookups hang,
+    /// a new one starts every few seconds, so the oldest times out (after 40 s) before this limit
+    /// is reached.
     static let perHostMax = 16
 
     static let shared = HostLookups()
@@ -41,7 +41,8 @@ final class HostLookups: Sendable {
         /// The waiting callers by request ID, each with the ID of the lookup that it waits for.
         var waiters: [UInt64: (lookup: UInt64, reply: Reply)] = [:]
 
-        /// Whether the latest lookup is slow enough to justify starting another thread.
+        /// Whether the latest DNS lookup has taken so long that another one should start in
+        /// parallel.
         func isStale(at time: NIODeadline) -> Bool {
             guard running < HostLookups.perHostMax else { return false }
             let doublings = min(running - 1, 8)
@@ -88,7 +89,8 @@ final class HostLookups: Sendable {
                 entry.running += 1
                 entry.latest = time
             }
-            // A caller waits for the lookup that it starts, or otherwise for the latest lookup.
+            // Choose the DNS lookup that this caller waits for: the new one if this call starts
+            // one, or else the newest one in progress.
             let lookup = begins ? id : entry.waiters.values.map(\.lookup).max() ?? id
             entry.waiters[id] = (lookup, reply)
             state.hosts[key] = entry
@@ -113,9 +115,9 @@ final class HostLookups: Sendable {
             guard var host = state.hosts[key] else { return [] }
             host.running -= 1
             let isFound = if case .success = result { true } else { false }
-            // A successful result goes to all waiting callers. A failure goes only to the callers
-            // that wait for this lookup or an earlier one. If no other lookup is in flight, the
-            // failure goes to all callers.
+            // A success goes to all waiting callers. A failure goes only to those waiting for this
+            // lookup or an older one, because a newer lookup may still succeed. If no lookup is
+            // left running, it goes to all.
             let done = host.waiters.filter {
                 isFound || host.running == 0 || $0.value.lookup <= lookup
             }

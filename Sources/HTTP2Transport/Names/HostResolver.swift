@@ -18,8 +18,8 @@ final class HostResolver: Resolver, @unchecked Sendable {
         self.lookups = lookups
     }
 
-    /// NIO always sends both an A and an AAAA query. The lookup started by `initiateAAAAQuery`
-    /// completes both.
+    /// Returns the IPv4 addresses without starting a lookup. NIO always calls `initiateAAAAQuery`
+    /// too, and that lookup finds both IPv4 and IPv6 addresses.
     func initiateAQuery(host: String, port: Int) -> EventLoopFuture<[SocketAddress]> {
         v4.futureResult
     }

@@ -113,7 +113,8 @@ extension TLSContext {
                         let count = Int(offered[index])
                         guard index + 1 + count <= Int(offeredBytes) else { break }
                         if count == 2, offered[index + 1] == 0x68, offered[index + 2] == 0x32 {
-                            // The result points into the peer's ClientHello, as OpenSSL expects.
+                            // Select "h2". OpenSSL allows `chosen` to point into the client's
+                            // protocol list, so no copy is needed.
                             chosen.pointee = offered + index + 1
                             chosenBytes.pointee = 2
                             return SSL_TLSEXT_ERR_OK

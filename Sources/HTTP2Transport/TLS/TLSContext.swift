@@ -9,7 +9,8 @@ package final class TLSContext: Sendable {
     private let configuration: TLSConfiguration
     private let current: Mutex<Loaded>
 
-    /// Loads the files. Only `reload` reads them again.
+    /// Loads the configured certificates and key. Later changes to their files take effect only
+    /// after `reload`.
     ///
     /// - Throws: `.file`, `.badCertificate` (also if the key does not match the certificate),
     ///   `.openSSL`.
@@ -39,7 +40,7 @@ package final class TLSContext: Sendable {
         return material.validities(configuration)
     }
 
-    /// Whether both sides have to agree on HTTP/2.
+    /// Whether the TLS handshake must negotiate HTTP/2 (through ALPN).
     var speaksHTTP2: Bool { configuration.speaksHTTP2 }
 
     /// The protocol list of ALPN: a length byte and "h2".

@@ -65,7 +65,8 @@ package final class TLSHandler: ChannelDuplexHandler {
         if context.channel.isActive { begin(context) }
     }
 
-    /// Starts the handshake. The event is forwarded only after the handshake completes.
+    /// Starts the handshake. Later handlers receive `channelActive` only after the handshake
+    /// completes.
     package func channelActive(context: ChannelHandlerContext) { begin(context) }
 
     /// Decrypts bytes from the socket.
@@ -152,8 +153,8 @@ package final class TLSHandler: ChannelDuplexHandler {
     }
 
     private func readPlain(_ context: ChannelHandlerContext) {
-        // The buffer is reused for each record, unless a later handler still holds the previous
-        // record.
+        // Reuse one buffer for all TLS records. A new one is allocated only if a downstream handler
+        // still holds the previous record.
         var plain = context.channel.allocator.buffer(capacity: Self.recordBytesMax)
         while state.isReady {
             plain.clear()

@@ -110,8 +110,9 @@ final class RPCInbox: Sendable {
     }
 
     func receive(_ action: @escaping @Sendable (RPCInbound) -> Void) {
-        // Deliver queued messages first. The event loop may push more meanwhile, so set the
-        // receiver only when the queue is empty under the lock.
+        // Deliver all queued messages before installing `action` as the receiver, to preserve their
+        // order. It is installed under the same lock that finds the queue empty, so no message can
+        // arrive in between.
         while true {
             let (message, end, onTaken) = state.withLock {
                 state -> ([UInt8]?, RPCInbound?, OnTaken?) in

@@ -52,7 +52,7 @@ package final class RPCWriter: Sendable {
 protocol WriterTarget: Sendable {
     func write(_ message: [UInt8])
     func finish(_ status: RPCStatus, _ metadata: RPCMetadata)
-    /// Discards the queued messages after the writer exceeded its limit.
+    /// Discards the queued messages, because the writer has queued more bytes than allowed.
     func overflow(_ status: RPCStatus)
 }
 
@@ -96,8 +96,8 @@ final class WriterCore: Sendable {
     }
 
     func write(_ message: [UInt8]) -> RPCWriteResult {
-        // Call the target under the lock, so that messages from different threads stay in order.
-        // The target only queues a job.
+        // Write to the stream while holding the lock, so that messages from different threads stay
+        // in order. This cannot block, because the write only queues a job.
         state.withLock { state in
             if let closed = state.closed { return .closed(closed) }
             if state.isFinished {

@@ -1,6 +1,7 @@
 import Synchronization
 
-/// Hands a call to a cancellation handler that may run before the call exists.
+/// Lets a task cancel a call that may not have been created yet. If `cancel` runs first, `set`
+/// cancels the call immediately.
 final class CancelSlot: Sendable {
     private struct State {
         var call: RPCCancel?

@@ -70,8 +70,8 @@ final class ClientConnection: HTTP2ConnectionDelegate {
     func connectionClosed(_ connection: HTTP2Handler, error: TransportError?) {
         handle.handler = nil
         guard isReady else {
-            // A nil error means that TCP failed to connect. The connection attempt reports that
-            // failure itself.
+            // If `error` is nil, the TCP connection was never established. The code that tried to
+            // connect reports that failure to the pool.
             if let error { pool.failed(slot, error: error) }
             return
         }
@@ -126,8 +126,8 @@ struct ClientLink: Sendable, PoolLink {
     let batcher: LoopBatcher
     let connection: NIOLoopBound<ClientConnection>
 
-    /// The link's identity, derived from its batcher's address. The link retains the batcher, so
-    /// the address cannot be reused while the link exists.
+    /// The identity of this connection handle, taken from the memory address of `batcher`. The
+    /// handle retains `batcher`, so the address cannot be reused while the handle exists.
     var id: ObjectIdentifier { ObjectIdentifier(batcher) }
 
     func start(_ call: ClientCall) {

@@ -116,7 +116,8 @@ final class ClientPool: Sendable {
             switch result {
             case .success(let channel): self.keep(channel)
             case .failure(let error):
-                // The pool counts this failure only once, even if the connection also reports it.
+                // The connection may report this failure too. That is harmless, because the pool
+                // counts it only once.
                 self.failed(slot, error: TransportError(connecting: error))
             }
         }

@@ -11,22 +11,23 @@ protocol PoolCall {
 
 /// The properties of a connection that the pool needs.
 protocol PoolLink {
-    /// Distinguishes this connection from earlier connections in the same slot.
+    /// Identifies the connection, so that the pool can tell it from an earlier connection that it
+    /// replaced.
     var id: ObjectIdentifier { get }
 }
 
 /// The state machine that assigns calls to connections. The caller supplies events and the current
 /// time.
 ///
-/// Invariants: a call is assigned only to a slot with free capacity. A call is either in `pending`
-/// or assigned, never both. Calls leave `pending` in arrival order.
+/// Invariants: a call is assigned only to a connection (`Slot`) with free capacity. A call is
+/// either in `pending` or assigned, never both. Calls leave `pending` in arrival order.
 struct PoolState<Call: PoolCall, Link: PoolLink> {
     enum Phase: Equatable {
         /// Not connected. The next call starts a connection attempt.
         case idle
         case connecting
         case ready
-        /// The last attempt failed. The slot backs off until the given time.
+        /// The last connection attempt failed. The next one must wait until the given time.
         case waiting(until: NIODeadline)
     }
 
@@ -104,7 +105,7 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
         return effects
     }
 
-    /// Starts connecting each slot that is idle or whose backoff has expired.
+    /// Starts a connection attempt for each pool slot that is idle or whose backoff has expired.
     private mutating func wake(now: NIODeadline, _ effects: inout Effects) {
         for index in slots.indices {
             switch slots[index].phase {
@@ -117,7 +118,8 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
         }
     }
 
-    /// Reserves a stream on the next ready slot with free capacity, and returns the slot's index.
+    /// Reserves a stream on the next connection that is ready and has spare capacity, in
+    /// round-robin order. Returns the connection's index in `slots`.
     private mutating func reserve() -> Int? {
         for step in 0..<slots.count {
             let index = (next + step) % slots.count
@@ -144,7 +146,7 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
         }
     }
 
-    /// Records that a slot has connected, and starts pending calls.
+    /// Records that the pool's connection at `index` is established, and starts pending calls.
     mutating func connected(_ index: Int, _ link: Link, capacity: Int) -> Effects {
         var effects = Effects()
         guard !isShutDown else { return effects }
@@ -157,7 +159,7 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
         return effects
     }
 
-    /// Records that a slot's connection attempt failed.
+    /// Records that the pool's connection at `index` failed to connect.
     mutating func failed(
         _ index: Int,
         error: TransportError,
@@ -184,8 +186,8 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
             backoffMax.nanoseconds,
             backoffMin.nanoseconds << Int64(min(failures - 1, 20))
         )
-        // Randomize half of the delay, so that the clients of a restarted server do not all
-        // reconnect together.
+        // Wait a random 50% to 100% of the backoff, so that the clients of a restarted server do
+        // not all reconnect together.
         let wait = full / 2 + Int64(Double(full / 2) * jitter)
         slots[index] = Slot(
             phase: .waiting(until: now + .nanoseconds(wait)),
@@ -221,8 +223,9 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
 
     /// Records that a connection has closed or no longer accepts calls.
     ///
-    /// If the peer has not sent its SETTINGS frame yet, this counts as a failed connection attempt.
-    /// The client therefore waits before reconnecting to a server that rejects its certificate.
+    /// If the server has not sent its SETTINGS frame yet, this counts as a failed connection
+    /// attempt, and the client backs off. That happens, for example, when the server rejects the
+    /// client's certificate.
     mutating func retired(
         _ index: Int,
         _ id: ObjectIdentifier,
@@ -253,7 +256,8 @@ struct PoolState<Call: PoolCall, Link: PoolLink> {
         return effects
     }
 
-    /// Releases a stream reservation and starts pending calls.
+    /// Records that a stream on a connection has ended, and uses the freed capacity to start
+    /// pending calls.
     mutating func streamEnded(_ index: Int, _ id: ObjectIdentifier) -> Effects {
         var effects = Effects()
         guard slots[index].link?.id == id else { return effects }

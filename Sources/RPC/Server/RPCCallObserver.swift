@@ -11,7 +11,8 @@ package protocol RPCCallObserver: Sendable {
     ///   - nanoseconds: The time since the request headers arrived.
     func callEnded(_ path: String, _ code: RPCStatusCode, nanoseconds: UInt64)
 
-    /// Called when a connection is closed for peer misbehaviour, or is evicted to free its slot.
+    /// Called when a connection is closed because the peer misbehaved or to make room for a new
+    /// connection.
     /// - Parameters:
     ///   - reason: A short, fixed label for the cause.
     ///   - address: The peer's address, or an empty string if it is unknown.

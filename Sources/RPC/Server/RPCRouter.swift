@@ -5,8 +5,8 @@ import HTTP2Transport
 package struct RPCRouter: Sendable {
     /// The result of the access check that runs before a request body is read.
     package enum Admission: Sendable {
-        /// The request is read and passed to the handler. The value is the kind of caller, such as
-        /// customer or staff, which is used for connection limits.
+        /// The call is allowed, so its request is read and passed to the handler. The associated
+        /// value tells the connection limits which kind of caller it is, such as customer or staff.
         case granted(ConnectionTable.Caller)
         /// The call fails with this status, and the request body is not read.
         case refused(RPCStatus)

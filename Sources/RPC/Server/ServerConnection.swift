@@ -105,7 +105,8 @@ final class HandlerBox {
     /// Runs the jobs, then writes their output to the socket in one batch.
     func run(_ jobs: [LoopBatcher.Job]) {
         guard let handler else {
-            // The streams are closed, but the jobs must still run to do their bookkeeping.
+            // The connection is closed, so nothing can be sent. Run the jobs anyway, because they
+            // also update the state of their calls.
             for job in jobs { job() }
             return
         }

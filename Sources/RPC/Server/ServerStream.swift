@@ -97,8 +97,8 @@ final class ServerStream: HTTP2StreamDelegate {
     func decided(_ refusal: RPCStatus?, _ stream: HTTP2Stream) {
         guard case .atGate(let route, let context) = phase else { return }
         if let refusal { return refuse(refusal, stream) }
-        // The asynchronous check does not report the kind of caller, so assume a customer. The next
-        // call corrects this if the caller is staff.
+        // The asynchronous access check does not report whether the caller is a customer or staff,
+        // so assume a customer. If that is wrong, the next call on this connection corrects it.
         server.callerIsKnown(as: .customer)
         open(route, context, stream)
         let early = early
@@ -240,8 +240,8 @@ final class ServerStream: HTTP2StreamDelegate {
         }
         observeEnd(.cancelled)
         phase = .over
-        // Detach the writer only if the connection is lost. Otherwise the writer must still notify
-        // the stream when the handler finishes.
+        // Keep the handler's `RPCWriter` attached unless the whole connection is lost. Even a
+        // closed stream must learn from it when the handler finishes.
         if end.isConnectionLost { writer?.detach() }
         writer = nil
         inbox = nil
@@ -403,8 +403,8 @@ struct ServerStreamTarget: WriterTarget {
     let wire: NIOLoopBound<HTTP2Stream>
 
     func decided(_ refusal: RPCStatus?) {
-        // Always enqueue this job instead of running it directly. The stream method that started
-        // the access check may not have returned yet.
+        // Always enqueue the access check's result. Handling it directly could re-enter the
+        // `ServerStream` method that started the check.
         batcher.enqueue { [call, wire] in call.value.decided(refusal, wire.value) }
     }
 

@@ -7,7 +7,8 @@ enum MessageFrame {
     /// cheaper than queueing two buffers.
     private static let joinedBytesMax = 16_384
 
-    /// Frames a message and returns the one or two chunks to queue.
+    /// Adds the gRPC prefix to a message. A small message is copied into `first`, after the prefix.
+    /// A large one is returned separately as `second`.
     static func pieces(_ message: [UInt8]) -> (first: [UInt8], second: [UInt8]?) {
         precondition(message.count <= Int(UInt32.max), "a length has four bytes")
         let joins = message.count <= joinedBytesMax

@@ -8,13 +8,14 @@ import Synchronization
 /// Polls the other nodes' clocks and uses the median as the cluster time. The responses also
 /// determine which nodes may receive leadership (`TransferTargets`).
 ///
-/// This node does not campaign until it has sampled a majority of the clocks. While its own clock
-/// is wrong, it transfers leadership to other nodes. It may still campaign then, because it may
-/// have the only complete log while another node is down. This is safe, because its timestamps use
-/// the median.
+/// This node starts no election until it has sampled a majority of the clocks.
+///
+/// A node with a wrong clock hands leadership to another node when it can. It is not barred from
+/// elections, because it may be the only running node with a complete log. It can lead safely,
+/// because its timestamps come from the median.
 package final class ClockExchange: Sendable {
-    /// The polling interval. A node whose clock is set wrongly keeps leading for only a second or
-    /// two.
+    /// The interval between polls of the peers' clocks. It is short enough that a leader with a
+    /// wrong clock steps down within a second or two.
     package static let milliseconds: Int64 = 1_000
     /// The polling interval until the first clock comparison succeeds. It is short, because the
     /// node cannot lead until then.
@@ -37,9 +38,9 @@ package final class ClockExchange: Sendable {
         var hears: Set<NodeID>
     }
 
-    /// One poll of all peers. The clocks are compared only after the last response. With a mix of
-    /// old and new readings, a simultaneous jump of all clocks would look like a jump of the local
-    /// clock alone.
+    /// One poll of all peers' clocks. The comparison waits for the last response, so that old and
+    /// new readings are not mixed. Otherwise, if all clocks jumped together, the local clock would
+    /// appear to be wrong.
     private final class Round: Sendable {
         private let waiting: Atomic<Int>
 
@@ -95,8 +96,8 @@ package final class ClockExchange: Sendable {
     /// How far the members' median time was ahead of the local clock at the last poll.
     package var offset: TimeSpan { state.withLock { $0.offset } }
 
-    /// The members that have started at least once. This approximates the set of voters, because
-    /// most of these members are voters in most Raft groups.
+    /// The nodes whose clocks are compared: all members that have started at least once. Each Raft
+    /// group has its own voters, so this list only approximates them.
     private var voters: [NodeID] {
         let members = system.state
         return members.nodesForReplicas.filter { members.hasTakenPart($0) }
@@ -109,8 +110,8 @@ package final class ClockExchange: Sendable {
             let pause = state.hasCompared ? Self.milliseconds : Self.firstMilliseconds
             let isDue = state.lookedAt.map { now - $0 >= pause } ?? true
             if isDue { state.lookedAt = now }
-            // Hold the lock here, as when calling `follow`. Otherwise this call could mark the
-            // clock as unchecked just after a clock comparison has succeeded.
+            // Call `awaitComparison` while holding the lock. Otherwise a clock comparison could
+            // succeed just before the call, which would then mark the clock as unchecked again.
             if !state.hasCompared { clock.awaitComparison() }
             return isDue
         }
@@ -158,8 +159,8 @@ package final class ClockExchange: Sendable {
         state.withLock { $0.standings[peer] = standing }
     }
 
-    /// Whether `node` accepts leadership and reaches every peer that this node reaches. Otherwise a
-    /// transfer to it would cut off some peers.
+    /// Returns whether leadership may be transferred to `node`. The node must accept leadership and
+    /// reach every peer that this node reaches, so that no follower loses contact with its leader.
     private func mayLead(_ node: NodeID) -> Bool {
         guard let standing = state.withLock({ $0.standings[node] }) else { return false }
         let heard = Set(peers.alive).subtracting([node])
@@ -197,13 +198,16 @@ package final class ClockExchange: Sendable {
                 return state.isOff != isOff
             }
             if hasChanged { report(isOff, median) }
-        // Too few peers responded, so no local group has a quorum either. Keep the last known time.
+        // Too few peers responded to check the clock, so leave it as it is. Without those peers,
+        // none of this node's Raft groups has a quorum anyway.
         case .unknown: transferTargets.set([])
         }
         #if CASECLUSTER_FAULTS
         if DeliberateFault.ignoresWrongClock.isOn { return }
         #endif
-        // A drained node may still win an election, so that a drain never costs a quorum.
+        // Transfer leadership away if this node's clock is wrong or an admin has drained the node.
+        // A drained node may still win elections, so that draining never leaves a group without a
+        // leader.
         if isOff || system.state.drainedNode == node { handOver() }
     }
 

@@ -31,11 +31,11 @@ package struct OwnMachineClock: MachineClock {
 /// A forward clock jump on a single-node cluster that is so large that an admin must confirm or
 /// reject it.
 package struct ClockStep: Hashable, Sendable {
-    /// The time that the node still uses, which ignores the jump.
+    /// The time that the node uses meanwhile, as if the clock had not jumped.
     package var time: Timestamp
     /// How far the machine's clock is ahead of `time`.
     package var ahead: TimeSpan
-    /// True if an admin has rejected the jump.
+    /// True if an admin has rejected the clock jump.
     package var isRefused: Bool
 }
 
@@ -98,7 +98,8 @@ package final class SystemClock: Sendable {
         isTrusted = Atomic(isAlone)
     }
 
-    /// Returns the current time. It moves backwards only if it was ahead of most members' clocks.
+    /// Returns the current time. The time goes backwards only as a correction, when it was ahead of
+    /// most members' clocks.
     package func now() -> Timestamp { state.withLock { now(&$0) } }
 
     private func now(_ state: inout State) -> Timestamp {
@@ -168,8 +169,8 @@ package final class SystemClock: Sendable {
         isTrusted.store(true, ordering: .relaxed)
     }
 
-    /// Advances the time to at least `floor`. If the node uses the median of the members' clocks,
-    /// its time then stops until most of those clocks have reached `floor`.
+    /// Advances the node's time to at least `floor`. If the node follows the median of the members'
+    /// clocks, its time stays at `floor` until that median catches up.
     func raise(to floor: Timestamp) { state.withLock { $0.keeper.raise(to: floor) } }
 
     /// The latest timestamp known to be stored in a log.
@@ -178,8 +179,9 @@ package final class SystemClock: Sendable {
     /// How far the clock is behind the time that the node uses. Zero while the clock is correct.
     package var alarm: TimeSpan { state.withLock { $0.keeper.alarm } }
 
-    /// Returns the clock's lag if the alarm was raised since the last call, zero if it was cleared,
-    /// and nil if nothing changed.
+    /// Reports whether the warning about a lagging clock (`alarm`) has changed since the last call.
+    /// Returns the lag if it has reached `alarmMin`, zero if it has dropped below that again, and
+    /// otherwise nil.
     package func changedAlarm() -> TimeSpan? {
         let alarm = alarm
         let isRaised = alarm >= Self.alarmMin

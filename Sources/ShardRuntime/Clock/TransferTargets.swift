@@ -1,8 +1,8 @@
 import ClusterPrimitives
 import Synchronization
 
-/// The nodes to which leadership may be returned. A transfer to any other node would be reversed
-/// immediately or would harm the cluster.
+/// The nodes that are fit to receive leadership. Any other node would give it up again immediately
+/// or would harm the cluster.
 ///
 /// A node qualifies if its clock is correct, it is not shutting down, it has disk space, and it
 /// reaches every node that this node reaches. `ClockExchange` determines this by polling.
@@ -11,9 +11,9 @@ package final class TransferTargets: Sendable {
 
     package init() {}
 
-    /// Replaces the set with the result of the latest poll.
+    /// Sets the nodes that may receive leadership, as found by the latest poll in `ClockExchange`.
     package func set(_ nodes: Set<NodeID>) { self.nodes.withLock { $0 = nodes } }
 
-    /// Whether leadership may be returned to `node`. Thread-safe.
+    /// Whether `node` is healthy enough to receive leadership. Thread-safe.
     package func contains(_ node: NodeID) -> Bool { nodes.withLock { $0.contains(node) } }
 }

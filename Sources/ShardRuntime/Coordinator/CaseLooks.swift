@@ -1,8 +1,9 @@
 import CaseModel
 import ClusterPrimitives
 
-/// Tracks the current viewers of each case, so that two agents do not reply at the same time. The
-/// data is lost when the coordinator changes, and is rebuilt from the viewers' next reports.
+/// Tracks who is viewing each case, so that two agents do not reply at the same time. The
+/// coordinator keeps this in memory only. A new coordinator rebuilds it as the viewers report
+/// again.
 package struct CaseLooks: Sendable {
     /// A user stops counting as a viewer of a case this long after their last report.
     package static let lifetime = TimeSpan.seconds(60)

@@ -7,11 +7,12 @@ import RaftCore
 import ReplicaDriver
 import Synchronization
 
-/// Runs the coordinator while this node leads the system group. It ticks the pure planner, proposes
-/// its commands and feeds the results back. Confined to the system replica's event loop.
+/// Runs the coordinator while this node leads the system group. `Coordinator` itself does no I/O,
+/// so this class sends it ticks, proposes its commands and gives it the results. Confined to the
+/// system replica's event loop.
 ///
-/// A new leader sends nothing to the shards until its `beginEpoch` command is applied, which fences
-/// off the previous coordinator.
+/// A new leader first waits until its `beginEpoch` command is applied, which makes the previous
+/// coordinator's epoch invalid. Only then does it send anything to the shards.
 package final class CoordinatorHost: ShardListener {
     private struct LoopState {
         var coordinator: Coordinator?
@@ -45,8 +46,8 @@ package final class CoordinatorHost: ShardListener {
     private let eventLoop: any EventLoop
     private let state: NIOLoopBoundBox<LoopState>
 
-    /// Returns true while a mailbox must be read before the coordinator may close cases or send
-    /// reminders.
+    /// Returns true while mailboxes may hold unread customer replies. The coordinator closes no
+    /// cases and sends no reminders during that time.
     package let awaitsMail = Mutex<@Sendable () -> Bool>({ false })
 
     /// - Parameters:
@@ -109,9 +110,9 @@ package final class CoordinatorHost: ShardListener {
     /// Passes a shard's changes to the coordinator. Called on the store's thread.
     package func coordinatorNews(_ shard: ShardID, _ news: ShardNews) {
         heard(shard, news)
-        // A coordinator whose node has a replica of this shard learns of changes from that replica,
-        // but with a delay. Still notify it directly of changes that affect case assignment, so
-        // that a free agent does not wait.
+        // A coordinator on another node normally learns of the change from its own replica of this
+        // shard. Notify it directly if it has no such replica. Also do so if the change affects
+        // case assignment, because that replica lags and a free agent should not have to wait.
         let group = shards[Int(shard.rawValue)]
         guard group.isLeader, let leader = system.leader, leader != node,
             let placement = system.machine.state.placement(of: shard),
@@ -282,7 +283,9 @@ package final class CoordinatorHost: ShardListener {
         }
     }
 
-    /// Chooses a sweep that skips the timers which an unread or a lost reply may have stopped.
+    /// Chooses the command that fires due timers. Customer replies may be missing while mail has
+    /// not been fetched yet, or after a restore. The command then skips the timers that such a
+    /// reply could have cancelled.
     private func sweep(_ epoch: Epoch, asOf: Timestamp, limit: UInt32) -> ShardCommand {
         let awaitsMail = awaitsMail.withLock { $0 }()
         if let opened = system.machine.state.recentOpening(at: asOf) {

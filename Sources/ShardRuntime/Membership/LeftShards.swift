@@ -4,8 +4,9 @@ import CaseStore
 ///
 /// - `leaving-NNNN` exists until the shard is removed from the log and the store. If startup finds
 ///   it, the removal is resumed.
-/// - `left-NNNN` is permanent. It keeps an initial voter from bootstrapping the shard again after
-///   deleting its votes and acknowledged entries. If the shard returns, the node joins as a new
+/// - `left-NNNN` is permanent. Without it, a founding member of the shard would find no data at
+///   startup and bootstrap the shard again. That is unsafe, because the node has forgotten its
+///   votes and log entries. If the shard is assigned to the node again, the node joins as a new
 ///   member.
 package struct LeftShards: Sendable {
     package let files: any StoreFiles

@@ -13,12 +13,12 @@ import Synchronization
 /// any leader can continue a move. It reads the map linearizably before each change, because a
 /// leader with a stale map could add back a removed member.
 package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
-    /// The interval between reconciliation passes. Even adding a replica to a small shard takes
+    /// The interval between reconciliation passes. It is short because every replica move takes
     /// several passes.
     package static var milliseconds: Int64 { 100 }
-    /// The maximum number of groups led by this node in which new members catch up concurrently. It
-    /// equals the snapshot transfer limit, because further snapshots would be refused and retried
-    /// only after a second.
+    /// The maximum number of groups in which this leader brings new members up to date at once. It
+    /// equals the limit on snapshot transfers. A transfer above that limit would be refused, and
+    /// its retry would wait a second.
     static var catchingUpMax: Int { PeerLimits.snapshotsMax }
 
     /// A completion callback. `room` is the number of members that may still be added in this
@@ -92,8 +92,8 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
                 let state = system.machine.state
                 let voting = status.configuration.voters.incoming.voters
                 let voters = Placement.systemVoters(state, voting: voting)
-                // A leaving node remains a learner of the system group, because it needs the
-                // current map to move the shards that it still leads.
+                // A node that is leaving the cluster stays in the system group as a learner. It
+                // needs the current shard map to hand over the shards that it still leads.
                 let others = state.nodesForReplicas.filter { !voters.contains($0) }
                 return (voters, others + state.nodesLeaving)
             }
@@ -178,12 +178,12 @@ package final class MembershipReconciler<Machine: RoutedMachine>: Sendable {
         }
     }
 
-    /// Records a shard's Raft membership in the shard map. The report includes a log index, so that
-    /// reports can be ordered.
+    /// Records a shard's Raft membership in the shard map. The command includes a log index, so
+    /// that an outdated membership can be recognized.
     ///
-    /// A node deletes its replica once the map no longer lists it. The report therefore waits for
-    /// `isMembershipSettled`, which guarantees that the remaining members do not need that replica,
-    /// even after a crash.
+    /// Does nothing until `isMembershipSettled` is true, because a removed node deletes its replica
+    /// as soon as the map omits it. By then the remaining members no longer need that replica, even
+    /// after a crash.
     private func report(
         _ shard: ShardID,
         _ status: RaftStatus,

@@ -32,8 +32,8 @@ package protocol ShardFactory: Sendable {
         count: Int
     ) throws -> ReplicaHost<Machine>
 
-    /// Registers a replica for peer messages and with its shard's listeners. Called just before the
-    /// replica starts.
+    /// Registers a replica, so that it receives messages from peers and reports changes to its
+    /// shard's listeners. Called just before the replica starts.
     func introduce(_ replica: ReplicaHost<Machine>)
 
     /// Unregisters a replica.
@@ -219,9 +219,9 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
         map.belongs(factory.recovery.node, to: placement)
     }
 
-    /// Whether this node may remove its replica. The group must have reached its target membership,
-    /// and no updates to the shard map may be pending. Before that, this node could be a member
-    /// that the map does not list yet.
+    /// Whether this node may remove its replica of a shard. The shard map must not list this node
+    /// for the shard, and no replica moves may be pending. During a move, this node could already
+    /// be a member although the map does not show it yet.
     private func mayGo(_ placement: ShardPlacement, _ map: SystemState) -> Bool {
         #if CASECLUSTER_FAULTS
         if DeliberateFault.letsGoBeforeItsGroup.isOn {
@@ -274,8 +274,8 @@ package final class ReplicaManager<Factory: ShardFactory>: Sendable {
             guard mayGo, let replica = route.close() else { return settled(shard) }
             factory.dismiss(replica)
             replica.retire { [self] in
-                // The replica has stopped voting and acknowledging. Check the map again before
-                // deleting its data.
+                // The replica has stopped. Read the shard map again before deleting its data, in
+                // case the shard was assigned back to this node meanwhile.
                 askMap(shard) { [self] mayGo in
                     mayGo ? remove(replica, shard) : takeBack(replica, shard, route)
                 }

@@ -28,7 +28,7 @@ package final class NodeMeters: Sendable {
     package let sweptCases = Counter()
     /// The delay from when a shard's timer is due until the sweep that handles it completes.
     package let sweepLateness = Histogram()
-    /// The number of failed mailbox reads. The next counter is the number of mails moved to the
+    /// `mailboxFailures` counts failed mailbox reads. `mailboxRefusals` counts mails moved to the
     /// "Refused" folder.
     package let mailboxFailures = Counter()
     package let mailboxRefusals = Counter()

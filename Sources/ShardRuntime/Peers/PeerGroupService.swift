@@ -87,7 +87,8 @@ package final class PeerGroupService: Sendable {
         self.reading.withLock { $0 = reading }
     }
 
-    /// Sets the coordinator that receives other nodes' announcements and queries.
+    /// Sets the local coordinator, to which other nodes' queries and shard change notifications are
+    /// passed.
     package func hear(_ coordinator: CoordinatorHost) {
         self.coordinator.withLock { $0 = coordinator }
     }

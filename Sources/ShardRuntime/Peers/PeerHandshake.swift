@@ -8,7 +8,7 @@ package struct PeerHandshake: Sendable {
     /// The cluster's id, 16 bytes.
     package let cluster: [UInt8]
     package let node: NodeID
-    /// The cluster's name in certificates.
+    /// The cluster's name, as it appears in the nodes' certificates.
     package let token: String
     /// The shared secret that authenticates nodes on unencrypted connections. Nil if certificates
     /// are used.

@@ -12,9 +12,9 @@ package enum PeerLimits {
     /// The maximum size of a frame, unless a single message is larger. A frame takes a few
     /// milliseconds on a gigabit link, so heartbeats queued after it arrive in time.
     static let frameBytesMax = 1 << 20
-    /// The maximum total size in bytes of the messages with log entries that are queued for one
-    /// peer. Further messages are dropped, and Raft resends them. The limit equals the amount that
-    /// two replicas may have in flight. A longer queue would not help a lagging peer.
+    /// The maximum total size in bytes of the append messages queued for one peer. Further messages
+    /// are dropped, and Raft resends them. The limit is twice the amount that one replica may have
+    /// in flight. A longer queue would not help a lagging peer.
     static let outboxBytesMax = 32 << 20
     /// Extra outbox capacity for messages without entries, so that a flood of entries never causes
     /// a heartbeat to be dropped.
@@ -26,7 +26,7 @@ package enum PeerLimits {
     /// The initial delay before reconnecting a link. It doubles after each failure.
     static let reconnectMillisecondsMin: Int64 = 50
     /// The maximum reconnect delay. It is about half the duration of an election, so that a
-    /// recovered node is reconnected in time.
+    /// recovered node reconnects before an election is over.
     static let reconnectMillisecondsMax: Int64 = 500
     /// The timeout for the peer's hello. After it, the link reconnects.
     static let helloMillisecondsMax: Int64 = 3_000
@@ -50,7 +50,8 @@ package enum PeerLimits {
         limits.streamWindowBytes = 4 << 20
         limits.connectionWindowBytes = 16 << 20
         limits.streamOutboundBytesMax = 2 * messageBytesMax
-        // A node may forward all of its clients' in-flight requests to a single peer.
+        // Allow many streams, because a node may forward all of its clients' requests to a single
+        // peer.
         limits.concurrentStreamsMax = 4_096
         limits.abandonedHandlersMax = 4 * limits.concurrentStreamsMax
         limits.idleTime = nil

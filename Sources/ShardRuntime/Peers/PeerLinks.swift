@@ -214,6 +214,7 @@ package final class PeerLinks: PeerTransport {
 package enum PeerCallFailure: Error, Equatable {
     /// The peer definitely did not receive the request.
     case notSent
-    /// The peer refused the request, or its outcome is unknown.
+    /// The call ended with this error status. Either the peer refused the request, or it is unknown
+    /// whether the request took effect.
     case answered(RPCStatus)
 }

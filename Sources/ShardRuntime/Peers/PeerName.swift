@@ -9,8 +9,8 @@ package enum PeerName {
     /// Returns a node's name, such as `node-2.casecluster`.
     package static func of(_ node: NodeID, in token: String) -> String { "node-\(node).\(token)" }
 
-    /// Returns the first node of this cluster that is named in a verified certificate, or nil if
-    /// there is none.
+    /// Extracts the node ID from a verified certificate's DNS names, such as `node-2.casecluster`.
+    /// Uses the first name that belongs to the cluster `token`. Returns nil if there is none.
     package static func node(in token: String, _ identity: PeerIdentity?) -> NodeID? {
         for name in identity?.dnsNames ?? [] {
             let label = name.prefix { $0 != "." }.split(

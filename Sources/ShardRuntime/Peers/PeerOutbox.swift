@@ -14,7 +14,8 @@ package struct PeerOutbox {
     package var isEmpty: Bool { start == messages.count }
 
     /// Queues an encoded message. If the outbox is full, counts the message as dropped and returns
-    /// false. `isBulk` marks a message with entries, which may not use the reserved capacity.
+    /// false. `isBulk` marks a message with log entries, which must not use the capacity reserved
+    /// for heartbeats and other small messages.
     @discardableResult
     package mutating func add(_ message: [UInt8], isBulk: Bool) -> Bool {
         let limit = PeerLimits.outboxBytesMax + (isBulk ? 0 : PeerLimits.outboxReserveBytes)

@@ -151,8 +151,9 @@ package final class PeerService: Sendable {
         }
     }
 
-    /// Whether this kind of message is allowed on a link. Snapshots use a separate call.
-    /// CaseCluster does not forward proposals, transfers or reads as Raft messages.
+    /// Whether peers may send this kind of message on their Raft message stream. Snapshots use a
+    /// separate RPC. Proposals, leadership transfer requests and reads are never forwarded as Raft
+    /// messages.
     private static func travels(_ kind: ReplicaMessage.Kind) -> Bool {
         switch kind {
         case .append, .appendResponse, .heartbeat, .heartbeatResponse, .preVote,

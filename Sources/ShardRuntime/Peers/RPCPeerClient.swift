@@ -75,7 +75,8 @@ package struct RPCPeerClient: PeerClient {
         }
         ask(node, PeerMethods.read, request, within: time) { result in
             switch result {
-            // The query is safe to retry after any failure.
+            // Report any RPC failure as `notLeader`, so that the caller retries. This is safe,
+            // because a query changes nothing.
             case .failure: reply(.failure(.notLeader(leader: nil)))
             case .success(let response) where response.hasFailure:
                 reply(.failure(ReplicaFailure(response.failure)))

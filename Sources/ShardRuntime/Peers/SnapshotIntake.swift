@@ -80,7 +80,8 @@ package final class SnapshotIntake: Sendable {
             throw error
         }
         do {
-            // The sender may have been removed during the transfer.
+            // Check the sending node again, because it may have been removed from the cluster
+            // during the transfer.
             _ = try check(head.hello, group)
         } catch {
             receiver.abandonSnapshot()

@@ -82,7 +82,8 @@ package final class SnapshotSender: Sendable {
             }
             reply(failure)
         }
-        // The task may have finished already. Store it only if a transfer is still running.
+        // Store the task so that `stop` can cancel it. Skip this if `running` is 0, which means
+        // that the task has already finished.
         state.withLock { state in
             if state.running > 0 { state.tasks[id] = task }
         }
@@ -170,8 +171,8 @@ package final class SnapshotSender: Sendable {
             }
             call.writer.finish()
         } catch {
-            // Rethrow the original error, because the receiver's status is more informative than
-            // the cancellation.
+            // Cancel the call, but throw the caught error instead of CANCELLED. It may hold the
+            // receiver's reason for the failure.
             call.cancel()
             throw error
         }

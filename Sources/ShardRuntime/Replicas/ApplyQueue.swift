@@ -4,28 +4,30 @@ import ReplicaDriver
 /// Tracks committed Raft entries that wait to be applied, or that are in the store's open
 /// transaction.
 ///
-/// Large transactions are cheaper, because they write each database page only once, and rows need
-/// not be visible until they are read. A leader applies entries immediately, because callers wait
-/// for results, but keeps its transaction open across several batches. A follower collects entries
-/// for a while and applies them in one transaction, or earlier if a read needs them.
+/// The aim is large transactions, which are cheaper because they write each database page only
+/// once. A leader applies entries immediately, because callers wait for results, but keeps its
+/// transaction open across several batches. A follower collects entries for a while and applies
+/// them in one transaction. Both commit earlier if a read needs the rows.
 ///
-/// Measurements: a leader writes five pages per case comment with four comments per transaction,
-/// and two pages with forty. The key index benefits only from the largest batches, because its
-/// writes are scattered. With limits of one second and 1,024 entries, three fully loaded nodes used
-/// 9% less CPU per comment than with 250 ms and 256 entries.
+/// Measurements: with four case comments per transaction, a leader writes five pages per comment.
+/// With forty, it writes two. The index of idempotency keys benefits only from the largest
+/// transactions, because its writes are scattered. With limits of one second and 1,024 entries,
+/// three fully loaded nodes used 9% less CPU per comment than with 250 ms and 256 entries.
 ///
 /// This type does no I/O. Its owner must call `mustSchedule` after each change.
 package struct ApplyQueue<Ticket: Sendable> {
-    /// The maximum number of entries that are deferred, or held in an open transaction. It limits a
-    /// newly elected leader's backlog to about 50 ms of work per shard.
+    /// The maximum number of log entries that may wait to be applied, or stay in an open
+    /// transaction. Applying this many takes about 50 ms, which bounds the time per shard that a
+    /// new leader needs to catch up.
     static var patientEntriesMax: Int { 1_024 }
-    /// The maximum payload bytes that are deferred, or held in an open transaction.
+    /// The maximum total payload size of the log entries that wait to be applied. The same limit
+    /// holds for the entries in an open transaction.
     static var patientBytesMax: Int { 1 << 20 }
-    /// The maximum time for which entries are deferred (one second). While a feed is being watched,
-    /// the delay is at most one tick.
+    /// The maximum time for which applying an entry is deferred (one second). While a client
+    /// watches the change feed, the limit is one tick instead.
     static var patientTicksMax: Int { 40 }
-    /// A read that tolerates stale data triggers applying the deferred entries only if they are at
-    /// least this old (250 ms). With a lower value, frequent reads would prevent batching.
+    /// A read that allows stale data causes deferred entries to be applied only if they have waited
+    /// this many ticks (250 ms). With a lower value, frequent reads would prevent batching.
     static var staleTicksMax: Int { 10 }
     /// The maximum number of entries applied before other shards on the same thread get a turn.
     /// Applying this many takes a few milliseconds.
@@ -34,10 +36,10 @@ package struct ApplyQueue<Ticket: Sendable> {
     /// The contents of the store's open transaction.
     package struct Open {
         /// The applied entries, kept so that they can be applied again after a rollback. Their
-        /// callers already have the results, so the entries no longer hold tickets.
+        /// reply callbacks (tickets) have been removed, because the callers already have their
+        /// results.
         package var entries: [DeliveredEntry<Ticket>] = []
-        /// The number of entries in the transaction that had a ticket, meaning that a caller was
-        /// waiting for the result.
+        /// The number of entries in the transaction whose result a caller was waiting for.
         var tickets = 0
         package var bytes = 0
         package var ticks = 0
@@ -61,8 +63,8 @@ package struct ApplyQueue<Ticket: Sendable> {
     /// The age, in ticks, of the oldest dequeued entry that is not yet visible to readers. Nil if
     /// there is none.
     private var ticksTaken: Int?
-    /// True if `entries` contains a membership change. The replica cannot campaign until the change
-    /// is applied.
+    /// True if `entries` contains a membership change. The replica cannot start an election until
+    /// the change is applied.
     private var hasChange = false
     /// True while a backlog is being applied in several chunks.
     private var isDraining = false
@@ -75,9 +77,9 @@ package struct ApplyQueue<Ticket: Sendable> {
     /// True if this replica is the leader.
     package var leads = false
 
-    /// The maximum number of completed requests (tickets) in the open transaction. They count
-    /// against the shard's limit of in-flight requests until the transaction commits. The value is
-    /// therefore only a quarter of that limit.
+    /// The maximum number of requests that already have their result while the store's transaction
+    /// is still open. Until it commits, they count against the shard's limit of in-flight requests.
+    /// The value is a quarter of that limit, to leave capacity for new requests.
     let ticketsMax: Int
 
     package init(isPatient: Bool, inFlightMax: Int = .max) {
@@ -93,11 +95,12 @@ package struct ApplyQueue<Ticket: Sendable> {
         }
     }
 
-    /// Stops deferring entries up to `index`, including those not committed yet, because a reader
-    /// is waiting for them.
+    /// Requests that entries up to `index` be applied without delay, because a reader is waiting
+    /// for them. This also covers entries that Raft has not committed yet.
     mutating func applyPromptly(through index: LogIndex) { awaited = max(awaited, index) }
 
-    /// Stops deferring all pending entries if the oldest has waited at least `ticks` ticks.
+    /// Requests that all pending entries be applied without delay, if the oldest has waited at
+    /// least `ticks` ticks.
     mutating func applyPromptly(olderThan ticks: Int) {
         guard self.ticks >= ticks, let last = entries.last ?? open.entries.last else { return }
         applyPromptly(through: last.entry.index)
@@ -136,7 +139,7 @@ package struct ApplyQueue<Ticket: Sendable> {
     func mustCommit(isCommitWanted: Bool) -> Bool {
         guard let first = open.entries.first else { return false }
         return !isPatient || (!leads && !isDraining) || isCommitWanted || open.isUrgent
-            // Only a commit can show whether the disk has space again.
+            // If the disk was full, commit now to find out whether it has space again.
             || isFull
             || (first.entry.index <= awaited && !isAwaitedDraining)
             || open.ticks >= Self.patientTicksMax
@@ -145,7 +148,8 @@ package struct ApplyQueue<Ticket: Sendable> {
             || open.tickets >= ticketsMax
     }
 
-    /// Whether the next chunk of the backlog contains more entries that a reader is waiting for.
+    /// True if a backlog is being applied in chunks and a reader is waiting for the next queued
+    /// entry.
     private var isAwaitedDraining: Bool {
         isDraining && entries.first.map { $0.entry.index <= awaited } ?? false
     }
@@ -164,8 +168,8 @@ package struct ApplyQueue<Ticket: Sendable> {
         entries.removeFirst(Self.takenMax)
         isDraining = true
         for item in taken { bytes -= item.entry.payload.count }
-        // Keep `ticksWaiting` as an upper bound for the remaining entries, because their arrival
-        // times are not tracked.
+        // Do not reset `ticksWaiting`: it is still an upper bound on how long the remaining entries
+        // have waited.
         ticksTaken = max(ticksTaken ?? 0, ticksWaiting)
         return taken
     }
@@ -221,8 +225,8 @@ package struct ApplyQueue<Ticket: Sendable> {
         entries = again + entries
         ticksWaiting = max(ticksWaiting, ticksTaken ?? 0)
         ticksTaken = nil
-        // Keep the ticket count, because the driver still counts those completed tickets as in
-        // flight.
+        // Reset the transaction but keep `tickets`, its number of answered requests. The next
+        // commit must report them to the replica driver, which still counts them as in flight.
         open = Open(tickets: open.tickets)
         isScheduled = true
     }

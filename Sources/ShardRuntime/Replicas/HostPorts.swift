@@ -24,22 +24,23 @@ package final class ReplicaLink<Machine: StateMachine>: Sendable {
     /// Whether the replica has stopped.
     var isCut: Bool { target.withLock { $0.isCut } }
 
-    /// Sets the reference. Call it only when the replica starts, so that a replica that never
-    /// starts is not leaked.
+    /// Stores a strong reference to the replica. Do not call it before the replica starts: the
+    /// reference is cleared on stopping, so a replica that never started would leak.
     package func connect(_ host: ReplicaHost<Machine>) { target.withLock { $0.host = host } }
 
     package func cut() { target.withLock { $0 = Target(isCut: true) } }
 }
 
-/// The server's implementation of `ReplicaPorts`. It dispatches to the log thread, the store's lane
-/// and the peer links.
+/// The server's implementation of `ReplicaPorts`. It passes a replica's I/O to the log thread, the
+/// store's serial queue and the connections to other nodes.
 package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
     package typealias Ticket = ReplicaHost<Machine>.Ticket
 
     /// The delay before the store retries after a full disk.
     static var retryMilliseconds: Int64 { 500 }
 
-    /// The replica that owns these ports. It is notified of receipts and applied entries.
+    /// A reference to the owning replica, which is notified when log writes are durable and when
+    /// entries are applied.
     package let link = ReplicaLink<Machine>()
     private let group: GroupID
     private let node: NodeID
@@ -63,8 +64,8 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
     ) {
         self.group = group
         self.node = node
-        // Never defer entries of the system group, because every node checks permissions against
-        // its local replica.
+        // Always apply the system group's entries immediately. Every node checks permissions
+        // against its own replica of that group, so the replica must be current.
         queue = Mutex(ApplyQueue(isPatient: group != .system, inFlightMax: inFlightMax))
         self.machine = machine
         log = environment.log
@@ -153,13 +154,13 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
 
     private func scheduleApply() {
         guard !lane.submit({ [self] in applyGathered() }) else { return }
-        // The lane is closed because the node is stopping. The entries are committed and will be
-        // applied after a restart.
+        // The store's serial queue is closed because the node is stopping. The entries are
+        // committed and will be applied after a restart.
         answerUnknown(queue.withLock { $0.takeAll() })
     }
 
-    /// Applies queued entries in the open transaction, and commits it if that is due. Runs on the
-    /// store's lane.
+    /// Applies queued entries in the open transaction, and commits the transaction if a commit is
+    /// due. Runs on the store's serial queue.
     @specialized(where Machine == ShardMachine)
     private func applyGathered() {
         let batch: [DeliveredEntry<Ticket>]? = queue.withLock { queue in
@@ -181,8 +182,8 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         } catch {
             return fail(error)
         }
-        // Schedule a new task for any remaining entries, so that other shards on the same lane run
-        // first.
+        // Schedule a new task for any remaining entries, so that other shards on the same serial
+        // queue get a turn first.
         let isCommitWanted = machine.isCommitWanted
         if queue.withLock({ $0.taskEnded(isCommitWanted: isCommitWanted) }) { scheduleApply() }
     }
@@ -196,8 +197,9 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         precondition(answers.count == batch.count, "one answer for each entry")
         meters.apply.observe(nanoseconds: NodeMeters.now() - began)
         meters.applied.add(UInt64(batch.count))
-        // Record the batch before replying. If a caller then reads its own write, the read finds
-        // the batch in the open transaction and triggers the commit.
+        // Record the batch as applied before replying. The caller may read its write right after
+        // the reply. That read triggers a commit only if `queue` knows that the open transaction
+        // contains the batch.
         queue.withLock { $0.applied(batch) }
         for (item, answer) in zip(batch, answers) { Self.answer(item, answer) }
     }
@@ -289,10 +291,11 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         }
     }
 
-    /// Replaces the store with a received snapshot. Runs on the store's lane. Returns false on
-    /// failure, which stops the node.
+    /// Replaces the store with a received snapshot. Runs on the store's serial queue. Returns false
+    /// on failure, which stops the node.
     private func install(_ snapshot: Snapshot) -> Bool {
-        // The snapshot already includes any entries that were blocked by a full disk.
+        // Clear the disk-full flag. Entries that were waiting for disk space no longer need to be
+        // applied, because the snapshot includes them.
         setFull(false)
         let (waiting, open) = queue.withLock { ($0.takeAll(), $0.takeOpen()) }
         answerUnknown(waiting)
@@ -303,8 +306,8 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
             fail(error)
             return false
         }
-        // Report the entries as applied only after the installation, because waiting readers then
-        // read the store immediately.
+        // Report the entries as applied only now that the snapshot is installed. The report wakes
+        // waiting readers, which must not see the old store.
         if let last = waiting.last ?? open.entries.last {
             let tickets = open.tickets + waiting.count { $0.ticket != nil }
             host?.applied(through: last.entry.index, tickets: tickets, bytes: 0)

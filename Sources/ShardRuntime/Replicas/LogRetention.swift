@@ -14,14 +14,17 @@ package struct LogRetention: Sendable {
     /// in-memory log. An entry count alone would not, because one entry can hold megabytes.
     static let checkpointBytes = 32 << 20
 
-    /// Whether the entries since a checkpoint are mostly files and raw mails. Entries stay in memory until the next checkpoint.
-    /// Waiting pays only for small ones, which rewrite the same pages, so files get a checkpoint every 2 MiB.
+    /// Whether the entries since the last checkpoint look like files or raw mails: at least 16 KiB
+    /// on average and 2 MiB in total. Such entries are checkpointed early to free their memory.
+    /// Waiting would save no I/O, because unlike small entries they do not rewrite the same
+    /// database pages.
     static func areFiles(entries: Int, bytes: Int) -> Bool {
         bytes >= max(2 << 20, entries * (16 << 10))
     }
 
-    /// The log has enough capacity for this many groups to hold `checkpointBytes` of entries each
-    /// between checkpoints. Usually the load is spread over more groups, each with less data.
+    /// The log has room for this many Raft groups to each accumulate `checkpointBytes` of entries
+    /// between checkpoints. The same room also serves more groups with less data each, which is the
+    /// usual case.
     static let groupsBehindMax = 8
     /// The minimum segment size at which the log can store the largest allowed mail, chat or call.
     private static let largeSegmentBytes = 32 << 20
@@ -46,8 +49,9 @@ package struct LogRetention: Sendable {
             )
             : .small(segmentBytes: segmentBytes)
         func segments(_ bytes: Int) -> Int { (bytes + segmentBytes - 1) / segmentBytes }
-        // An idle log needs the open segment plus the retained bytes. A busy log also needs the
-        // previous segment and the entries that await checkpoints.
+        // An idle log needs space for the segment being written and for the entries kept for
+        // lagging followers. A busy log also needs the previous segment and the entries that no
+        // checkpoint covers yet.
         log.segmentsIdleMax = min(max(2, 1 + segments(retainedBytes)), Self.segmentsLimit)
         log.segmentsMax = min(
             1 + log.segmentsIdleMax + segments(Self.groupsBehindMax * Self.checkpointBytes),
@@ -66,8 +70,8 @@ package struct LogRetention: Sendable {
         limits.proposalsMax = inFlightMax
         limits.payloadBytesMax = log.recordBytesMax
         limits.retainedBytes = min(limits.retainedBytes, retainedBytes / groups)
-        // In the worst case, every group has an active follower far behind, and the node keeps four
-        // times `retainedBytes`.
+        // While a follower is responding but far behind, a group may keep four times its normal
+        // amount of log. If all groups do so, the node keeps four times `retainedBytes`.
         limits.heldBytesMax = 4 * limits.retainedBytes
         limits.heldForSnapshotBytesMax = max(4 * retainedBytes, limits.heldBytesMax)
         precondition(limits.retainedBytes <= limits.heldBytesMax)

@@ -74,7 +74,8 @@ package final class LogWriter: @unchecked Sendable {
     private let isHeldByAny = Atomic(false)
     /// Jobs that the log refused because the disk is full, in submission order.
     private var stalled: [Job] = []
-    /// Jobs in the log's open batch. They stay here if a full disk prevents their sync.
+    /// Jobs that were appended to the log but not yet synced. They stay here if the sync fails
+    /// because the disk is full.
     private var unsynced: [Job] = []
     /// The number of consecutive ticks without writes.
     private var looksQuiet = 0
@@ -114,7 +115,7 @@ package final class LogWriter: @unchecked Sendable {
     /// Reports that a store on the same disk has no space to apply entries. Thread-safe.
     func storeRanFull() { report { $0.fullStores += 1 } }
 
-    /// Reports that a previously full store has space again, or no longer needs any.
+    /// Reports that a store is no longer waiting for disk space. It undoes `storeRanFull`.
     func storeHasRoom() { report { $0.fullStores -= 1 } }
 
     /// Queues a job for the next batch. It can be called from any thread, and the reply runs on the
@@ -275,8 +276,8 @@ package final class LogWriter: @unchecked Sendable {
             if !unsynced.contains(where: \.isAwaited) { unsynced = [] }
             setFull(!stalled.isEmpty)
         }
-        // If the disk is full, apply the segment limit of an idle log. That limit is lower, so more
-        // segments are freed.
+        // If the disk is full, treat the log as idle. An idle log may keep fewer segments, so more
+        // space is freed.
         noteHolders(isIdle: isFull)
         segments.store(log.segmentCount, ordering: .relaxed)
     }
@@ -302,15 +303,15 @@ package final class LogWriter: @unchecked Sendable {
             let byGroup = Dictionary(uniqueKeysWithValues: receipts.map { ($0.group, $0) })
             let jobs = unsynced
             unsynced = []
-            // The log returns one receipt per group. A replica has only one write in flight, so the
-            // group identifies the write.
+            // The log confirms a sync with one receipt per Raft group. Each group has only one
+            // write in flight, so the group ID is enough to match a receipt to its write.
             for job in jobs {
                 if let group = job.remove { observer?.forgot(group) }
                 job.removed?()
                 guard let reply = job.reply, let group = job.write?.group else { continue }
                 guard let receipt = byGroup[group] else {
-                    // There is no receipt if the group was removed while the write was queued. Its
-                    // replica has already stopped.
+                    // The log does not confirm a write if its group was removed while the write was
+                    // queued. No reply is needed, because the group's replica has already stopped.
                     precondition(
                         jobs.contains { $0.remove == group },
                         "a group that was written to gets a receipt"
@@ -344,8 +345,8 @@ package final class LogWriter: @unchecked Sendable {
             }
             if let snapshot = write.snapshot {
                 records.append(.snapshot(write.group, snapshot.id))
-                // Record the membership in the log too, because the store holds it only after the
-                // first membership change.
+                // Record the snapshot's membership in the log. The store does not contain the
+                // membership if it has never changed.
                 records.append(
                     .configuration(write.group, snapshot.configuration.encodedBytes)
                 )

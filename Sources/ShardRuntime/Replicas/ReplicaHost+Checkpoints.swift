@@ -83,8 +83,8 @@ extension ReplicaHost {
     }
 
     /// Removes erased data from the on-disk log, after a checkpoint has removed it from the store
-    /// and its WAL. Lagging followers can still catch up, because the in-memory log keeps both the
-    /// original entries and the erase command.
+    /// and its WAL. The in-memory log is not changed, so lagging followers can still catch up from
+    /// it. They then apply the erase command too.
     func eraseFromLog(_ outcome: MachineCheckpoint, _ state: inout LoopState) {
         let erased = machine.erasedIndex
         guard !outcome.isUnfinished, erased > state.erasedIndex, erased <= state.lastCheckpointIndex

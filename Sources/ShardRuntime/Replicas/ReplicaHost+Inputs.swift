@@ -69,7 +69,8 @@ extension ReplicaHost {
         submit(.status(reply))
     }
 
-    /// Keeps entries for a backup, up to a size. Nil keeps none.
+    /// Keeps the log entries after the given index, up to `bytesMax` bytes, because they are not
+    /// backed up yet. Pass nil to keep no entries for the backup.
     package func keep(_ unshipped: (after: LogIndex, bytesMax: Int)?) { submit(.keep(unshipped)) }
 
     /// Runs `body` on the event loop, with the entries that are kept in memory.
@@ -89,8 +90,8 @@ extension ReplicaHost {
     /// Reports that the log has made a write durable.
     func persisted(_ receipt: StorageReceipt) { submit(.persisted(receipt)) }
 
-    /// Reports that the store has applied the entries through `index` and replied to the requests
-    /// (tickets) that waited for them.
+    /// Reports that the store has applied the entries through `index`. `tickets` is the number of
+    /// waiting callers that got their results.
     package func applied(through index: LogIndex, tickets: Int, bytes: Int) {
         submit(.applied(through: index, tickets: tickets, bytes: bytes))
     }

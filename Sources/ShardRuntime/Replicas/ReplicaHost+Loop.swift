@@ -82,8 +82,8 @@ extension ReplicaHost {
         }
     }
 
-    /// Handles an input after the replica has retired. Requests are never proposed. They fail with
-    /// `.notLeader`, so that callers try another node.
+    /// Handles an input after this node has left the Raft group. Requests fail with `.notLeader`
+    /// without being proposed, so that callers try another node.
     private func pass(_ input: Input, _ state: LoopState) {
         switch input {
         case .request(let request): request.fail(.notLeader(leader: nil))
@@ -100,7 +100,8 @@ extension ReplicaHost {
         guard !state.isStopped else { return }
         state.ticksSinceCheckpoint += 1
         if log.isHeld(by: group) { releaseLog(&state) }
-        // After an erasure, checkpoint immediately instead of waiting for the regular interval.
+        // If a case was erased, checkpoint now instead of at the regular interval, so that its data
+        // leaves the disk soon.
         if machine.erasedIndex > state.erasedIndex { hastenCheckpoint(&state) }
         state.driver.holdBack(!clock.mayLead)
         preferLeader(&state)
@@ -111,8 +112,8 @@ extension ReplicaHost {
         giveWayIfFull(&state)
         guard !state.waiting.isEmpty else { return }
         state.waitingTicks += 1
-        // In a single-voter group, requests keep waiting, because callers have no other node to
-        // try.
+        // Fail requests that have waited too long, so that callers try another node. A single-voter
+        // group has no other node, so its requests keep waiting.
         if state.waitingTicks >= Self.waitingTicksMax,
             !state.driver.membership.isSingleVoter
         {
@@ -123,7 +124,8 @@ extension ReplicaHost {
     private func preferLeader(_ state: inout LoopState) {
         let preferred = state.preferred.flatMap { $0 == node ? nil : $0 }
         let isLed = state.driver.currentLeadership.leader == preferred
-        // Use the preferred node only if it is a valid transfer target or is already the leader.
+        // Ignore the preferred leader unless it already leads or is currently allowed to take over
+        // leadership.
         state.driver.preferredLeader = preferred.flatMap {
             isLed || transferTargets.contains($0) ? $0 : nil
         }
@@ -142,9 +144,9 @@ extension ReplicaHost {
         }
     }
 
-    /// After a full cluster restart, all election timers fire at about the same time and may split
-    /// the vote. The preferred leader therefore campaigns early, several times, unless another node
-    /// was faster.
+    /// Makes the preferred leader campaign early after startup, and retry until it hears from a
+    /// leader or the term changes. Otherwise, after a full cluster restart, all election timers
+    /// would fire together and could split the vote.
     private func standFirst(_ state: inout LoopState) {
         guard state.ticksAlone < ReplicaTicker.electionTicks, clock.mayLead else { return }
         let now = state.driver.currentLeadership
@@ -161,7 +163,8 @@ extension ReplicaHost {
         if first == node { state.driver.campaign() }
     }
 
-    /// Ticks the driver. A resigning follower gets no ticks, which keeps it from campaigning.
+    /// Advances the Raft driver by one tick. A follower that is shutting down gets no ticks, so it
+    /// never starts an election.
     private func passTick(_ number: Int, _ state: inout LoopState) {
         guard state.isResigning else { return state.driver.tick(number) }
         guard state.driver.leads else { return }
@@ -222,8 +225,8 @@ extension ReplicaHost {
             if let deadline, deadline < eventLoop.now {
                 return reply(.failure(.notLeader(leader: nil)))
             }
-            // Refuse the command up front, so that it cannot block other work. Reads are still
-            // served.
+            // If the disk is full, refuse the command before proposing it, so that it cannot block
+            // other work. Reads are still served.
             if log.isFull || ports.isStoreFull { return fail(request, .diskFull) }
             state.lastStamp = max(state.lastStamp, clock.now(), machine.time)
             let payload = machine.encode(command, at: state.lastStamp)
@@ -242,8 +245,8 @@ extension ReplicaHost {
             return cell
         }
         if now.isReady, !before.isReady {
-            // The log may contain timestamps later than the local clock, so advance the clock to
-            // the latest one.
+            // This replica has just become leader. Advance its clock to at least the last applied
+            // timestamp, so that new commands are not stamped earlier.
             clock.raise(to: machine.time)
         }
         state.isReady = now.isReady && !state.isStopped
@@ -321,8 +324,8 @@ extension ReplicaHost {
         heardAt.withLock { $0 = monotonic }
         let isWanted = state.driver.receiveSnapshot(message)
         if !isWanted { ports.snapshots.discard(id) }
-        // Report success even if the snapshot is not needed. The Raft core has told the leader
-        // which entries this replica has.
+        // Report a successful transfer even if the snapshot was discarded. The leader learns which
+        // entries this replica has from the Raft core's own response.
         reply(true)
     }
 

@@ -41,8 +41,8 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
     /// How long a leader's disk may be full before it transfers leadership (one second). A
     /// checkpoint often frees space within that time.
     package static var fullTicksMin: Int { 40 }
-    /// The interval between transfer attempts while a leader's disk stays full (ten seconds). It
-    /// limits leadership churn if all disks are full.
+    /// The interval between a leader's attempts to transfer leadership while its disk stays full
+    /// (ten seconds). It keeps leadership from moving constantly if all nodes' disks are full.
     package static var fullTicks: Int { 400 }
 
     package enum Ticket: Sendable {
@@ -139,11 +139,12 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
         var bytesSinceCheckpoint = 0
         var ticksSinceCheckpoint: Int64 = 0
         var lastCheckpointIndex: LogIndex
-        /// The index up to which `releaseLog` has compacted the on-disk log to free shared
-        /// segments.
+        /// The index up to which `releaseLog` has compacted this group's on-disk log. That frees
+        /// segment files, which all groups share.
         var releasedIndex: LogIndex
-        /// The index of the last erase command whose data the log was asked to purge. It starts at
-        /// zero, so that a purge interrupted by a restart is requested again.
+        /// The index of the last erase command after which this replica asked for the on-disk log
+        /// to be purged. A restart resets it to zero, so a purge that the restart interrupted is
+        /// requested again.
         var erasedIndex = LogIndex.zero
         var checkpointRuns = false
         /// True if the last checkpoint could not finish. The next one then waits for the retry
@@ -294,8 +295,8 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
         let initial = LoopState(
             driver: driver,
             lastStamp: machine.time,
-            // Use at least 1 to force a checkpoint, because the store's WAL may still hold data
-            // erased before the restart.
+            // Count at least one entry, so that a checkpoint runs after every restart. It removes
+            // any erased data that is still in SQLite's WAL.
             sinceCheckpoint: max(
                 1,
                 applied.index.rawValue - min(applied.index, recovered.log.base.index).rawValue

@@ -7,8 +7,8 @@ import ReplicationLog
 /// The log and a store are inconsistent, which means that synced data was lost. The node must not
 /// start.
 package enum RecoveryError: Error, Equatable, Sendable, CustomStringConvertible {
-    /// The store has applied entries that are missing from the log, although every entry is logged
-    /// first.
+    /// The store has applied entries that are missing from the log. Entries are logged before they
+    /// are applied, so the log has lost data.
     case storeAheadOfLog(group: String, applied: UInt64, lastIndex: UInt64)
     /// The log no longer has entries that the store still has to apply.
     case logStartsAfterStore(group: String, applied: UInt64, firstIndex: UInt64)
@@ -73,9 +73,9 @@ package struct ReplicaRecovery: Sendable {
 
     /// Loads a group's log into memory and checks that it is consistent with the store.
     ///
-    /// `membership` is the store's membership at `applied`, and is empty before the first change.
-    /// `founding` is the initial membership for a new group. It is written as the group's first log
-    /// record, so a different value on a later start has no effect.
+    /// `membership` is the store's membership at `applied`, or empty if the membership has never
+    /// changed. `founding` lists the initial members. It is written to the log for a new group, and
+    /// ignored on later starts.
     package func start(
         of id: GroupID,
         applied: SnapshotID,
@@ -115,9 +115,9 @@ package struct ReplicaRecovery: Sendable {
         )
     }
 
-    /// Returns the membership at the store's applied index. Uses the store's membership, or
-    /// otherwise the initial membership in the log. Logs in the first format have neither, and
-    /// always belong to a single-node cluster.
+    /// Returns the Raft membership at the store's applied index. If the store has none, uses the
+    /// initial membership in the log. If the log has none either, it is in the oldest file format,
+    /// which only single-node clusters used.
     private func configuration(
         _ found: RecoveredGroup,
         _ membership: [UInt8]
@@ -136,7 +136,8 @@ package struct ReplicaRecovery: Sendable {
         var next = found.base.index.next
         while next <= found.last.index {
             let from = next
-            // Read on the log's thread, because other groups' replicas may already be running.
+            // Read on the log's thread. The log is not thread-safe, and the replicas of other
+            // groups may already be writing to it.
             let page = try log.withLog { log in
                 try log.entries(
                     group,

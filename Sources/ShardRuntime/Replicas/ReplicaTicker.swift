@@ -20,9 +20,9 @@ package final class ReplicaTicker: Sendable {
     /// The minimum is ten times the delay that a slow disk or busy CPU usually adds to a heartbeat.
     /// If a follower still times out too early, pre-vote keeps it from deposing the leader.
     package static let electionTicks = 16
-    /// The interval at which the preferred leader starts elections after startup (100 ms). The
-    /// peers are usually connected by the first attempt. There is time for three more attempts
-    /// before the other replicas' election timers can fire.
+    /// After startup, the preferred leader campaigns at this interval (100 ms). The first attempt
+    /// usually reaches the peers. If not, three more fit in before any other replica's election
+    /// timeout.
     static let firstStandTicks = 4
 
     private struct Ticked: Sendable {

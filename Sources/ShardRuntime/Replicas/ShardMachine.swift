@@ -34,7 +34,8 @@ package final class ShardMachine: StoredMachine {
     /// The current store. It may be closed at any moment if a snapshot replaces it. See `read`.
     package var store: ShardStore { stores.now }
 
-    /// Adds a listener, which is notified of changes on the store's lane after each transaction.
+    /// Adds a listener that is notified of changes after each transaction. It is called on the
+    /// store's serial queue.
     package func listen(_ listener: any ShardListener) {
         listeners.withLock { $0.append(listener) }
     }
@@ -67,8 +68,8 @@ package final class ShardMachine: StoredMachine {
         do {
             return try body(store)
         } catch {
-            // Retry once if a snapshot replaced the store. A second failure is not reported as
-            // damage, because another replacement may have caused it.
+            // If a snapshot has replaced the store, retry once on the new store. If the retry fails
+            // too, do not call `onDamage`, because the store may just have been replaced again.
             if let now = stores.successor(of: store) { return try body(now) }
             if error.isDamage, !isClosed.load(ordering: .acquiring) { onDamage(error) }
             throw error
@@ -103,8 +104,8 @@ package final class ShardMachine: StoredMachine {
         return answers
     }
 
-    /// Notifies listeners before the transaction commits. They must read linearizably to see the
-    /// change.
+    /// Notifies listeners of a change whose transaction is not committed yet. To see the change,
+    /// they must use a linearizable read, which waits for the commit.
     private func tell(_ news: ShardNews) {
         for listener in listeners.withLock({ $0 }) { listener.coordinatorNews(shard, news) }
     }
@@ -138,15 +139,15 @@ extension ShardMachine {
 
     package func replace(_ swap: () throws -> Void) throws {
         try stores.replace(swap)
-        // Read the earliest case timer from the snapshot. This node never applied the commands that
-        // set the timers, so it has not reported them yet.
+        // Report the snapshot's earliest case timer to the coordinator. Timers are normally
+        // reported when commands are applied, but installing the snapshot skipped those commands.
         let due = try store.read { reader throws(StoreError) in try reader.nextDueAt() }
         tell(ShardNews(due: due, movesCases: true))
         for listener in listeners.withLock({ $0 }) { listener.shardChanged(shard) }
     }
 }
 
-/// Receives a shard's change notifications on the store's lane. Its methods must not block.
+/// Receives a shard's change notifications on the store's serial queue. Its methods must not block.
 package protocol ShardListener: Sendable {
     /// Whether a client is watching the feeds and needs every change without delay.
     var isWatching: Bool { get }

@@ -113,8 +113,8 @@ package final class SnapshotTraffic: Sendable {
             do {
                 let expected = SnapshotInfo(snapshot)
                 let prepared = try file.installer.prepare(expected, over: file.applied.index)
-                // The snapshot is a duplicate, and the store has moved past it. The replica will
-                // report its position to the leader.
+                // Nil means that the store already has all of the snapshot's entries. Reply with
+                // success. The replica will tell the leader which entries it has.
                 guard let found = prepared else { return reply(true) }
                 guard Self.agrees(found, snapshot) else {
                     try file.installer.discard(expected)
@@ -129,8 +129,9 @@ package final class SnapshotTraffic: Sendable {
         }
     }
 
-    /// Whether the membership in the file matches the sender's message. The file has no membership
-    /// before the first change.
+    /// Whether the membership stored in the snapshot file matches the one in the sender's message.
+    /// Also true if the file stores none, which means that the group's membership has never
+    /// changed.
     private static func agrees(_ found: SnapshotInfo, _ snapshot: Snapshot) -> Bool {
         do {
             let kept = try Configuration(stored: found.configuration)
@@ -140,7 +141,7 @@ package final class SnapshotTraffic: Sendable {
         }
     }
 
-    /// Deletes a prepared snapshot that the replica does not need.
+    /// Deletes a received snapshot that was ready to install but is not needed.
     func discard(_ id: SnapshotID) {
         perform { [self] in
             try file?.installer.discard(SnapshotInfo(index: id.index, term: id.term))
@@ -156,8 +157,8 @@ package final class SnapshotTraffic: Sendable {
         }
     }
 
-    /// Replaces the store with the prepared snapshot. Call it on the store's lane, after the log
-    /// has durably recorded the snapshot.
+    /// Replaces the store with the prepared snapshot. Call it on the store's serial queue, after
+    /// the log has durably recorded the snapshot.
     func install(_ id: SnapshotID) throws {
         guard let file else { preconditionFailure("nothing comes in without a file") }
         let installer = file.installer
@@ -170,7 +171,8 @@ package final class SnapshotTraffic: Sendable {
     private func end() { state.withLock { $0.isReceiving = false } }
 
     private func perform(_ body: @escaping @Sendable () throws -> Void) {
-        // If the lane is closed, the node is stopping. The next startup deletes any leftover files.
+        // If the queue refuses this job, the node is stopping. The next startup deletes any
+        // leftover files.
         lane.submit { [self] in
             do {
                 try body()

@@ -20,13 +20,14 @@ package struct Staleness {
     /// The maximum number of commit index samples kept while the store lags. They cover three
     /// seconds of lag. Beyond that, staleness is overestimated.
     static let marksMax = 128
-    /// The minimum interval between samples in `marks`, in milliseconds.
+    /// The minimum interval between two samples of the leader's commit index, in milliseconds.
     package static let apart = ReplicaTicker.milliseconds
     /// If two ticks are further apart than this, the process is assumed to have been paused. The
     /// value equals the minimum election timeout.
     static let gapMax = Int64(ReplicaTicker.electionTicks) * ReplicaTicker.milliseconds
-    /// How long commit indexes are ignored after a process pause, because they may come from a
-    /// deposed leader. Such a leader steps down within two quorum checks.
+    /// How long commit indexes are ignored after this process was paused, because they may come
+    /// from a leader that has since been replaced. Such a leader steps down within two election
+    /// timeouts.
     static let doubt = 2 * gapMax
 
     private struct Mark {
@@ -34,8 +35,8 @@ package struct Staleness {
         var at: Int64
     }
 
-    /// The reported commit indexes that the store has not reached yet, ordered by both time and
-    /// index.
+    /// The leader's commit indexes that the store has not applied yet, each with the time it was
+    /// received. Oldest first.
     private var marks: [Mark] = []
     private var applied: LogIndex
     /// The latest time as of which the store is known to contain all committed entries.
@@ -57,8 +58,8 @@ package struct Staleness {
     package mutating func heard(_ committed: LogIndex, at now: Int64, isSure: Bool = false) {
         guard isSure || (now >= doubtedUntil && !stoodStill(at: now)) else { return }
         if committed <= applied {
-            // If a higher commit index is still pending in `marks`, this lower one does not prove
-            // that the store is up to date.
+            // The store has applied this commit index. It is up to date, unless `marks` holds a
+            // higher commit index that was reported earlier.
             if marks.isEmpty { completed(at: now) }
             return
         }

@@ -4,7 +4,7 @@ import RaftCore
 import ReplicaDriver
 
 /// The state that a replica applies its entries to. All calls except `encode` and the read-only
-/// properties run on the replica's store lane.
+/// properties run on the store's serial queue.
 package protocol StateMachine: Sendable {
     associatedtype Command: Sendable
     associatedtype Answer: Sendable
@@ -13,8 +13,8 @@ package protocol StateMachine: Sendable {
     var applied: SnapshotID { get }
     /// The latest timestamp applied. New commands are stamped with this time or a later one.
     var time: Timestamp { get }
-    /// The index of the last entry that erased data from the store. The log must be compacted up to
-    /// this index.
+    /// The index of the last entry that erased data from the store. Earlier log entries may still
+    /// contain that data, so the log must be compacted up to this index.
     var erasedIndex: LogIndex { get }
     /// The machine's file, for taking and installing snapshots. Nil if the machine does not support
     /// snapshots.
@@ -50,8 +50,8 @@ extension StateMachine {
 package struct MachineCheckpoint: Sendable {
     /// The index up to which the store is now durable. Nil if no new durable index is known.
     package var durable: LogIndex?
-    /// True if another checkpoint is needed: readers blocked this one, or the store's write-ahead
-    /// log still contains erased text.
+    /// True if the checkpoint must be repeated, because readers blocked it or the store's
+    /// write-ahead log still contains erased text.
     var isUnfinished = false
 
     package init(durable: LogIndex? = nil, isUnfinished: Bool = false) {
@@ -79,11 +79,11 @@ package protocol MachineFile: Sendable {
     /// the snapshot thread, concurrently with `apply`.
     func copy(to place: StoreLocation) throws -> SnapshotInfo
 
-    /// Closes the file permanently. No operation on it may be in flight on any lane.
+    /// Closes the file permanently. No other thread may still be using it.
     func close() throws
 
     /// Closes the file, calls `swap` to replace it, and opens the new file. Runs on the store's
-    /// lane. Waits for running reads, which have a time limit.
+    /// serial queue. Waits for running reads, which have a time limit.
     func replace(_ swap: () throws -> Void) throws
 }
 

@@ -21,7 +21,7 @@ package final class ReplaceableStore<Store: MachineStore>: Sendable {
 
     init(_ store: Store) { current = Mutex(store) }
 
-    /// The current store. Another thread may close it at any time.
+    /// The current store. Another thread may close it at any time to install a snapshot.
     var now: Store { current.withLock { $0 } }
 
     /// Returns the store that replaced `store`, or nil if it was not replaced. Waits for any

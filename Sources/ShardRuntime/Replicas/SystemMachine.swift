@@ -56,7 +56,7 @@ package final class SystemMachine: StoredMachine {
     /// every RPC.
     package var version: Version { cell.withLock { $0 } }
 
-    /// Registers a listener that is called on the store's lane after each batch is applied.
+    /// Registers a listener that is called on the store's serial queue after each batch is applied.
     package func listen(_ listener: @escaping @Sendable (SystemState) -> Void) {
         listeners.withLock { $0.append(listener) }
     }
@@ -105,8 +105,8 @@ package final class SystemMachine: StoredMachine {
         return answers
     }
 
-    /// Does nothing: `apply` commits each batch immediately, because every node checks permissions
-    /// against its own replica of this group.
+    /// Does nothing, because `apply` already commits each batch. Permission checks read this state,
+    /// so changes must be visible immediately.
     package func commit() {}
 
     package var isCommitWanted: Bool { true }

@@ -39,8 +39,8 @@ extension GroupRoute {
         }
     }
 
-    /// Replies with the read index. The leader confirms its leadership with a quorum separately for
-    /// this request.
+    /// Replies with the read index, after a quorum has confirmed that the local replica still
+    /// leads.
     package func answerReadIndex(
         reply: @escaping @Sendable (Result<LogIndex, ReplicaFailure>) -> Void
     ) {

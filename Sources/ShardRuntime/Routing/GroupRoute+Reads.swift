@@ -4,7 +4,7 @@ import RaftCore
 import ReplicaDriver
 import Synchronization
 
-/// Says where a linearizable read can find all acknowledged writes.
+/// Says whether the local replica can serve a linearizable read.
 package enum ReadGrant: Sendable {
     /// The local store is up to date and can serve the read.
     case here
@@ -33,7 +33,7 @@ extension GroupRoute {
         grantRead { reply($0.failure) }
     }
 
-    /// Determines whether the local store or another replica must serve a linearizable read.
+    /// Decides where a linearizable read can be served: from the local store or by another replica.
     package func grantRead(_ reply: @escaping @Sendable (ReadGrant) -> Void) {
         guard let local else { return reply(.refused(.notLeader(leader: leader))) }
         let deadline = eventLoop.now + .milliseconds(Self.readMilliseconds)
@@ -50,8 +50,8 @@ extension GroupRoute {
         }
     }
 
-    /// Batches all waiting reads into one read index request. A read only joins a request that is
-    /// sent after the read arrived.
+    /// Batches waiting reads into one read index request. A read never joins a request that was
+    /// already sent, because that request's index could miss recent writes.
     private func gather(_ reply: @escaping @Sendable (ReadGrant) -> Void) {
         let (asks, isFull) = reads.withLock { reads -> (Bool, Bool) in
             guard reads.waiting.count < Self.readsMax else { return (false, true) }

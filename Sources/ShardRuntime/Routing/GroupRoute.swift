@@ -4,20 +4,20 @@ import RaftCore
 import ReplicaDriver
 import Synchronization
 
-/// Routes this node's requests to one group: to the local replica if it is the leader, otherwise in
-/// one hop to the leader.
+/// Routes this node's requests to the leader of one Raft group. The leader is either the local
+/// replica or one network hop away.
 ///
-/// One call proposes a command at most once. Unless a failure reports an unknown outcome, the
-/// command was definitely not proposed. A granted read sees every write that was acknowledged
-/// before the read arrived.
+/// Each call proposes its command at most once. If the call fails with `outcomeUnknown`, the
+/// command may have been proposed. After any other failure, it was not. A successful read sees
+/// every write that was acknowledged before the read arrived.
 package final class GroupRoute<Machine: RoutedMachine>: Sendable {
     package typealias Outcome = Result<Machine.Answer, ReplicaFailure>
 
-    /// The timeout for a forwarded command, in milliseconds. It covers an election and is about as
-    /// long as a client waits.
+    /// The timeout for a command forwarded to the leader, in milliseconds. It is long enough for a
+    /// leader election, and close to a client's own timeout.
     static var proposeMilliseconds: Int64 { 3_000 }
-    /// The timeout for getting a read index, in milliseconds. The system group's replica then gets
-    /// the same time again to apply that index.
+    /// The timeout for getting a read index from the leader, in milliseconds. For the system group,
+    /// it is also the timeout for the local replica to apply that index.
     static var readMilliseconds: Int64 { 2_000 }
     /// How long a read waits for a shard's replica to apply the read index, in milliseconds. A
     /// healthy follower commits several transactions in this time. A replica that needs longer has
@@ -123,8 +123,8 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
     /// did not respond.
     package func heard(_ leader: NodeID?) { guesses.withLock { $0.heard(leader) } }
 
-    /// Whether reads are served locally, which requires that the local replica is known to be a
-    /// voter. A learner may still have to receive all of its data.
+    /// Whether the local replica serves reads. It does so only if it is known to be a voter,
+    /// because a learner may not have received the group's data yet.
     package var readsHere: Bool { local != nil && voters().contains(node) }
 
     /// Whether commands go to the local replica first. True if the replica knows the leader, or is
@@ -178,7 +178,8 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
         let bytes = Machine.encode(unstamped: trip.command)
         let number = sent.withLock { $0.add(to: leader, trip.reply) }
         peers.propose(bytes, group: group, at: leader, within: rest) { [self] result in
-            // Stop if `giveUpOthers` has already abandoned this command and replied to the caller.
+            // Ignore the response if the caller already got a reply. That happens when
+            // `giveUpOthers` abandons the command after a leader change.
             guard sent.withLock({ $0.take(number) }) != nil else { return }
             switch result {
             case .success(let answer):
@@ -196,8 +197,8 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
     }
 
     /// Handles a leader change. Commands sent to an earlier leader fail with `outcomeUnknown` after
-    /// a short grace period. That node may be stalled, so callers should retry instead of waiting
-    /// for their deadline.
+    /// a short grace period. The earlier leader may never respond, and failing early lets callers
+    /// retry before their deadline.
     private func giveUpOthers(than leader: NodeID) {
         let numbers = sent.withLock { $0.numbers(besides: leader) }
         guard !numbers.isEmpty else { return }
@@ -209,9 +210,9 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
         }
     }
 
-    /// Retries a command after a short delay, if its deadline allows. The command was definitely
-    /// not proposed, and no leader is reachable, so an election is running or about to start. The
-    /// retry hides the election from the caller.
+    /// Retries a command after a short delay, if its deadline allows. Called when no leader is
+    /// reachable and the command was definitely not proposed. The caller then sees a leader
+    /// election as a delay instead of an error.
     private func park(_ trip: Trip) {
         guard trip.deadline - eventLoop.now > .milliseconds(Self.parkMilliseconds) else {
             return trip.reply(.failure(.notLeader(leader: nil)))
@@ -234,7 +235,8 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
             // this node sees it.
             catchUp(to: answer.applied) { _ in reply(.success(decoded)) }
         } catch {
-            // The command was executed, but its result is in the format of a newer version.
+            // The command was executed, but this node cannot decode the result, which comes from a
+            // newer software version.
             reply(.failure(.outcomeUnknown))
         }
     }
@@ -258,7 +260,8 @@ private struct SentTrips<Outcome: Sendable>: Sendable {
     /// replying. Returns nil if the command was already removed.
     mutating func take(_ number: UInt64) -> Reply? { trips.removeValue(forKey: number)?.reply }
 
-    /// Returns the numbers of the commands sent to nodes other than `leader`, oldest first.
+    /// Returns the IDs that `add` gave to the commands sent to nodes other than `leader`, oldest
+    /// first.
     func numbers(besides leader: NodeID) -> [UInt64] {
         trips.filter { $0.value.leader != leader }.keys.sorted()
     }

@@ -49,12 +49,12 @@ package protocol PeerClient: Sendable {
     func announce(_ news: ShardNews, of group: GroupID, to node: NodeID, within time: TimeAmount)
 }
 
-/// The result of a command that another node has proposed.
+/// The result of a command that this node forwarded to the leader.
 package struct RemoteAnswer: Sendable, Equatable {
     /// The result in its canonical encoding.
     package let bytes: [UInt8]
-    /// The leader's applied index when it responded. If the leader's store defers commits, this
-    /// index may still be lower than the command's index.
+    /// The leader's applied index when it responded. It can be lower than the command's index if
+    /// the leader has not committed its database transaction yet.
     package let applied: LogIndex
 }
 

@@ -17,8 +17,8 @@ struct BoardCommand: SessionCommand {
             """
     )
 
-    /// The board's refresh interval. It matches the longest time that a case waits for assignment
-    /// when an agent is free.
+    /// The refresh interval for `--follow`. It equals the longest time that the cluster takes to
+    /// assign a case to a free agent.
     private static let interval = Duration.seconds(1)
 
     @Flag(help: "Refresh every second, until q or Ctrl-C.")

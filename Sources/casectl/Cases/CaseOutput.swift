@@ -92,7 +92,7 @@ struct FieldLines {
 }
 
 extension CaseEscalationTarget {
-    /// The target as text, such as `queue support`, `team second-line` or `supervisor`.
+    /// The escalation target as text, such as `queue support`, `team second-line` or `supervisor`.
     var text: String {
         switch target {
         case .queue(let name): "queue \(name)"

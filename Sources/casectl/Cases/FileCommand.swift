@@ -7,7 +7,7 @@ struct FileOptions: ParsableArguments {
 }
 
 extension Session {
-    /// Uploads files, and returns their tokens.
+    /// Uploads files. Returns one token per file, which a command uses to attach that file.
     func upload(
         _ paths: [String],
         for caseID: String?,

@@ -282,8 +282,8 @@ struct HistoryPages {
     let wholeTexts: Bool
     let staleness: StaleOptions
 
-    /// Calls `show` for each entry after `number`. With `--stale`, `show` also receives how out of
-    /// date the entry's page may be, and the largest such age is returned.
+    /// Calls `show` for each history entry after `number`. With `--stale`, `show` also receives how
+    /// far out of date the data may be. Returns the largest such value.
     func read(
         _ session: Session,
         after number: UInt64 = 0,

@@ -147,7 +147,7 @@ extension Figures {
 }
 
 extension FigureDurations {
-    /// The median and the 90th percentile, in whole time units.
+    /// The median and the 90th percentile as text, such as `12 min, 90 % 3 h`.
     fileprivate var words: String {
         count == 0 ? "" : "\(Times.length(medianMs)), 90 % \(Times.length(p90Ms))"
     }

@@ -152,10 +152,11 @@ struct BackupCommand: AsyncParsableCommand {
 }
 
 extension Session {
-    /// The interval at which the cluster is asked about long work.
+    /// The interval for polling the progress of a long-running backup operation.
     static let pollInterval = Duration.milliseconds(250)
 
-    /// Polls the backup and prints each new line of `progress`, until that is nil.
+    /// Polls the backup's status and prints the line that `progress` returns whenever it changes.
+    /// Stops when `progress` returns nil.
     fileprivate func follow(
         _ first: BackupStatus,
         progress: (BackupStatus) -> String?

@@ -53,8 +53,8 @@ struct ClusterCommand: AsyncParsableCommand {
                         return await client.shutdown()
                     } catch {
                         await client.shutdown()
-                        // Waiting does not fix other errors, such as a bad request, so stop
-                        // retrying.
+                        // Retry only these errors. Waiting would not fix a bad request, for
+                        // example.
                         guard
                             [.unavailable, .unauthenticated, .deadlineExceeded].contains(error.code)
                         else { return }

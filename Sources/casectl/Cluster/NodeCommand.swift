@@ -75,8 +75,8 @@ struct NodeCommand: AsyncParsableCommand {
             if !noWait { try await NodeFollower(session: session, node: id).run() }
         }
 
-        /// Returns the directory of the CA that will sign the new node's certificate. Call this
-        /// before changing the cluster.
+        /// Returns the directory of the CA that will sign the new node's certificate. Throws if the
+        /// CA's key is missing, so call this before adding the node to the cluster.
         ///
         /// If a node on this machine has created its own peer certificate (`peer.pem`), that node's
         /// CA is used. Otherwise the CA that casectl trusts is used.

@@ -18,7 +18,8 @@ extension NodeCommand {
                 """
         )
 
-        /// The time limit for the handover, which usually takes a second or two.
+        /// The time limit for moving leadership away from the node. The move usually takes a second
+        /// or two.
         private static let secondsMax = 60
 
         @Argument(help: "The node.")
@@ -28,7 +29,8 @@ extension NodeCommand {
 
         func run(_ session: Session) async throws {
             let end = ContinuousClock.now + .seconds(Self.secondsMax)
-            // The call itself waits while groups need the node, so the loop has no pause.
+            // The loop needs no sleep, because `drainNode` itself waits while any Raft group still
+            // depends on the node.
             while try await session.client.drainNode(id) > 0 {
                 guard ContinuousClock.now < end else {
                     throw Failure(

@@ -12,7 +12,7 @@ struct OpenCommand: AsyncParsableCommand {
             """
     )
 
-    /// The number of unsent mails that are listed.
+    /// The maximum number of unsent mails to list.
     private static let mailsShownMax: UInt32 = 20
 
     @Flag(help: "Only say what would happen.") var dryRun = false

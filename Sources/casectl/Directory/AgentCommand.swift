@@ -52,8 +52,8 @@ struct AgentCommand: AsyncParsableCommand {
                     receipts.append($0)
                 }
             } catch { failure = error }
-            // Print the receipts before throwing, because a failure does not undo the moves
-            // that succeeded.
+            // Print the successful case transfers before throwing, because a failure does not undo
+            // them.
             for receipt in receipts { try session.show(receipt) }
             if let failure { throw failure }
         }

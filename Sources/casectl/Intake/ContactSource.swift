@@ -9,8 +9,8 @@ struct PendingContact: Sendable {
     let content: Result<[UInt8], Failure>
 }
 
-/// Reads contacts from files, directories, mbox files and standard input, with one contact in
-/// memory at a time.
+/// Reads mails, chats or call records from files, directories, mbox files and standard input. Only
+/// one is in memory at a time.
 ///
 /// Directories are read recursively in name order, so the order is repeatable. Hidden files are
 /// skipped.
@@ -36,7 +36,7 @@ struct ContactSource {
         self.paths = all.reversed()
     }
 
-    /// The next contact; nil at the end.
+    /// Returns the next mail, chat or call to submit, or nil at the end.
     mutating func next() -> PendingContact? {
         while true {
             if let contact = nextOfMbox() { return contact }

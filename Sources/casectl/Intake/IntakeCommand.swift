@@ -87,7 +87,7 @@ struct IntakeCommand: AsyncParsableCommand {
     }
 }
 
-/// The options shared by the commands that submit contacts.
+/// The options shared by the commands that submit mails, chats or call records.
 struct IntakeOptions: ParsableArguments {
     @Argument(
         help: "Files and directories, or - for standard input.",

@@ -1,6 +1,6 @@
 import CaseClient
 
-/// Counts the outcomes of the contacts submitted in one run.
+/// Counts the outcomes of the mails, chats or call records submitted in one run.
 struct IntakeTally {
     private(set) var created = 0
     private(set) var commented = 0
@@ -15,7 +15,7 @@ struct IntakeTally {
     /// The maximum number of failure descriptions kept.
     static let failuresMax = 1_000
 
-    /// Records a contact that the cluster received, including a duplicate of an earlier one.
+    /// Counts a submission that the cluster received, even if it was a duplicate.
     mutating func take(_ name: String, _ receipt: IntakeReceipt, _ session: Session) throws {
         if receipt.duplicate {
             duplicates += 1

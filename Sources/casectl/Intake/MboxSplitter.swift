@@ -14,7 +14,8 @@ struct MboxSplitter {
         case message([UInt8])
         /// A message that exceeds the size limit.
         case tooLong(bytes: Int)
-        /// Text before the first separator. It is not a message, or the file is damaged.
+        /// Text was found before the first `From …` separator line. The file is damaged or is not
+        /// an mbox file.
         case noSeparator
     }
 
@@ -104,8 +105,8 @@ struct MboxSplitter {
         return rest.count < line.count && rest.starts(with: Self.from)
     }
 
-    /// Whether the current line is a separator. A date is required, because some mbox writers don't
-    /// escape `From ` in message bodies, but all of them put a date in the separator.
+    /// Whether the current line is an mbox separator: `From ` followed by a sender and a date.
+    /// Requiring the date avoids splitting at a body line that starts with an unescaped `From `.
     private var isSeparator: Bool {
         guard line.starts(with: Self.from), line.count <= Self.separatorBytesMax else {
             return false

@@ -113,8 +113,9 @@ extension GlobalOptions {
     /// The data directory of the node that the Debian package runs.
     private static let serviceDirectory = "/var/lib/casenode"
 
-    /// Returns the directory with the default token and certificates. The service's directory is
-    /// used only with the default server, so that its admin token never goes to another cluster.
+    /// Returns the directory that holds the default token and certificates. The installed service's
+    /// directory (`/var/lib/casenode`) is used only if no server is specified, so that its admin
+    /// token is never sent to another cluster.
     func dataDirectory(
         _ environment: [String: String] = ProcessInfo.processInfo.environment
     ) -> String {

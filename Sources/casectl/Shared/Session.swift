@@ -15,8 +15,9 @@ struct Session: Sendable {
 
     /// Runs `body` with a client, and converts any error into a message and an exit status.
     ///
-    /// If `isPatient` is true, the client waits the full `--timeout` for an unreachable node. This
-    /// is meant for input submitted by programs.
+    /// If `isPatient` is true, the client waits the full `--timeout` for an unreachable node
+    /// instead of failing quickly. Use it for commands that are run by programs, such as a mail
+    /// server.
     static func run(
         _ options: GlobalOptions,
         key: String? = nil,

@@ -1,8 +1,9 @@
 import ArgumentParser
 import CaseClient
 
-// Handwritten subcommands, whose options differ from the fields of their protocol message. Their
-// help texts are generated from cases.proto, as are all other case subcommands.
+// These case subcommands are written by hand, because their options differ from the fields of their
+// protocol messages. Only their help texts are generated. All other case subcommands are generated
+// entirely from cases.proto.
 
 struct CommentVerb: CaseVerb {
     @Option(help: "The text, or - for standard input.")

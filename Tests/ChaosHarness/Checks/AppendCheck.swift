@@ -77,8 +77,8 @@ struct AppendHistory: Sendable {
         let versions = Dictionary(final.map { ($0.text, $0.version) }) { first, _ in first }
         var earliestEnd = Int64.max
         var earliest: Append?
-        // Walk from the highest version down and track the earliest end time so far. No append with
-        // a higher version may have ended before the current one began.
+        // Visit the appends from the highest version down, tracking the earliest end time so far.
+        // If that time is before the current append began, the two are stored in the wrong order.
         let placed = appends.filter { versions[$0.text] != nil }
             .sorted { versions[$0.text] ?? 0 > versions[$1.text] ?? 0 }
         var found: [Finding] = []

@@ -3,14 +3,15 @@ import CaseStore
 import ClusterPrimitives
 import Foundation
 
-/// Checks the coordinator epochs stored in the shard files of stopped nodes.
+/// Checks that every shard would reject commands from an outdated coordinator. It reads the shard
+/// files of stopped nodes.
 ///
-/// Each shard stores the newest epoch that it has seen, and rejects older coordinators. The
-/// coordinator contacts every shard in each nightly run. After a few such runs, no shard may have
-/// an epoch older than `term`. Such a shard would accept commands from a stale coordinator.
+/// A shard stores the newest coordinator epoch that it has seen, and rejects older epochs. The
+/// current coordinator contacts every shard in each nightly job. After a few such jobs, every
+/// stored epoch must therefore be at least `term`.
 struct FencingCheck: Sendable {
-    /// The system group's term after all faults were removed. The cluster then ran the nightly job
-    /// several times before it was stopped.
+    /// The system group's Raft term after all faults were removed. Every shard must have seen this
+    /// term, because the coordinator has since contacted every shard for the nightly job.
     let term: Term
 
     func violations(node: UInt64, epochs: [ShardID: Epoch]) -> [Violation] {

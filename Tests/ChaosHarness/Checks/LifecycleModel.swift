@@ -46,8 +46,8 @@ struct LifecycleModel: SequentialModel {
         if case .accepted = output { false } else { true }
     }
 
-    /// The maximum number of search steps. A history that is still undecided after that counts as a
-    /// violation.
+    /// The maximum number of steps in the linearizability search. A history that is still undecided
+    /// after that counts as a violation.
     static let stepsMax = 1_000_000
 
     /// Returns a violation, or nil if the history is linearizable.

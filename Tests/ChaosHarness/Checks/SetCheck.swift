@@ -1,7 +1,7 @@
 /// Records case creations, to compare them with the cases that exist at the end.
 struct SetHistory: Sendable {
     struct Creation: Sendable {
-        /// A name that is unique to this creation.
+        /// A unique name for the new case, by which it is found at the end of the run.
         var name: String
         var from: Int64
         /// The case IDs returned by the first request and its repetitions. Empty if no response
@@ -11,8 +11,8 @@ struct SetHistory: Sendable {
 
     var creations: [Creation] = []
 
-    /// Checks the history against `final`, which maps each name to the IDs of the cases with that
-    /// name.
+    /// Compares the recorded creations with the cases that exist at the end. `final` maps each
+    /// creation's unique name to the IDs of the cases found for it.
     func violations(final: [String: [String]]) -> [Violation] {
         var rest = final
         var found: [Violation] = []

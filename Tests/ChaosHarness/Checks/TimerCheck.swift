@@ -18,9 +18,9 @@ struct TimerHistory: Sendable {
     /// How long the case could be reopened, as configured when it was resolved, in milliseconds.
     var window: Int64
 
-    /// How far the cluster's time may get ahead of the harness's clock while a resolved case waits
-    /// to close. The nodes use the median of their clocks, and at most one clock is wrong. A margin
-    /// is still needed, because the nodes tolerate some drift.
+    /// How early a case may appear to close, because the cluster's time may be ahead of the test's
+    /// clock. The margin need only cover normal drift. The cluster uses the median of the nodes'
+    /// clocks, so one wrong clock does not shift its time.
     static let aheadMillisecondsMax: Int64 = 1_000
 
     func violations(of id: String, moves: [Move]) -> [Violation] {

@@ -2,8 +2,8 @@ import CaseModel
 import HistoryChecker
 
 /// Converts the coordinator's actions on a case into operations for the linearizability check. The
-/// case's history records each action and its version, but not when it happened on the harness's
-/// clock.
+/// results come from the case's history. The harness did not observe when the actions ran, so each
+/// may have happened at any time after `from`.
 enum TimerSteps {
     static func steps(_ entries: [ClientEntry], from: Int64) -> [LifecycleModel.Step] {
         var owner: PrincipalID?

@@ -64,7 +64,8 @@ extension Violation {
         return "\(microseconds / 1_000_000).\(digits)"
     }
 
-    /// Returns a violation for a failure of the harness itself.
+    /// Wraps an error of the test harness itself in a `Violation`, so that it is reported like a
+    /// failed check.
     static func harness(_ subject: String, _ error: any Error) -> Violation {
         Violation(check: "the harness", subject: subject, message: "\(error)")
     }

@@ -4,8 +4,9 @@ import ProcessSupport
 
 /// Starting, stopping and restarting node processes.
 extension ChaosCluster {
-    /// Starts a node's process and monitors its exit. `time` is in milliseconds since faults began.
-    /// It is used to look up in the plan whether this process must lose its unsynced writes.
+    /// Starts a node's process and monitors its exit. If the fault plan will end this process with
+    /// a power cut, it runs on a disk that loses unsynced writes. `time` is the current position in
+    /// the plan, in milliseconds.
     func begin(_ slot: Slot, after time: Int) throws {
         let id = slot.nodeID
         let forgets = plan.losesUnsynced(slot: slot.index, from: time)
@@ -64,8 +65,8 @@ extension ChaosCluster {
     /// Handles the exit of a process, which may be intended, caused by a disk fault, or unexpected.
     private func ended(_ slot: Slot, _ process: NodeProcess, _ status: Int32) {
         let (wasAsked, hadDiskFault) = slot.state.withLock { state in
-            // If the slot no longer holds this process, the process was ended on purpose and this
-            // notification is late.
+            // If this is no longer the node's current process, the harness has already stopped it
+            // on purpose. Treat the exit as intended.
             guard state.process === process else { return (true, state.hadDiskFault) }
             state.process = nil
             return (state.mayEnd, state.hadDiskFault)
@@ -75,7 +76,7 @@ extension ChaosCluster {
         // violation.
         if hadDiskFault, status > 0, status != Self.damagedExit {
             if status == Self.diskFailedExit { journal.count(.stoppedByDisk) }
-            // The task that injected the disk fault restarts the node.
+            // Do not restart the node here. The task that injected the disk fault does that.
             return
         }
         let said = (try? process.complaint) ?? "nothing that could be read"
@@ -128,7 +129,8 @@ extension ChaosCluster {
                 try await process.untilItListens()
                 return
             } catch {
-                // Retry if a disk fault may still be active. `ended` has already handled the exit.
+                // Retry the start only if a disk fault may have made it fail. `ended` has already
+                // handled the process's exit.
                 guard slot.state.withLock({ $0.hadDiskFault }) else { break }
                 await pause(Self.pollInterval * 3)
             }

@@ -27,7 +27,8 @@ final class ChaosCluster: Sendable {
     /// The maximum time from a failed sync to the node's exit. It allows for the node being paused
     /// in between.
     static let failedSyncLimit = Duration.seconds(30)
-    /// The maximum number of restarts per slot after unexpected exits.
+    /// The maximum number of times that a node is restarted after unexpected exits. A node and its
+    /// replacements share this limit.
     static let restartsMax = 20
     /// Exit code of a node that finds its log or a store damaged.
     static let damagedExit: Int32 = 65
@@ -119,8 +120,8 @@ final class ChaosCluster: Sendable {
         journal.violated(Violation(check: "nodes run", subject: subject, message: message))
     }
 
-    /// Sets up the proxy for a node. Peers reach the node at an address tied to its ID, and clients
-    /// at an address tied to its slot.
+    /// Sets up the proxy for a node. Each node ID gets its own peer address. A replacement node
+    /// keeps the client address of the node that it replaces.
     private func connect(_ slot: Slot, clientsToo isFirst: Bool) async throws {
         let id = slot.nodeID
         try site.prepare(id)
@@ -155,7 +156,8 @@ final class ChaosCluster: Sendable {
     /// Sleeps for `time`, or until the run is cancelled.
     func pause(_ time: Duration) async {
         do { try await Task.sleep(for: time) } catch {
-            // Ignore the cancellation, so that the caller can still undo its fault.
+            // Ignore the cancellation, so that the caller can still undo the fault that it
+            // injected.
         }
     }
 
@@ -178,8 +180,8 @@ final class ChaosCluster: Sendable {
 
     var adminToken: String { token.withLock { $0 } }
 
-    /// Returns a client that knows all nodes and starts with the node in slot `first`. If `alone`
-    /// is true, the client uses only that node.
+    /// Returns a client that knows all nodes and first contacts the node at index `first`. If
+    /// `alone` is true, the client uses only that node.
     func client(
         token: String,
         first: Int = 0,
@@ -212,7 +214,8 @@ final class ChaosCluster: Sendable {
         }
     }
 
-    /// Assigns a slot to a new node that has already been added to the cluster.
+    /// Replaces the node in `slot` with node `id`, which must already have been added to the
+    /// cluster.
     func replace(_ slot: Slot, by id: UInt64, _ added: AddedNode) async throws {
         let lost = slot.nodeID
         let others = added.nodes.filter { $0.nodeID != lost }

@@ -27,10 +27,12 @@ struct NamespaceSite: Site {
     static let runsMax = 128
     private static let directory = "/run/netns"
 
-    /// Returns nil if this process can't create namespaces or all run numbers are taken.
+    /// Returns nil if this process can't create network namespaces, or if `runsMax` test runs
+    /// already have namespaces on this machine.
     init?() {
         guard geteuid() == 0, access(Self.tool, X_OK) == 0 else { return nil }
-        // The directory does not exist until the machine's first namespace is created.
+        // Treat a missing directory as empty. It is created with the machine's first network
+        // namespace.
         let known = (try? FileManager.default.contentsOfDirectory(atPath: Self.directory)) ?? []
         let numbers = (0..<Self.runsMax).map { 64 + (Int(getpid()) + $0) % Self.runsMax }
         let free = numbers.first { number in
@@ -38,7 +40,8 @@ struct NamespaceSite: Site {
         }
         guard let free else { return nil }
         run = free
-        // Namespace 0 reserves the run number until the run ends.
+        // Create a placeholder namespace, so that other test runs on this machine see this run
+        // number as taken.
         do { try Self.ip("netns add \(name(0))") } catch { return nil }
         made.withLock { _ = $0.insert(0) }
     }
@@ -67,8 +70,8 @@ struct NamespaceSite: Site {
         Proxy.Address(host: near(node), port: SitePorts.peers)
     }
 
-    /// Returns the address at which clients reach the node in `slot`. It is derived from the slot's
-    /// original node, and stays the same when that node is replaced.
+    /// Returns the address at which clients reach the node at index `slot`. A replacement node
+    /// keeps the address of the node that it replaces.
     func clientAddress(slot: Int) -> Proxy.Address {
         Proxy.Address(host: near(UInt64(slot + 1)), port: SitePorts.clients)
     }

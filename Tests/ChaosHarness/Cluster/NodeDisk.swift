@@ -8,7 +8,7 @@ final class NodeDisk: Sendable {
         var failsSyncs = false
         var syncDelayMilliseconds = 0
 
-        /// The condition in the binary format that the interposer reads.
+        /// The disk's fault settings, in the binary format that `Tests/Interposer/disk.c` reads.
         var bytes: [UInt8] {
             let mode = isFull ? UInt8(ascii: "f") : failsSyncs ? UInt8(ascii: "e") : 0
             let late = UInt32(clamping: syncDelayMilliseconds)
@@ -23,7 +23,7 @@ final class NodeDisk: Sendable {
         try Data(Condition().bytes).write(to: URL(filePath: path))
     }
 
-    /// Whether a sync has failed since the last condition was set.
+    /// Whether a disk sync has failed since the fault settings were last changed.
     var hasFailedSync: Bool {
         get throws {
             let bytes = try Data(contentsOf: URL(filePath: path))

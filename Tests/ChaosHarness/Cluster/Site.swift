@@ -7,7 +7,7 @@ import ProcessSupport
 /// A node listens on its own host, but clients and peers reach it through the proxy. A replacement
 /// node gets a new peer address, but keeps the client address of the node that it replaces.
 protocol Site: Sendable {
-    /// A description of the site for the report.
+    /// A description of how the nodes are hosted, for the test report.
     var summary: String { get }
     /// Whether nodes must use TLS.
     var needsTLS: Bool { get }
@@ -19,7 +19,8 @@ protocol Site: Sendable {
     func host(_ node: UInt64) -> String
     /// Returns the address where the proxy accepts peer connections for a node.
     func peerAddress(_ node: UInt64) -> Proxy.Address
-    /// Returns the address where the proxy accepts client connections for a slot.
+    /// Returns the address where the proxy accepts client connections for the node at position
+    /// `slot` in the cluster.
     func clientAddress(slot: Int) -> Proxy.Address
     /// Removes all hosts.
     func tearDown()

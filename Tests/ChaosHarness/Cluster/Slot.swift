@@ -1,9 +1,9 @@
 import ProcessSupport
 
-/// A position in the cluster, held by a node or by its replacement.
+/// One node's position in the test cluster. A replacement node takes over the position.
 ///
-/// Code that stops or starts the process must hold `turn`, so that faults in quick succession don't
-/// interleave.
+/// Code that stops or starts the node's process must hold the lock `turn`, so that two faults
+/// cannot do so at the same time.
 final class Slot: Sendable {
     struct State: Sendable {
         var nodeID: UInt64
@@ -12,8 +12,8 @@ final class Slot: Sendable {
         var process: NodeProcess?
         /// Whether the node loses its unsynced writes when it is killed.
         var forgets = false
-        /// Whether the process is being ended on purpose. Any other exit is a violation, unless a
-        /// disk fault caused it.
+        /// True if the test is stopping the process on purpose. If false, an exit is reported as a
+        /// violation, unless a disk fault caused it.
         var mayEnd = false
         /// The number of restarts after unexpected exits.
         var restarts = 0

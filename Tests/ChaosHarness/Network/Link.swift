@@ -1,7 +1,7 @@
 import ClusterPrimitives
 import Synchronization
 
-/// An end of a link.
+/// One endpoint of a simulated network link.
 enum Party: Hashable, Sendable, CustomStringConvertible {
     /// The node in the given slot.
     case node(Int)
@@ -44,7 +44,7 @@ final class Link: Sendable {
     static let resetsPerLoss = 8
 
     private struct State {
-        /// The numbers of the faults that currently cut this link.
+        /// The IDs of the injected faults that currently block this link.
         var cuts: Set<Int> = []
         var qualities: [Int: Quality] = [:]
         var random: SeededGenerator

@@ -64,7 +64,8 @@ final class Proxy: Sendable {
             .channelOption(.autoRead, value: false)
             .channelOption(.socketOption(.tcp_nodelay), value: 1)
             .connect(host: target.host, port: target.port)
-        // Both channels and their pumps run on the same event loop.
+        // Both channels and their `Pump` handlers run on the same event loop, so `assumeIsolated`
+        // is safe.
         connected.assumeIsolated().whenComplete { result in
             switch result {
             case .failure:
@@ -78,7 +79,8 @@ final class Proxy: Sendable {
                     forth.connect(to: called)
                     for channel in [caller, called] {
                         channel.setOption(.autoRead, value: true).whenFailure { _ in
-                            // The channel has already closed, and its pump forwards the close.
+                            // Ignore the error: the channel has already closed, and its `Pump`
+                            // handler closes the other side.
                         }
                     }
                 } catch {

@@ -8,8 +8,8 @@ import NIOCore
 final class Pump: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
 
-    /// The pump stops reading from the sender above this many buffered bytes. The limit is far
-    /// above an HTTP/2 window, so that only the link slows traffic down.
+    /// Reading from the sender pauses above this many buffered bytes. The limit is far above an
+    /// HTTP/2 flow-control window, so the buffer itself does not slow traffic down.
     static let waitingBytesMax = 1 << 20
     /// The interval for checking whether a cut link has been restored.
     static let pollInterval = TimeAmount.milliseconds(10)
@@ -60,8 +60,8 @@ final class Pump: ChannelInboundHandler {
         context.close(promise: nil)
     }
 
-    /// Closes both channels immediately, even if the link is cut, because the proxy itself causes
-    /// the reset.
+    /// Resets the connection by closing both channels immediately. Unlike a forwarded close, this
+    /// does not wait for a blocked link to be restored.
     private func reset() {
         waiting.removeAll()
         target?.close(promise: nil)
@@ -109,7 +109,7 @@ final class Pump: ChannelInboundHandler {
         guard shouldPause != isPaused, let channel, channel.isActive else { return }
         isPaused = shouldPause
         channel.setOption(.autoRead, value: !shouldPause).whenFailure { _ in
-            // The channel has already closed.
+            // Ignore the error: the channel has already closed.
         }
     }
 

@@ -29,7 +29,7 @@ package enum FaultKind: String, CaseIterable, Codable, Sendable {
     /// Repeatedly cuts and restores one node's links.
     case flap
 
-    // Faults that degrade any link, including client links.
+    // Faults that make network links slow or unreliable, both between nodes and to clients.
     /// Delays all data by a fixed time.
     case delay
     /// Delays each chunk by a random time.
@@ -50,7 +50,7 @@ package enum FaultKind: String, CaseIterable, Codable, Sendable {
     case diskSlow = "disk-slow"
     /// One node's disk syncs fail. The node must stop with the exit code for a disk failure.
     case syncFails = "sync-fails"
-    /// One node loses its disk, and is replaced by a new one under a new id.
+    /// One node loses its disk. A new node with a new ID replaces it.
     case wipe
 
     /// Maps each group name on the command line to its fault kinds.
@@ -95,8 +95,8 @@ package enum FaultKind: String, CaseIterable, Codable, Sendable {
 
     enum Means: Hashable { case process, cuts, quality, clock, disk }
 
-    /// The range of the fault's duration, in milliseconds. It is a lower bound for faults that wait
-    /// for an operation, such as a restart.
+    /// The range of the fault's duration, in milliseconds. A fault can last longer if it waits for
+    /// an operation, such as a restart.
     var lastsMilliseconds: ClosedRange<Int> {
         switch self {
         case .kill, .powerCut: 500...4_000

@@ -25,16 +25,16 @@ package struct FaultPlan: Hashable, Codable, Sendable {
     /// The faults, sorted by start time.
     package let faults: [PlannedFault]
 
-    /// The maximum number of concurrent faults. With more, the cluster would serve too few calls to
-    /// check.
+    /// The maximum number of concurrent faults. With more, too few calls would succeed for the
+    /// checks to be meaningful.
     static let togetherMax = 3
     /// The range of the pause before the next fault begins, in milliseconds.
     static let pauseMilliseconds = 300...2_500
     /// The percentage of faults that begin without waiting for earlier faults to end.
     static let percentTogether = 55
 
-    /// The fault kinds that are injected twice as often as the others. `suspend` is included
-    /// because no other fault lets a deposed leader respond as if it still led.
+    /// The fault kinds that are injected twice as often as the rest. `suspend` is included because
+    /// no other fault makes a replaced leader keep answering clients.
     static let twice: Set<FaultKind> = [.suspend]
 
     /// The time that a node needs after a fault to participate in the cluster again, in
@@ -144,8 +144,8 @@ private struct Drawing {
         if running.count >= FaultPlan.togetherMax { return running.min { $0.endsAt < $1.endsAt } }
         return running.first { other in
             guard other.kind.means == fault.kind.means else { return false }
-            // Clock, partition and link quality faults are each limited to one at a time in the
-            // cluster. The other faults are limited per node.
+            // The whole cluster has at most one clock fault, one partition and one link quality
+            // fault at a time. Process and disk faults conflict only if they affect the same node.
             switch fault.kind.means {
             case .clock, .cuts, .quality: return true
             case .process, .disk: return !Set(other.slots).isDisjoint(with: fault.slots)

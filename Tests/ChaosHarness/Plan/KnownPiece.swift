@@ -1,5 +1,5 @@
-/// A part of a plan that once exposed a bug. Every full test run replays it as a regression test.
-/// The timing is not exactly reproducible, but the same faults overlap again.
+/// A time window of a fault plan that once exposed a bug. Every full test run replays it as a
+/// regression test. The timing is not exactly reproducible, but the same faults overlap again.
 package struct KnownPiece: Sendable {
     /// The seed of the plan.
     package let seed: UInt64
@@ -10,7 +10,7 @@ package struct KnownPiece: Sendable {
     /// A description of the bug that was found.
     package let found: String
 
-    /// All known pieces, oldest first.
+    /// All fault sequences that are replayed as regression tests, oldest first.
     package static let all = [
         KnownPiece(
             seed: 430_169_956,

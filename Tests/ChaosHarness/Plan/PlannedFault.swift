@@ -7,8 +7,8 @@ package struct PlannedFault: Hashable, Codable, Sendable {
     package var startsAt: Int
     /// The duration, in milliseconds.
     package var lasts: Int
-    /// The zero-based slots of the affected nodes. A replacement node inherits the slot of the node
-    /// that it replaces.
+    /// The zero-based positions of the affected nodes in the test cluster. A replacement node takes
+    /// the position of the node that it replaces.
     package var slots: [Int]
     /// The fault's magnitude: milliseconds for delays, slow syncs and clocks, a percentage for
     /// losses, and otherwise 0.
@@ -17,8 +17,9 @@ package struct PlannedFault: Hashable, Codable, Sendable {
     /// The end time, in milliseconds since fault injection began.
     package var endsAt: Int { startsAt + lasts }
 
-    /// Returns true if one fault is a suspend and the other may take a node down at about the same
-    /// time. A suspend is a useful test only if the other nodes keep working.
+    /// Returns true if one of the two faults suspends a node, and the other may take a node down at
+    /// about the same time. Suspending a node is a useful test only if the other nodes keep
+    /// working.
     func disturbs(_ other: PlannedFault) -> Bool {
         let isApart =
             kind == .suspend && other.kind.mayEndNode

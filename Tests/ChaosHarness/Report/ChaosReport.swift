@@ -8,11 +8,11 @@ package struct ChaosReport: Sendable {
     /// A summary of each workload's activity.
     package let workloads: [(name: String, summary: String)]
     let samples: [Journal.Sample]
-    /// When writes were acknowledged, in order.
+    /// The times at which writes were acknowledged, in ascending order.
     let writes: [Int64]
     let made: [Journal.Made]
     let encounters: [Journal.Encounter: Int]
-    /// When fault injection began, in microseconds since the start of the run.
+    /// The time at which fault injection began, in microseconds since the start of the run.
     let faultsBegan: Int64
     let faultsEnded: Int64
     let ended: Int64

@@ -128,8 +128,9 @@ package struct ChaosRun: Sendable {
         return Term(highest)
     }
 
-    /// The time the coordinator needs to contact every shard: two intervals of the nightly job plus
-    /// the duration of one job.
+    /// How long to wait for the coordinator's epoch to reach every shard. The periodic archive job
+    /// carries the epoch to all shards, so the wait covers two intervals of that job plus the time
+    /// for one run.
     static let fencedAfter = Duration.seconds(15)
 
     private func checkFencing(

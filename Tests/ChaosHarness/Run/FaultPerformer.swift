@@ -116,8 +116,8 @@ struct FaultPerformer: Sendable {
         }
     }
 
-    /// Pauses and isolates a node, then resumes it before reconnecting it. A replaced leader may
-    /// then briefly believe that it still leads.
+    /// Pauses a node and cuts its network links, then resumes it before restoring the links. If the
+    /// node was a leader, it may briefly keep acting as one although a new leader has been elected.
     private func suspend(_ slot: Slot, _ fault: PlannedFault) async {
         let links = linksToCut(fault)
         let process = slot.process

@@ -53,7 +53,7 @@ final class Journal: Sendable {
         case unknownOutcome = "a command's outcome stayed unknown to its client"
         /// A command was resent with the same idempotency key and got its original response.
         case toldAgain = "an old command was told again and answered as at first"
-        /// A feed subscription resumed from a token.
+        /// A subscriber reconnected to the change feed with its resume token.
         case resumed = "a feed went on from its token"
         case closedByTimer = "a case was closed by the timer"
         case archived = "a case was archived"

@@ -92,7 +92,7 @@ final class AppendLoad: Workload {
             case .unknown: mayStand = true
             case .failed: break
             }
-            // Keep retrying an append whose outcome is unknown until the run ends.
+            // Stop retrying the append once the run is over, even if its outcome is still unknown.
             if stage.isOver { break }
         }
         guard mayStand else { return }

@@ -54,7 +54,8 @@ final class CreateLoad: Workload {
         book.withLock { [own] in $0.creations += own }
     }
 
-    /// Sends the create request. Returns true if it was not executed and needs no retry.
+    /// Sends the create request and records any response in `creation`. Returns true if the worker
+    /// should give up: this attempt definitely failed, and no earlier one got a response.
     @discardableResult
     private func tell(
         _ stage: Stage,
@@ -77,8 +78,8 @@ final class CreateLoad: Workload {
         return false
     }
 
-    /// Reports a violation if a repeated request got a different response. This check does not wait
-    /// for the end of the run, because the run may be configured to stop at the first violation.
+    /// Reports a violation if a repeated request got a different response than the first time. It
+    /// is reported immediately, so that a run with `stopsAtViolation` can end early.
     private func reportChange(_ stage: Stage, _ creation: SetHistory.Creation) {
         guard let first = creation.answers.first, creation.answers.last != first else { return }
         stage.journal.violated(

@@ -5,7 +5,8 @@ import ProcessSupport
 /// Runs two subscribers of the change feed. One stays subscribed. The other repeatedly disconnects
 /// and resumes from its last token.
 final class FeedLoad: Workload {
-    /// The second subscriber disconnects after a random number of events in this range.
+    /// The subscriber that tests resuming disconnects after a random number of events in this
+    /// range.
     static let leavesAfter = 5...150
     /// How long a subscriber waits while no node responds. This is longer than any fault.
     static let patience = Duration.seconds(120)
@@ -92,7 +93,8 @@ final class FeedLoad: Workload {
         let clock = ContinuousClock()
         let end = clock.now + Self.finishLimit
         var final: [String: UInt64] = [:]
-        // Fetch the versions again on each poll, because the coordinator keeps archiving cases.
+        // Fetch the cases' latest versions again on each poll. The coordinator is still archiving
+        // cases, which changes their versions.
         repeat {
             final = try await versions(stage)
             let isThere = book.withLock { book in

@@ -49,6 +49,6 @@ enum People {
 
 /// Shortened values for periods that normally last days.
 enum Timing {
-    /// How long a customer may answer after a solution.
+    /// How long a customer can reopen a case after an agent has proposed a solution.
     static let reopenWindowMilliseconds: Int64 = 3_000
 }

@@ -5,8 +5,8 @@ import ProcessSupport
 /// Tests compare-and-set on a case's version. Writers set the title if the version is unchanged,
 /// while readers read the case. Each case's history is checked for linearizability.
 final class RegisterLoad: Workload {
-    /// Use several registers, spread over the shards. A node that is isolated or paused is then
-    /// likely to be the leader for at least one register.
+    /// Six independent compare-and-set registers, each stored in a case. They are spread over the
+    /// shards, so a fault on any node probably hits the leader of at least one register.
     private let registers = (0..<6).map { Register($0) }
 
     func prepare(_ stage: Stage) async throws {
@@ -35,17 +35,17 @@ final class RegisterLoad: Workload {
 /// A compare-and-set register, stored in the title of a case. All writers use the same case, which
 /// is replaced from time to time.
 private final class Register: Sendable {
-    /// The number of operations after which the register moves to a new case. The checker's cost is
-    /// quadratic in this number.
+    /// The number of operations on one case before the workload switches to a new case. Checking a
+    /// case's history takes time quadratic in this number.
     static let operationsPerCase = 120
-    /// The factor by which these workers pause longer between calls. It compensates for this
-    /// workload having more workers than the others.
+    /// A multiplier for the pause between a worker's calls. This workload has more workers than the
+    /// other workloads, so each worker runs more slowly.
     static let rests = 6
-    /// The timeouts of readers and writers. Each call picks one at random.
+    /// The call timeouts. Each read or write picks one at random.
     ///
-    /// With short timeouts, clients keep sending new requests to a paused node. When the node
-    /// resumes, it must handle requests sent after it lost leadership. Short timeouts also let
-    /// writers reach the new leader quickly. The longest timeout lets calls succeed over a slow
+    /// Short timeouts make clients keep sending new requests to a paused leader. When it resumes,
+    /// it must handle requests that were sent after it was replaced. Short timeouts also let
+    /// writers find the new leader quickly. The longest timeout lets calls succeed over a slow
     /// link.
     static let patiences: [Duration] = [
         .milliseconds(150), .milliseconds(300), .milliseconds(900),
@@ -74,7 +74,8 @@ private final class Register: Sendable {
 
     init(_ number: Int) { self.number = number }
 
-    /// Creates a new case, unless another worker has already replaced `old`.
+    /// Switches the workload from the case `old` to a newly created case, unless another worker has
+    /// already done so.
     func renew(_ stage: Stage, from old: String) async throws {
         try await changing.alone {
             guard book.withLock({ $0.current }) == old else { return }
@@ -82,8 +83,8 @@ private final class Register: Sendable {
             let title = "register \(number).\(book.withLock { $0.order.count })"
             let outcome = await stage.write { try await client.create(.entered(title)) }
             guard case .done(let receipt) = outcome else { return }
-            // Check the old case now if it has no calls in flight, because no later call would
-            // trigger the check.
+            // Check the history of the replaced case (`old`) now if it has no calls in flight.
+            // Otherwise it is checked when its last call ends.
             defer { leave(stage, old) }
             book.withLock { book in
                 book.current = receipt.caseID
@@ -107,8 +108,8 @@ private final class Register: Sendable {
 
     /// Runs a writer that always connects to the same node.
     ///
-    /// The test needs writes to succeed while an isolated leader still believes that it leads. If
-    /// all clients followed that leader, they would all be blocked.
+    /// If all writers connected to the leader, isolating that leader would block them all. The test
+    /// needs writes to reach the new leader while the old one still believes that it leads.
     private func write(_ stage: Stage, _ slot: Int) async throws {
         var random = stage.random("register \(number) writer \(slot)")
         var (known, version, count) = ("", UInt64(1), 0)
@@ -187,8 +188,8 @@ private final class Register: Sendable {
             let output = RegisterModel.Output.seen(version: found.version, value: found.title)
             note(id, RegisterModel.Step(.read, output, from: from, to: to))
             return found.version
-        // The case is known to exist, so "not found" means that the node served stale data. Record
-        // it as a read result, even if the client reports a failed call.
+        // The case is known to exist, so "not found" means that the node served stale data. Add
+        // this result to the history, so that the linearizability check reports it.
         case .refused(let error),
             .failed(let error) where error.kind == Self.notFound:
             note(id, RegisterModel.Step(.read, .other(error.kind), from: from, to: to))
@@ -210,7 +211,8 @@ private final class Register: Sendable {
         }
     }
 
-    /// Returns one client per timeout, all pinned to the same node.
+    /// Returns one client for each call timeout in `patiences`. All of them connect only to the
+    /// node at `slot`.
     private static func clients(_ stage: Stage, _ slot: Int) throws -> [CaseClient] {
         try patiences.map { patience in
             try stage.client("sven", first: slot, alone: true, deadline: patience)

@@ -17,7 +17,8 @@ final class Stage: Sendable {
     static let queue = "default"
     /// A marker included in all text that requesters must never see.
     static let staffMark = "staff-only-7c4e"
-    /// The pause between a worker's calls, so that two cores can serve all workers.
+    /// The pause between a worker's calls. It keeps the total load low enough for a two-core
+    /// machine.
     static let pace = Duration.milliseconds(15)
     /// The deadline for one command, including retries.
     static let deadline = Duration.seconds(4)

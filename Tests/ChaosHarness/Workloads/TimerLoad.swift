@@ -11,7 +11,8 @@ final class TimerLoad: Workload {
     /// The interval for polling a resolved case until it is closed.
     static let lookInterval = Duration.milliseconds(250)
     /// How long the coordinator may take to close and archive all cases after the faults are
-    /// removed. It allows for one reopen window, two nightly runs and a slow machine.
+    /// removed. It covers the period in which a case can be reopened, two runs of the archive job,
+    /// and a margin for slow machines.
     static let finishLimit = Duration.seconds(45)
 
     private let cases = Locked<[String: TimerHistory]>([:])

@@ -4,13 +4,13 @@ import RaftCore
 import ReplicaDriver
 import ReplicationLog
 
-/// Checks the replication invariants at every step. Observes what replicas write, send, deliver and
-/// apply, and keeps its own records. It relies only on the messages and disks of the code under
-/// test.
+/// Checks the replication invariants at every simulation step. It keeps its own record of what
+/// replicas write, send and apply, based only on their messages and disks.
 ///
-/// The invariants are election safety, log matching, leader completeness, a single apply order, a
-/// commit index that never decreases, and equal rows at equal indexes. Also, nothing is delivered
-/// or acknowledged before it is durable.
+/// It checks Raft's election safety, log matching and leader completeness. It also checks that:
+/// - All replicas apply entries in the same order, and have the same rows at the same index.
+/// - The commit index never decreases.
+/// - No entry is applied or acknowledged before it is durable.
 final class Checks {
     /// On average, one in `auditEvery` acknowledgements and votes is checked for durability when it
     /// is sent. The rest are checked when the node restarts.
@@ -45,8 +45,8 @@ final class Checks {
     /// The observed history of one group.
     private struct GroupAccount {
         var leaders: [Term: NodeID] = [:]
-        /// All entries ever written at each log index, with the term of the preceding entry.
-        /// Element 0 is log index 1.
+        /// For each log index, every distinct entry that any replica has written there. Each item
+        /// includes the term of the entry before it. Element 0 is log index 1.
         var identities: [[Identity]] = []
         /// The committed entries. Element 0 is log index 1.
         var committed: [ShadowLog.Item] = []
@@ -78,8 +78,8 @@ final class Checks {
         }
     }
 
-    /// Describes a vote or acknowledgement that is missing from the log. Returns nil if none is
-    /// missing.
+    /// Checks that the replica's log still holds the vote that it cast and the entry that it
+    /// acknowledged. Returns a description of what was lost, or nil.
     private func lie(
         _ account: ReplicaAccount,
         _ found: RecoveredGroup?,
@@ -139,14 +139,14 @@ final class Checks {
             let stood = account.log.term(at: snapshot.id.index)
             if stood.map({ $0 != snapshot.id.term }) ?? false {
                 // Record that the snapshot replaced conflicting entries. The replica may still send
-                // acknowledgements for those old entries to earlier leaders.
+                // a late acknowledgement for them to an old leader, and the checker must ignore it.
                 account.replaced.append((snapshot.id.index, account.term))
             }
             if var promise = account.acknowledged, snapshot.id.index <= promise.id.index,
                 account.log.term(at: snapshot.id.index) != snapshot.id.term
             {
-                // A newer leader's snapshot conflicts with the acknowledged entry, so that entry
-                // was never committed and may be dropped.
+                // Stop requiring the replica to keep the entry that it acknowledged. A newer
+                // leader's snapshot conflicts with that entry, so it was never committed.
                 promise.id = SnapshotID(index: .zero, term: .zero)
                 account.acknowledged = promise
             }
@@ -156,8 +156,8 @@ final class Checks {
             first.index <= promise.id.index,
             account.log.term(at: first.index) != first.term
         {
-            // A newer leader overwrites the acknowledged entry, so the log no longer has to keep
-            // it.
+            // A newer leader is overwriting the entry that this replica acknowledged. Raft allows
+            // that, so stop checking that the log keeps the entry.
             promise.id = SnapshotID(index: .zero, term: .zero)
             account.acknowledged = promise
         }
@@ -309,9 +309,9 @@ final class Checks {
         case .appendResponse:
             let index = min(message.index, account.log.lastIndex)
             guard let term = account.log.term(at: index) else { break }
-            // A replica must keep its highest acknowledged entry until a newer leader overwrites
-            // it. Ignore a late acknowledgement of an overwritten entry, because it does not
-            // promise that the new entry is durable.
+            // Track the highest entry that the replica has acknowledged, because it must survive a
+            // crash. Ignore a late acknowledgement of an entry that a newer leader has since
+            // overwritten: it says nothing about the entry now at that index.
             let isReplaced = account.replaced.contains {
                 $0.from <= index && $0.inTerm > message.term
             }

@@ -21,8 +21,8 @@ struct ShadowLog {
 
     var lastIndex: LogIndex { LogIndex(base.index.rawValue + UInt64(items.count)) }
 
-    /// Returns the term at `index`, or nil if it is outside the log. Unlike the hash, the term is
-    /// also known at the base index.
+    /// Returns the term at `index`, or nil if it is outside the log. This also works for
+    /// `base.index`, the last compacted entry.
     func term(at index: LogIndex) -> Term? {
         if index == base.index { return base.term }
         return item(at: index)?.term

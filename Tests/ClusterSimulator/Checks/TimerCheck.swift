@@ -10,7 +10,8 @@ final class TimerCheck {
     /// How late a timer may fire in a healthy cluster, allowing for elections and for refusals
     /// caused by clock skew.
     private static let latenessMax = TimeSpan(milliseconds: 10_000)
-    /// The time after which the coordinator polls a shard that has sent no notification.
+    /// The interval at which the coordinator polls each shard for due timers, in case it missed a
+    /// notification.
     private static let recheckTime = TimeSpan(
         milliseconds: Int64(PlannerLimits.recheckTicks) * PlannerLimits.tickMillisecondsMax
     )
@@ -20,8 +21,7 @@ final class TimerCheck {
     /// The time at which each case is due: a resolved case closes, a parked case resumes, or the
     /// wait for a reply ends.
     private var due: [CaseID: Timestamp] = [:]
-    /// How long each resolved case can be reopened. The properties below track when that period
-    /// starts and how many replies are still undelivered.
+    /// For each resolved case, the length of the period in which it can be reopened.
     private var windows: [CaseID: TimeSpan] = [:]
     /// For each case, the number of the history entry at which its latest proposed solution starts.
     private var solutions: [CaseID: UInt64] = [:]
@@ -35,19 +35,19 @@ final class TimerCheck {
     /// it may close.
     private var thanked: [CaseID: Timestamp] = [:]
     private var closedAt: [CaseID: Timestamp] = [:]
-    /// The timers of deleted cases. They are needed again if a case is restored.
+    /// The saved timers of cases in the bin. They apply again if a case is restored.
     private var binned: [CaseID: (status: CaseStatus?, due: Timestamp?, closedAt: Timestamp?)] = [:]
     /// The timers of cases that were moved to another queue. They are needed again if a move is
     /// undone.
     private var moved: [CaseID: (due: Timestamp?, silence: (Timestamp, Bool)?)] = [:]
     private var archived: Set<CaseID> = []
-    /// The cases created by a phone call that no agent has worked on yet.
+    /// The phone call cases that are still ringing: no agent has worked on them yet.
     private var rings: Set<CaseID> = []
     private var creates: [SHA256Digest: CaseID] = [:]
     private var epochs: [ShardID: Epoch] = [:]
     private var times: [ShardID: Timestamp] = [:]
-    /// The owner of each assigned or open case. Includes only cases that the coordinator assigned,
-    /// or for which it reserved the agent's capacity.
+    /// The owner of each assigned or open case. A case is listed only if the coordinator chose its
+    /// owner, or confirmed that the owner had room for it.
     private(set) var given: [CaseID: PrincipalID] = [:]
 
     init(_ world: World) { self.world = world }
@@ -61,9 +61,9 @@ final class TimerCheck {
     /// Describes an overdue timer, or returns nil if there is none. `calm` is the time since which
     /// no fault has occurred.
     ///
-    /// Case timers are allowed extra time: their notifications can be lost when the coordinator
-    /// changes, and only its next poll finds them. The nightly job needs no extra time, because it
-    /// is persisted.
+    /// Case timers are allowed extra time. A shard's notification about a timer can be lost during
+    /// a coordinator failover, and the new coordinator then finds the timer only at its next poll.
+    /// The nightly job gets no extra time, because its state is persisted.
     func late(at now: Timestamp, calm: Timestamp) -> String? {
         let archivedBy = TimeSpan(milliseconds: world.options.nightSeconds * 1_000)
         for (id, time) in closedAt.sorted(by: { $0.key < $1.key }) where !archived.contains(id) {
@@ -119,8 +119,8 @@ final class TimerCheck {
         }
     }
 
-    /// Checks that no agent is assigned more cases than their maximum. Cases that return to an
-    /// agent through a customer's message do not count.
+    /// Checks that no agent is assigned more cases than their maximum. A case does not count if it
+    /// became active again because the customer wrote.
     private func note(_ item: FeedItem, isGiven: Bool) {
         if item.after.status == .open { rings.remove(item.caseID) }
         let owner = item.after.owner
@@ -188,8 +188,9 @@ final class TimerCheck {
                 case .erase: item.at + CaseLimits.farewellTime
                 default: [due[item.caseID], reminder(of: item)].compactMap(\.self).min()
                 }
-            // A feed item carries a due time only if its command set one. Skip the comparison if
-            // the case may have other timers.
+            // If the feed item reports a due time, it must equal the expected one. Skip cases that
+            // are urgent or were moved to another queue, because they have timers that `expected`
+            // does not cover.
             let hasOthers =
                 item.after.priority == .urgent || item.after.movedBy != nil
                 || item.action == .takeBack
@@ -252,8 +253,8 @@ final class TimerCheck {
         switch (item.action, command) {
         case (.delivered, .endDelivery(let result)):
             undelivered[item.caseID, default: 0] -= 1
-            // If the delivered message was written before the solution, it does not extend the time
-            // in which the customer can reopen the case.
+            // A delivered mail restarts the time that the customer has to reply. Exception: the
+            // case is resolved, and the mail was written before the solution was proposed.
             let status = binned[item.caseID]?.status ?? item.after.status
             if status != .resolved || result.entry >= solutions[item.caseID] ?? 0 {
                 lastWords[item.caseID] = item.at
@@ -293,8 +294,8 @@ final class TimerCheck {
             check(item, asOf)
         case (.release, .ownerGone):
             world.coverage[.ownerLeft] += 1
-            // The case now waits for a new owner, so clear any timer that would resume it from
-            // being parked.
+            // The case has lost its owner and is back in the queue. If it was parked, its timer for
+            // resuming no longer applies.
             due[item.caseID] = nil
         case (.archive, .archivePage(_, _, let boundary, _)):
             world.coverage[.archived] += 1
@@ -319,8 +320,8 @@ final class TimerCheck {
 }
 
 extension ShardCommand {
-    /// Whether this command assigns a case under the coordinator's control: it is an offer to an
-    /// agent, or it uses capacity that the coordinator reserved.
+    /// Whether this command assigns a case with the coordinator's approval. Either the coordinator
+    /// offers the case to an agent, or it has reserved room for the case within the agent's limit.
     fileprivate var isGift: Bool {
         switch self {
         case .offer: true

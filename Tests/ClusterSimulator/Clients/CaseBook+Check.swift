@@ -33,9 +33,9 @@ extension CaseBook {
 
     // MARK: Histories
 
-    /// Returns a case's operations as the clients observed them, with the gaps filled from the
-    /// shard's data. A command that got no response counts as executed only if the shard stored its
-    /// idempotency key. The coordinator's actions are read from the change feed.
+    /// Builds a case's history for the linearizability check, starting from the operations that the
+    /// clients observed. A command that got no response counts as executed only if the shard stored
+    /// its idempotency key. The coordinator's actions are added from the change feed.
     private func history(
         of id: CaseID,
         _ reader: ShardReader
@@ -97,8 +97,8 @@ extension CaseBook {
         }
     }
 
-    /// Checks that no active case is owned by an agent who was removed from the directory. Such a
-    /// case would go unnoticed.
+    /// Checks that no active case is owned by an agent who was removed from the directory. No agent
+    /// would ever work on such a case.
     private func checkOwner(of id: CaseID, _ reader: ShardReader) throws(StoreError) {
         guard let record = try reader.record(id), record.status.hasOwner,
             record.status != .resolved, let owner = record.owner, world.hasLeft(owner)

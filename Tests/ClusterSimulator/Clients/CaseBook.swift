@@ -18,17 +18,17 @@ final class CaseBook {
     /// The text of each comment or note that was sent, its case, and whether the cluster
     /// acknowledged it.
     private(set) var words: [(text: String, id: CaseID, isAcknowledged: Bool)] = []
-    /// The commands that got a response. Their idempotency keys can no longer be used for different
-    /// content.
+    /// The commands that got a response. The cluster must refuse a different command that reuses
+    /// one of their idempotency keys.
     private(set) var settled: [(scope: IdempotencyScope, command: CaseCommand)] = []
-    /// The time, in microseconds, at which a client first learned each version of a case. Versions
-    /// and times both ascend.
+    /// For each case, the versions that clients have seen, and when each was first seen (in
+    /// microseconds). Sorted by version, and therefore also by time.
     private var known: [CaseID: [(version: UInt64, at: Int64)]] = [:]
     private var createdByKey: [SHA256Digest: CaseID] = [:]
-    /// Directory changes that the coordinator eventually sends to all shards, each with the
-    /// simulation step at which it began.
+    /// Records each time that an agent was removed from the directory or added back, with the
+    /// simulation step at which the change began.
     private var moves: [(input: CaseInput, from: Int64)] = []
-    /// Shards that know the queue's rules.
+    /// The shards that have been told the queue's rule for handling customers who do not reply.
     var told: Set<ShardID> = []
     private var openReads = 0
     private(set) var hasFinalReads = false
@@ -37,7 +37,8 @@ final class CaseBook {
 
     var isQuiet: Bool { openReads == 0 }
 
-    /// The first shard that has not received the queue's rules yet.
+    /// The first shard that still needs the queue's silence settings, which apply when a customer
+    /// does not reply.
     var untoldShard: ShardID? {
         (0..<UInt16(world.options.shards)).map { ShardID($0) }.first { !told.contains($0) }
     }
@@ -58,8 +59,8 @@ final class CaseBook {
         }
     }
 
-    /// Records that an agent left or rejoined the directory. Every shard is notified, so any case
-    /// may change.
+    /// Records that an agent was removed from the directory or added back. Any case could be
+    /// affected, so every case's history gets a step whose outcome is marked as unknown.
     func moved(_ input: CaseInput) {
         let from = Int64(world.steps)
         moves.append((input, from))
@@ -99,8 +100,8 @@ final class CaseBook {
     /// leader wrongly considers itself up to date for a while.
     func sawAlone(_ id: CaseID, _ version: UInt64, age: Int64) {
         guard world.options.partitionEvery == 0, world.options.changeEvery == 0 else { return }
-        // The age is measured from the arrival of the leader's message, so allow for network delay
-        // and clock drift.
+        // The node measures `age` from when the leader's last message arrived, not from when it was
+        // sent. Add a margin for network delay and clock drift.
         let drift = Int64(Double(age) * 1_000 * world.options.driftMax)
         let before = world.now - age * 1_000 - drift - world.options.network.wayMax
         guard let newest = known[id]?.last(where: { $0.at <= before }), newest.version > version
@@ -134,7 +135,8 @@ final class CaseBook {
 
     // MARK: The end
 
-    /// Every case is read once more, linearizably.
+    /// Starts a final linearizable read of every case. The run fails if a case cannot be read by
+    /// `deadline`.
     func readAll(_ deadline: Int64) {
         hasFinalReads = true
         for id in caseIDs {

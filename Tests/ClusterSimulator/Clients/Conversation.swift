@@ -10,7 +10,7 @@ enum Conversation {
     private static let agents = [PrincipalID("anna"), leaver.id].map {
         Actor(id: $0, role: .agent, teams: [team])
     }
-    /// The agent who may leave the directory.
+    /// The agent whom the simulation may remove from the user directory.
     static let leaver = DirectoryEntry(
         id: PrincipalID("bo"),
         role: .agent,
@@ -21,8 +21,8 @@ enum Conversation {
     static let staff = ["dina", "emil"].map {
         DirectoryEntry(id: PrincipalID($0), role: .agent, teams: [team], caseMaximum: 2)
     }
-    /// The queue that all simulated cases use. Its timeouts for offers and for absent owners are
-    /// the shortest allowed.
+    /// The queue that all simulated cases use. Two timeouts are set to their minimum: the time to
+    /// accept an offered case, and the time that an absent agent keeps a case.
     static let shortOffers = WorkQueue(
         id: queue.id,
         team: team,

@@ -17,8 +17,9 @@ final class MailBook {
 
         var contentHash: SHA256Digest { SHA256Digest(hashing: Array(key.utf8)) }
 
-        /// The mail's idempotency scope. It depends only on the mail's key, because intake has
-        /// already compared the contents when it registered that key.
+        /// The idempotency scope for submitting this mail. It hashes `key` instead of the mail's
+        /// content, because intake has already checked that mails with the same `key` are
+        /// identical.
         var scope: IdempotencyScope {
             IdempotencyScope(
                 principal: MailBook.channel,

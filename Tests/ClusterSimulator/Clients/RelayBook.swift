@@ -3,9 +3,9 @@ import CaseStore
 import ClusterPrimitives
 import ShardRuntime
 
-/// Records the mails that the relay accepted and compares them with the cases at the end. Every
-/// reply must have been sent or have a failure recorded on its case. Every sent mail must belong to
-/// a case entry.
+/// Records the outgoing mails that the simulated mail relay accepted, and checks them when the
+/// simulation ends. Every agent reply must have been sent, or have a delivery failure recorded on
+/// its case. Every sent mail must match an entry in a case's history.
 final class RelayBook {
     private unowned let world: World
     private var taken: [CaseID: [UInt64: String]] = [:]

@@ -99,7 +99,7 @@ extension SimulatedClient {
         }
     }
 
-    /// Reports the outcome of a reservation to the coordinator.
+    /// Tells the coordinator whether the case slot that it reserved for an agent was actually used.
     func giveBack(_ place: Reservation, _ result: ShardResult) {
         let wasAccepted = if case .accepted = result { true } else { false }
         askCoordinator(.used(place, wasAccepted: wasAccepted)) { _ in }

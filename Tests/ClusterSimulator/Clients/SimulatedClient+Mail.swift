@@ -13,8 +13,8 @@ extension SimulatedClient {
         let mail = world.mails.next(words: nextWords(), world)
         var command = mail.command
         command.claim = ContactClaim(key: mail.key, contentHash: mail.contentHash)
-        // Newer nodes submit a mail with one command, and older nodes with three. Mix both methods,
-        // because the same mail may reach either kind of node.
+        // Older software submits a mail in three steps, and newer software in one command. Use both
+        // at random, because during an upgrade the same mail may reach nodes of either version.
         guard command.versionNeeded <= command.clusterVersion, world.chance(70) else {
             return claim(mail)
         }

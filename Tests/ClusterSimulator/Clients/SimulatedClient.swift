@@ -4,8 +4,8 @@ import ClusterPrimitives
 /// A client that runs one operation at a time. It retries with the same idempotency key until it
 /// gets a response or gives up.
 final class SimulatedClient {
-    /// The maximum number of cases that clients create. More cases would only make each history
-    /// shorter.
+    /// The maximum number of cases that clients create. With more cases, each would get fewer
+    /// operations, which would weaken the test.
     private static let casesMax = 40
     /// The average pause between the reads of a read-only client, in microseconds.
     private static let lookTime: Int64 = 25_000
@@ -118,8 +118,8 @@ final class SimulatedClient {
 
     /// Acts as an agent who receives assignments: works on an assigned case or claims another case.
     private func workAsStaff(on id: CaseID) {
-        // Skip cases whose creator has not received a response yet. They have no history to record
-        // operations in.
+        // Skip cases whose create call has not returned yet. The checker has no history for them,
+        // so it could not record the operation.
         let given = world.checks.timers.given.filter { world.book.histories[$0.key] != nil }
             .sorted { $0.key < $1.key }
         if world.chance(60), let (id, owner) = given.randomElement(using: &world.random) {
@@ -149,7 +149,8 @@ final class SimulatedClient {
                 case .reserved(let place) = command.assignment?.room
             {
                 giveBack(place, result)
-                // The coordinator changed, or it revoked the reservation.
+                // Give up if the coordinator's reservation for this assignment is no longer valid:
+                // it was revoked, or there is a new coordinator.
                 if result == .refused(.staleEpoch) { return rest() }
             }
             switch reply {

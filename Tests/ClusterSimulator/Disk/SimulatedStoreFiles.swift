@@ -8,7 +8,8 @@ package struct SimulatedStoreFiles: StoreFiles, @unchecked Sendable {
     private let disk: SimulatedDisk
     private let life: UInt64
 
-    /// Creates a view that is valid until the machine's next crash.
+    /// Gives access to the files on `disk`. All operations fail once the simulated machine has
+    /// crashed.
     package init(_ disk: SimulatedDisk) {
         self.disk = disk
         life = disk.life

@@ -10,12 +10,12 @@ package enum SimulatedVFS {
     /// The VFS name to use in a `StoreLocation`.
     package static let name = "casecluster-simulated"
 
-    /// The mounted machines. Each simulation is single-threaded, but tests run in parallel and so
-    /// need the lock.
+    /// The simulated disks, by machine name. The lock is needed because tests run several
+    /// simulations in parallel.
     private static let mounts = Mutex<[String: Mounted]>([:])
 
-    /// `@unchecked Sendable`: the table only looks disks up. Each disk is used only by its
-    /// simulation's thread.
+    /// `@unchecked Sendable` is safe: threads share `mounts`, but each disk in it is used only by
+    /// its own simulation's thread.
     private struct Mounted: @unchecked Sendable {
         let disk: SimulatedDisk
     }
@@ -70,8 +70,8 @@ package enum SimulatedVFS {
             return SQLITE_OK
         }
         vfs.xRandomness = { _, count, out in
-            // Return fixed bytes instead of random ones. In stored data, SQLite uses them only as
-            // salts.
+            // Return fixed bytes to keep the simulation deterministic. This is harmless, because
+            // the only random values that SQLite stores are salts.
             guard let out else { return 0 }
             for index in 0..<Int(count) { out[index] = CChar(truncatingIfNeeded: index &* 37) }
             return count

@@ -15,8 +15,8 @@ final class SimulatedVFSFile {
     private let life: UInt64
     private let path: String
     private let holder: UInt64
-    /// The file's locks and shared memory, as of the time it was opened. After a crash, newly
-    /// opened handles get a separate object.
+    /// The locks and shared memory that all handles of this file share. Handles opened after a
+    /// simulated crash get a fresh object, while this handle keeps the old one.
     private let sharing: FileSharing
     private let deletesOnClose: Bool
     /// True while the directory entry is not durable. The first sync makes it durable, as in the

@@ -4,8 +4,8 @@ import ClusterPrimitives
 import RaftCore
 import ShardRuntime
 
-/// Wraps the server's shard state machine with checks. Rows are compared between replicas at fixed
-/// log indexes, so batches are split and committed at those indexes.
+/// Wraps the server's shard state machine to check that replicas agree. Their rows are compared at
+/// fixed log indexes, so a batch that spans such an index is split and committed there.
 final class CheckedShard: RoutedMachine, MachineFile, @unchecked Sendable {
     let machine: ShardMachine
     private unowned let world: World

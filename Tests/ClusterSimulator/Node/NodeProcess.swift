@@ -42,7 +42,8 @@ final class NodeProcess: @unchecked Sendable {
     }
     private lazy var copies = SimulatedLane(self) { $0.applyTime() }
     private(set) var system: GroupRoute<SystemMachine>?
-    /// The routes, indexed by shard number. Empty until the cluster is bootstrapped.
+    /// The request router of each shard, indexed by shard number. Empty until the cluster is
+    /// bootstrapped.
     private(set) var shards: [GroupRoute<CheckedShard>] = []
     private var shardReplicas: [ReplicaHost<CheckedShard>] = []
     /// The replicas that this process has dropped.
@@ -159,8 +160,8 @@ final class NodeProcess: @unchecked Sendable {
             )
             (self.replicaManager, shards) = (replicaManager, replicaManager.routes)
         } else {
-            // The simulator changes memberships itself, so every node must be ready to host any
-            // shard.
+            // Without `placesReplicas`, the simulator itself moves shards between nodes. Open a
+            // replica of every shard now, so that this node can be given any of them.
             shards = try (0..<world.options.shards).map { position in
                 let shard = ShardID(UInt16(position))
                 let count = world.options.shards
@@ -448,8 +449,8 @@ final class NodeProcess: @unchecked Sendable {
         }
     }
 
-    /// Performs a stale read of a case, and checks its version and reported age against the
-    /// versions that clients have seen.
+    /// Reads a case from the local replica without contacting the leader. Checks that the result is
+    /// no staler than the replica reports, using the case versions that clients have seen.
     func lookAlone(_ id: CaseID) {
         guard !shards.isEmpty, let replica = shards[Int(id.shard.rawValue)].local,
             replica.isRunning, let age = replica.ageMilliseconds

@@ -25,7 +25,8 @@ final class SimulatedNode {
     var versionKnown: ClusterVersion?
     /// Whether a bit in the log was flipped. The node must then refuse to start.
     var isDamaged = false
-    /// The number of failed syncs that have already stopped this node.
+    /// The number of the disk's failed syncs that are already accounted for, because the node
+    /// stopped after them.
     var failedSyncsSeen: UInt64 = 0
 
     /// Whether the node is an initial member of the cluster. Other nodes join with no data.

@@ -10,8 +10,8 @@ struct SimulatedClock {
     var drift: Double
     /// The wall clock's offset caused by jumps, in microseconds.
     var offset: Int64 = 0
-    /// A large, brief forward jump, in microseconds. It is cleared before a process starts, because
-    /// a starting node has to trust its clock.
+    /// A large, brief forward jump of the wall clock, in microseconds. It is reset before the node
+    /// starts, because a starting node cannot detect a wrong clock.
     var glitch: Int64 = 0
 
     func wall(at now: Int64) -> Timestamp {

@@ -81,7 +81,8 @@ extension World {
             isAnswered = true
             switch outcome {
             case .success(.refused(.notInitialized)), .failure: again()
-            // Any other refusal means that an earlier attempt already removed the entry.
+            // This also matches refusals other than `.notInitialized`. Such a refusal means that an
+            // earlier attempt already removed the directory entry, so there is nothing left to do.
             case .success: done()
             }
         }
@@ -97,9 +98,8 @@ extension World {
         directory?.notices.contains { $0.principal == principal && $0.kind == .gone } ?? false
     }
 
-    /// The coordinator notifies every shard when a case owner is removed from the directory or
-    /// added again. Describes the notifications that are still pending, or is nil if there are
-    /// none.
+    /// Describes the coordinator's pending notices, or is nil if there are none. A notice tells
+    /// every shard that a case owner was removed from the directory or added back.
     var unfinishedNotices: String? {
         guard let waiting = directory?.pendingNotices else { return nil }
         return waiting.isEmpty ? nil : "\(waiting.count) notices of owners are not told"

@@ -10,9 +10,9 @@ import RaftCore
 extension World {
     /// The interval between health checks, in microseconds.
     private static var lookTime: Int64 { 100_000 }
-    /// The timeout for the final read of all cases, in microseconds. It includes time for requests
-    /// to dead nodes to fail. It also includes the delay before a declined case is offered to the
-    /// same agent again.
+    /// The timeout for reading all cases at the end of a simulation, in microseconds. It allows for
+    /// requests to dead nodes to time out, and for a declined case to be offered to the same agent
+    /// again.
     private static var readTime: Int64 {
         60_000_000 + Int64(PlannerLimits.declineTicks) * PlannerLimits.tickMillisecondsMax * 1_000
     }
@@ -58,8 +58,8 @@ extension World {
             }
             plan(after: Self.lookTime) { [unowned self] in look(deadline) }
         } else if !book.hasFinalReads {
-            // Give the final read its own deadline, because the last timer may have fired just
-            // before the previous deadline.
+            // Start a new timeout for the final read of all cases. Waiting for the cases' timers
+            // may have used up nearly all of the previous timeout.
             let deadline = now + Self.readTime
             book.readAll(deadline)
             plan(after: Self.lookTime) { [unowned self] in look(deadline) }
@@ -95,8 +95,8 @@ extension World {
             for id in status.configuration.members {
                 guard let replica = node(id)?.process?.replica(of: group) else { continue }
                 guard replica.appliedIndex != status.lastIndex else { continue }
-                // Apply deferred entries now, as a read would. Otherwise the replica may delay
-                // them.
+                // The replica may be delaying committed entries to batch them. Make it apply them
+                // now.
                 replica.bringUp()
                 return
                     "\(group): node \(id) has applied \(replica.appliedIndex) of \(replica.view.commit), "

@@ -8,8 +8,8 @@ extension World {
     /// clock check and its response, a second check, and a few attempts to transfer leadership.
     private static let clockPatience: Int64 = 8_000_000
 
-    /// How far a timestamp may be ahead of the correct clocks, in milliseconds. This is the
-    /// uncertainty of one round trip.
+    /// How far a timestamp may be ahead of the correct clocks, in milliseconds. Nodes compare
+    /// clocks over the network, so they can be off by one round trip.
     private static let aheadMax: Int64 = 100
 
     func planFaults() {
@@ -193,8 +193,8 @@ extension World {
         plan(after: 100_000) { [unowned self] in watchClock(of: node, rightAt: rightAt) }
     }
 
-    /// Checks that a single wrong clock is never used for timestamps, however often its node
-    /// restarts.
+    /// If only one node's clock is wrong, checks that no timestamp is taken from that clock,
+    /// however often the node restarts.
     func checkClock(_ time: Timestamp, of node: SimulatedNode) {
         guard options.hasWrongClockAlone, !isHealing,
             let right = nodes.dropFirst().map({ $0.clock.wall(at: now) }).max()

@@ -1,8 +1,8 @@
 import ClusterPrimitives
 import RaftCore
 
-/// Adds nodes, replaces members and transfers leadership. The simulator acts as the operator, and
-/// also places replicas instead of the coordinator.
+/// Adds nodes, replaces members and transfers leadership. The simulator acts as the operator. It
+/// also decides which nodes hold each shard, which is normally the coordinator's job.
 extension World {
     /// The interval between repair steps, in microseconds.
     private static let repairTime: Int64 = 400_000
@@ -46,7 +46,7 @@ extension World {
         if !learners.isEmpty, learners.count > 1 || chance(options.cutsAlongChanges ? 10 : 60) {
             let others = voters.filter { $0 != leader.view.id }
             guard others.count >= learners.count else { return }
-            // Combine half of the replacements with a network partition.
+            // Half of the time, partition the network while the voters are being replaced.
             if !options.cutsAlongChanges, chance(50) {
                 plan(after: draw(0...30_000)) { [unowned self] in partition() }
             }

@@ -5,7 +5,7 @@ import ReplicationLog
 
 /// Starts, crashes and restarts nodes.
 extension World {
-    /// The version that commands carry: the newest that all nodes know.
+    /// The newest cluster version that all nodes support. Commands are marked with this version.
     var clusterVersion: ClusterVersion { nodes.compactMap(\.versionKnown).min() ?? .first }
 
     /// Starts a node's process and handles any startup failure.

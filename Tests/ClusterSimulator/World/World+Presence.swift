@@ -18,8 +18,9 @@ extension World {
         (times.report, times.outage) = (TimeSpan(milliseconds: 200), .seconds(30))
         return times
     }()
-    /// The time between the coordinator reporting an owner as absent and the owner losing the case,
-    /// in microseconds. Typing during this time may be too late to keep the case.
+    /// The delay between the coordinator reporting an agent as absent and the agent's case being
+    /// released, in microseconds. An agent who resumes typing during this delay may still lose the
+    /// case.
     private static let decisionTime: Int64 = 2_500_000
 
     /// The time at which an agent typed on a case, and the time at which the coordinator learned of

@@ -6,7 +6,7 @@ import ShardRuntime
 /// Simulates snapshot transfers. Each sends a message and a file over a separate connection that
 /// may break.
 extension World {
-    /// The sender's timeout, in microseconds.
+    /// The time after which the sender gives up on a snapshot transfer, in microseconds.
     private static let patience: Int64 = 5_000_000
     /// The bandwidth of a link.
     private static let bytesPerMicrosecond = 4

@@ -28,7 +28,7 @@ package struct WorldOptions: Sendable {
     var committedBytesMax: UInt64 = 4 << 20
     var uncommittedBytesMax: UInt64 = 64 << 20
     var proposalsMax = 4_096
-    /// The number of entries between comparisons of all rows across replicas.
+    /// How often the replicas' stores are compared by checksum, in log entries.
     var checksumEntries: UInt64 = 64
     /// How much of the already checkpointed log is kept for lagging followers, in entries and in
     /// bytes.
@@ -65,7 +65,7 @@ package struct WorldOptions: Sendable {
     // in microseconds, where 0 means never.
     var network = NetworkOptions()
     var crashEvery: Int64 = 0
-    /// Whether power cuts during a write specifically target log writes.
+    /// Whether mid-write power cuts always hit a `.log` file, instead of a random disk operation.
     var cutsLogWrites = false
     var allDownEvery: Int64 = 0
     var pauseEvery: Int64 = 0
@@ -79,9 +79,9 @@ package struct WorldOptions: Sendable {
     var fullLeaderPercent = 0
     var failedSyncEvery: Int64 = 0
     var clockEvery: Int64 = 0
-    /// If true, only one node has faults: its clock is wrong, and it may restart. The checks can
-    /// then determine the correct time, and the deadline by which the node must detect its clock
-    /// error.
+    /// If true, the only faults are one node's wrong clock and restarts of that node. This lets the
+    /// simulator check that the wrong time is never used and that the node detects the error
+    /// promptly.
     var hasWrongClockAlone = false
     var driftMax: Double = 0
     /// The possible multipliers for a node's tick interval. A slow node takes longer to notice that
@@ -100,16 +100,16 @@ package struct WorldOptions: Sendable {
     var givesCasesOut = false
     /// The mean interval between membership changes or leadership transfers.
     var changeEvery: Int64 = 0
-    /// Whether the periodic changes only transfer leadership of the system group, which moves the
-    /// coordinator.
+    /// If true, each `changeEvery` event just moves the coordinator, by transferring leadership of
+    /// the system group.
     var movesCoordinator = false
     /// The number of spare nodes available as replacements.
     var spares = 0
     /// Whether an admin adds and replaces nodes while the cluster moves its replicas automatically.
     var placesReplicas = false
-    /// Whether members are replaced two at a time, with a partition between old and new members.
-    /// This exposes bugs in which only the old or only the new voters decide during a joint
-    /// configuration.
+    /// Whether members are replaced two at a time, with a network partition between the old and new
+    /// members. This exposes joint consensus bugs in which a majority of only the old or only the
+    /// new voters is treated as a quorum.
     var cutsAlongChanges = false
 
     /// Generates random options from the seed.
@@ -171,8 +171,8 @@ package struct WorldOptions: Sendable {
         }
         flipsBit = chance(25)
         ownerLeaves = chance(25)
-        // Some simulations use a single kind of fault. They make more progress and expose that
-        // fault's effects.
+        // Some simulations inject only one kind of fault. The cluster then gets more work done, so
+        // bugs caused by that fault are more likely to show.
         switch pick(Array(0..<100)) {
         case 0..<10:
             keepNothing()
@@ -189,7 +189,8 @@ package struct WorldOptions: Sendable {
         case 22..<36:
             haveManyLook()
         case 82..<88:
-            // A paused node finds old messages in its sockets when it resumes.
+            // Inject only process pauses, to test how a node handles the outdated messages that it
+            // receives when it resumes.
             keepNothing()
             (pauseEvery, hasWatchers, slowMachineFactor) = (1_500_000, true, 1)
             network.calm()
@@ -200,15 +201,16 @@ package struct WorldOptions: Sendable {
             network.calm()
         default: seekWhatIsRare()
         }
-        // Enable case assignment for every fourth seed, without using the random generator (see
-        // `seekWhatIsRare`). Also enable it when the coordinator moves, to test that a new
-        // coordinator counts its predecessor's assignments.
+        // Enable case assignment for every fourth seed. Do not use the random generator for this,
+        // because an extra draw would change what existing seeds simulate.
+        // Also enable it if the coordinator moves often, to test that a new coordinator counts the
+        // cases already assigned.
         givesCasesOut = seed % 4 == 3 || movesCoordinator
     }
 
-    /// Biases some seeds towards the rarest faults, so that a one-minute run hits them all. The
-    /// seeds are selected by value, without using the random generator. This leaves the simulations
-    /// of all other seeds unchanged, including those in regression tests.
+    /// Makes some seeds focus on the rarest faults, so that a one-minute run hits them all. The
+    /// choice uses `seed % n` instead of the random generator, so that all other seeds, including
+    /// those in regression tests, still produce the same simulations.
     private mutating func seekWhatIsRare() {
         sendsMail = [3, 7, 10, 15].contains(seed % 16)
         switch seed % 32 {
@@ -217,16 +219,17 @@ package struct WorldOptions: Sendable {
             (fullBytesLeft, fullLeaderPercent) = (0...4_000, 80)
             busyTime = max(busyTime, 15_000_000)
         case 7, 12, 23, 28:
-            // The bit is flipped in an old segment, so the log must grow long and be retained.
+            // This fault flips a bit in an old log segment, so make the log long enough to have old
+            // segments.
             (flipsBit, busyTime) = (true, max(busyTime, 30_000_000))
             (segmentBytes, retainedEntries, heldBytesMax) = (64 << 10, 1_000, 64 << 20)
             (clients, thinkTime) = (8, 5_000)
         case 0, 9, 16, 27:
-            // Produce partially written log batches.
+            // Cut the power during log writes, to produce partially written batches.
             (crashEvery, cutsLogWrites, busyTime) = (1_000_000, true, max(busyTime, 15_000_000))
         case 2, 15, 29:
-            // Move the coordinator often. A new coordinator first contacts every shard, so it has
-            // many requests in flight when it is replaced.
+            // Replace the coordinator often, to test failovers with many requests in flight. Each
+            // coordinator starts by sending requests to all shards.
             keepNothing()
             (changeEvery, movesCoordinator, shards) = (500_000, true, 3)
             (network.dropPerMille, network.duplicatePerMille) = (0, 200)
@@ -240,8 +243,9 @@ package struct WorldOptions: Sendable {
         }
     }
 
-    /// Exposes stale reads by combining a lagging replica, lost messages and many clients that read
-    /// one case through random nodes. These values found the most stale reads per minute.
+    /// Sets options that expose stale reads: a lagging replica, lost messages, and many clients
+    /// that read one case through random nodes. The values were tuned to find such bugs as quickly
+    /// as possible.
     private mutating func haveManyLook() {
         keepNothing()
         (slowMachineFactor, network.dropPerMille, network.dropsCalls) = (10, 300, false)
@@ -250,7 +254,7 @@ package struct WorldOptions: Sendable {
         clients = 7
     }
 
-    /// Disables all faults except message faults and the slow machine.
+    /// Disables all faults except those set by `network` and `slowMachineFactor`.
     private mutating func keepNothing() {
         (crashEvery, allDownEvery, pauseEvery, partitionEvery) = (0, 0, 0, 0)
         (stallEvery, fullEvery, failedSyncEvery, changeEvery) = (0, 0, 0, 0)

@@ -83,7 +83,7 @@ def work(channel):
     }
     feed = stub.Watch(pb.WatchRequest(), **call)
     events = iter(feed)
-    first = next(events)  # Marks the start of the feed. All later changes are delivered.
+    first = next(events)  # The first event shows that the stream is open, so all later changes will be delivered.
 
     request = pb.CreateRequest(
         idempotency_key="python-create",

@@ -41,8 +41,8 @@ class Life:
         self.late = {"answer": False, "solution": False}
         self.workers, self.reopened, self.answers = set(), 0, 0
         self.was_transferred = self.asked_twice = False
-        # `spoken`: staff have spoken with the customer. `answered`: the customer has received a reply. `stands`: the
-        # customer wrote after a solution and has received no reply.
+        # `spoken` is true if staff have spoken with the customer. `answered` is true if the customer has received a
+        # reply. `stands` is true if the customer wrote after a proposed solution and staff have not replied yet.
         self.spoken, self.answered, self.stands = case["channel"] == "call", False, False
 
     def count(self, at, agent, **more):

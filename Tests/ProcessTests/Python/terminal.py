@@ -30,7 +30,7 @@ def main():
         ready, _, _ = select.select([outer], [], [], 0.1)
         if ready:
             shown += os.read(outer, 65536)
-        # Wait for two screen updates, because rates first appear in the second.
+        # Wait for two screen updates before pressing the key. Rates need two samples, so the first screen shows none.
         if not pressed and text in shown and shown.count(b"\x1b[H") >= 2:
             os.write(outer, b"\x03" if key == "^C" else key.encode())
             pressed = True
