@@ -7,7 +7,7 @@ import time
 
 from playwright.sync_api import expect
 
-from stage import Node, Screen
+from stage import Screen, lone_node
 
 CASES = 30
 # The timeout for a stuck run. The simulated day takes about a minute on two idle cores.
@@ -81,15 +81,10 @@ def staff(admin, name, role="agent"):
     return admin.page.locator("#links a").get_attribute("href")
 
 
-def work(folder, browser):
+def work(browser):
     """No terminal is needed; at the end of the day each case has had its answer, and nothing waits."""
-    folder.mkdir()
-    node = Node(folder)
-    try:
+    with lone_node() as node:
         hours(node, browser)
-    finally:
-        node.process.terminate()
-        node.process.wait()
 
 
 def hours(node, browser):

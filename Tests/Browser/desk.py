@@ -11,23 +11,24 @@ Needs Debian's chromium, and playwright and axe-playwright-python from PyPI.
 """
 
 import argparse
+import contextlib
 import email
 import email.policy
 import json
-import os
 import pathlib
 import random
 import re
 import shutil
 import socketserver
 import subprocess
-import tempfile
+import sys
 import threading
 import time
 
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect, sync_playwright
 
+sys.path.append(f"{sys.path[0]}/../Python")
 import day
 import calls
 import looks
@@ -35,7 +36,8 @@ import roles
 import search
 import silence
 import texts
-from stage import Node, Screen, programs
+from cluster import BIN, DESK, Refused, until
+from stage import Screen, lone_node
 
 PAGE_BYTES_MAX = 100_000
 ANSWER_BYTES_MAX = 20_000
@@ -189,30 +191,21 @@ def lists_stay_true(node, browser, seed):
 
         screen.page.on("request", count)
 
-    def act(*words, who):
-        # Ignore failures, because some randomly chosen actions are not allowed.
-        command = [programs / "casectl", *words, "--plaintext", "--output", "json"]
-        environment = os.environ | {
-            "CASECTL_SERVER": f"127.0.0.1:{node.port}", "CASECTL_TOKEN": tokens[who],
-        }
-        return subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
-
     # Create an urgent case for the supervisor's "Needs help" list, because the random actions usually leave that list
     # empty.
-    act("case", "create", "--message", "It burns.", "--requester-name", "Kim", "--queue", "support", "--priority", "urgent",
-        "--as-owner", who="bo").check_returncode()
+    node.ctl("case", "create", "--message", "It burns.", "--requester-name", "Kim", "--queue", "support", "--priority", "urgent",
+             "--as-owner", token=tokens["bo"])
     cases, done = [], 0
     for number in range(60):
         who = chance.choice(list(tokens))
         if number < 12 or chance.random() < 0.2:
             queue = chance.choice(["support", "phones"])
-            made = act(
+            made = node.ctl(
                 "case", "create", "--title", f"Case {number} <&>", "--message", "It hums.",
                 "--requester-name", f"Kim {number}", "--requester-address", f"kim{number}@kund.example", "--queue", queue,
-                "--priority", chance.choice(["low", "normal", "high", "urgent"]), who=who,
+                "--priority", chance.choice(["low", "normal", "high", "urgent"]), token=tokens[who],
             )
-            assert made.returncode == 0, made.stderr
-            cases.append(json.loads(made.stdout)["id"])
+            cases.append(made[0]["id"])
             continue
         case = chance.choice(cases)
         words = chance.choice([
@@ -222,7 +215,9 @@ def lists_stay_true(node, browser, seed):
             ("propose-solution", "--note", "done", "--message", "Done."), ("reopen", "--reason", "no"),
             ("close", "--notes", "gone"),
         ])
-        done += act("case", words[0], case, *words[1:], who=who).returncode == 0
+        with contextlib.suppress(Refused):  # Some randomly chosen actions are not allowed.
+            node.ctl("case", words[0], case, *words[1:], token=tokens[who])
+            done += 1
     assert done > 10, f"only {done} changes were allowed, seed {seed}"
     for screen, view in zip(screens, views):
         if screen.page.locator("#arrived").is_visible():
@@ -244,8 +239,8 @@ def lists_stay_true(node, browser, seed):
 def many_screens(node):
     """A change reaches every browser that it concerns, and no other one."""
     command = [
-        programs / "casebench", "browsers", "--plaintext", "--server", f"127.0.0.1:{node.port}",
-        "--admin-token-file", node.work / "data/admin.token", "--desk", f"127.0.0.1:{node.console}",
+        f"{BIN}/casebench", "browsers", "--plaintext", "--server", node.cluster.address(1),
+        "--admin-token-file", node.cluster.token_file("admin"), "--desk", node.cluster.address(1, DESK),
         "--browsers", "300", "--teams", "3", "--in-flight", "10", "--warm-up", "0s", "--duration", "5s",
     ]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
@@ -320,9 +315,7 @@ def answers_from_a_mail(node, browser):
     for answer, after in (("fails", "open"), ("works", "closed")):
         Relay.mails.clear()
         node.ctl("case", "propose-solution", case, "--note", "bulb", "--message", "Change the bulb.", token=sam)
-        ends = time.monotonic() + 10
-        while not Relay.mails and time.monotonic() < ends:
-            time.sleep(0.02)
+        until("the solution is mailed", lambda: Relay.mails, 10)
         link = re.search(rf"http\S+/case/{answer}#\S+", Relay.mails[0])
         page = browser.new_context(locale="en").new_page()
         page.goto(link.group())
@@ -481,9 +474,7 @@ def main():
             wish.pictures.mkdir(parents=True, exist_ok=True)
             screen.page.screenshot(path=wish.pictures / f"{name}.png")
 
-    work = pathlib.Path(tempfile.mkdtemp(prefix="casecluster-desk."))
-    node = Node(work)
-    try:
+    with lone_node() as node:
         with sync_playwright() as playwright:
             browser = playwright.chromium.launch(
                 executable_path=shutil.which("chromium"), args=["--no-sandbox"]
@@ -531,15 +522,11 @@ def main():
             calls.steps(floor, step)
             who_can_get_in(node, browser, links[0])
             end("signing in, and out")
-            roles.steps(work / "roles", browser, end, pictures)
-            day.work(work / "day", browser)
+            roles.steps(browser, end, pictures)
+            day.work(browser)
             step("a working day")
             browser.close()
         assert not Screen.faults, Screen.faults
-    finally:
-        node.process.terminate()
-        node.process.wait()
-        shutil.rmtree(work, ignore_errors=True)
 
 
 if __name__ == "__main__":

@@ -7,9 +7,10 @@ import re
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
-from stage import Screen, root
+from cluster import ROOT
+from stage import Screen
 
-CONTACTS = root / "Deploy/demo-contacts"
+CONTACTS = ROOT / "Deploy/demo-contacts"
 # Matches internal notation that users must not see: address schemes, field names, state changes like `a → b`, and raw
 # role and action labels.
 MACHINE = re.compile(r"channel:|mailto:|tel:|visitor:|unverified:|\(visitor\)|\(agent\)|\(bot\)|→|ai-agent|principal|[a-z]+_[a-z]+")

@@ -6,14 +6,16 @@ import argparse
 import itertools
 import pathlib
 import shutil
-import tempfile
+import sys
 import time
 
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect, sync_playwright
 
-from mailsystem import CLIENT_SECRET, IMAP, PASSWORD, PORT, PROVIDER, SMTP, MailSystem, Provider, letter, picture, wait
-from stage import Node, Screen
+sys.path.append(f"{sys.path[0]}/../Python")
+from cluster import until
+from mailsystem import CLIENT_SECRET, IMAP, PASSWORD, PORT, PROVIDER, SMTP, MailSystem, Provider, letter, picture
+from stage import Screen, lone_node
 
 TRAP = f"http://127.0.0.1:{PORT + 3}/trap"
 RUN = f"fetch('{TRAP}')"
@@ -57,7 +59,7 @@ def test_mail(admin, address, outcome):
 
 
 def open_case(screen, title):
-    wait(title, lambda: title in screen.page.goto(f"{node.address}/desk/waiting").text())
+    until(title, lambda: title in screen.page.goto(f"{node.address}/desk/waiting").text())
     screen.page.locator("#cases li a", has_text=title).click()
     screen.see(title, "#title")
     return screen.page.locator("#moves").get_attribute("data-case")
@@ -115,7 +117,7 @@ def first_answer():
 
     assert "/trap" not in Provider.requests
     eva.page.get_by_text("Load pictures").click()
-    wait("the remote picture", lambda: "/trap" in Provider.requests)
+    until("the remote picture", lambda: "/trap" in Provider.requests)
     eva.page.get_by_role("link", name="bill.pdf", exact=True).click()
     expect(eva.page.locator("#viewer iframe")).to_have_attribute("src", f"{node.address}/cases/{case}/entries/1/files/1#navpanes=0")
     if wish.pictures:
@@ -131,7 +133,7 @@ def large_mail(eva, answer):
     mail = letter("Re: Leaking roof", "Here it is.\n\nOn 1 May 2026, Eva wrote:\n> We come soon\n", answers=answer)
     mail.add_attachment(large, "image", "png", filename="roof.png")
     post.send(mail)
-    wait("the large mail", lambda: post.files("help") or eva.page.get_by_text("roof.png").count())
+    until("the large mail", lambda: post.files("help") or eva.page.get_by_text("roof.png").count())
     arrived = time.monotonic()
     shown(eva, ".files li:has-text('roof.png') img")
     print(f"a picture of {len(large) / 1e6:.0f} MB is on the screen after {time.monotonic() - arrived:.1f} s")
@@ -187,7 +189,7 @@ def by_password(admin):
     fill(admin, "Other mailbox (IMAP)", password=PASSWORD)
     test_mail(admin, "plain@example.com", "Takes no name+tag")
     assert Provider.requests.count("refresh_token") > 1, "no token was renewed"
-    assert not [path for path in work.rglob("*") if path.is_file() and b"-sesame" in path.read_bytes()], "a secret is stored in clear"
+    assert not [path for path in node.work.rglob("*") if path.is_file() and b"-sesame" in path.read_bytes()], "a secret is stored in clear"
 
 
 def hostile_html():
@@ -198,7 +200,7 @@ def hostile_html():
     Provider.requests.clear()
     for number, mail in enumerate([first, *mails]):
         post.put("help", number, bytes(mail))
-    wait("an empty inbox", lambda: not post.files("help"))
+    until("an empty inbox", lambda: not post.files("help"))
     sam = screen(node.link("sam"), bypass_csp=True)
     open_case(sam, "Hostile")
     expect(sam.page.locator("#log > li > .rich")).to_have_count(100)
@@ -225,9 +227,9 @@ def few_calls(case):
         def is_quiet():
             count = node.calls()
             return eva.page.wait_for_timeout(1_000) or node.calls() == count and count
-        before = wait("quiet", is_quiet)
+        before = until("quiet", is_quiet)
         action()
-        return wait("quiet", is_quiet) - before
+        return until("quiet", is_quiet) - before
     page, solve = calls(lambda: eva.page.request.get(eva.page.url)), calls(eva.page.locator("#do-propose-solution .primary").click)
     print(f"calls: {page} for a page, {solve} for Solve")
     assert page <= 3 and solve <= 6
@@ -236,7 +238,7 @@ def few_calls(case):
 def backup(admin):
     admin.page.get_by_role("link", name="Backup").click()
     admin.see("There is no backup", "main")
-    node.ctl("backup", "create", str(work / "backup"))
+    node.ctl("backup", "create", str(node.work / "backup"))
     admin.page.reload()
     admin.see("No drill has passed yet", "main")
     admin.page.get_by_role("button", name="Run a drill now").click()
@@ -248,10 +250,7 @@ parser = argparse.ArgumentParser(usage=__doc__)
 parser.add_argument("--megabytes", type=int, default=5)
 parser.add_argument("--pictures", type=pathlib.Path)
 wish = parser.parse_args()
-with MailSystem() as post, sync_playwright() as playwright:
-    work = pathlib.Path(post.enter_context(tempfile.TemporaryDirectory()))
-    node = Node(work)
-    post.callback(node.kill)
+with MailSystem() as post, lone_node() as node, sync_playwright() as playwright:
     browser = playwright.chromium.launch(executable_path=shutil.which("chromium"), args=["--no-sandbox"])
     admin, eva, case, answer = first_answer()
     large_mail(eva, answer)

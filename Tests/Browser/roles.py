@@ -4,7 +4,7 @@ import itertools
 
 from playwright.sync_api import expect
 
-from stage import Node, Screen
+from stage import Screen, lone_node
 
 
 class Office:
@@ -132,10 +132,8 @@ def no_forbidden_buttons(office):
         assert pressed, name
 
 
-def steps(folder, browser, step, pictures):
-    folder.mkdir()
-    node = Node(folder)
-    try:
+def steps(browser, step, pictures):
+    with lone_node() as node:
         office = Office(node, browser)
         senders(office, pictures)
         step("other senders")
@@ -143,6 +141,3 @@ def steps(folder, browser, step, pictures):
         step("a review, and a customer who deletes")
         no_forbidden_buttons(office)
         step("the buttons of other roles")
-    finally:
-        node.process.terminate()
-        node.process.wait()

@@ -1,10 +1,10 @@
 """Cases that have ended, as people look for them."""
 
 import re
-import time
 
 from playwright.sync_api import expect
 
+from cluster import until
 from stage import Screen
 
 # This is more cases than fit on one page of a list.
@@ -15,10 +15,7 @@ def archived(node, token, *words):
     """A case that has ended and was archived."""
     case = node.ctl("case", "create", *words, token=token)[0]["id"]
     node.ctl("case", "close", case, "--notes", "Done.", token=token)
-    ends = time.monotonic() + 30
-    while node.ctl("case", "show", case, token=token)[0]["status"] != "archived":
-        assert time.monotonic() < ends, "the night did not come"
-        time.sleep(0.1)
+    until("the night comes", lambda: node.ctl("case", "show", case, token=token)[0]["status"] == "archived", 30)
     return case
 
 

@@ -1,72 +1,48 @@
 """A node and real browsers, for the tests beside this file."""
 
-import json
-import os
-import pathlib
-import socket
-import subprocess
+import contextlib
+import signal
 import urllib.request
 
 from playwright.sync_api import expect
 
-root = pathlib.Path(__file__).resolve().parents[2]
-programs = pathlib.Path(os.environ.get("CASECLUSTER_BIN", root / ".build/debug"))
+from cluster import DESK, OPERATIONS, Cluster
+
+
+@contextlib.contextmanager
+def lone_node():
+    with Cluster() as cluster:
+        cluster.call_seconds, cluster.protection = 10, lambda _: ["--plaintext"]
+        yield Node(cluster)
+        cluster.stop(1)
 
 
 class Node:
-    """A node alone, and casectl."""
+    """The only node of a cluster. Callers hold their tokens as text, as the desk shows them."""
 
-    def __init__(self, work):
-        self.work = work
-        self.port = free_port()
-        self.console = free_port()
-        self.operations = free_port()
-        self.address = f"http://127.0.0.1:{self.console}"
+    def __init__(self, cluster):
+        self.cluster, self.work, self.address = cluster, cluster.work, f"http://{cluster.address(1, DESK)}"
         self.start()
-        self.token = (work / "data/admin.token").read_text().strip()
+        self.token = cluster.token_file("admin").read_text().strip()
 
     def start(self):
-        self.process = subprocess.Popen(
-            [
-                programs / "casenode", "--data-directory", self.work / "data", "--plaintext",
-                "--listen-port", str(self.port), "--operations-listen-port", str(self.operations),
-                "--console-listen-port", str(self.console), "--log-level", "error",
-            ],
-            stdout=subprocess.PIPE, text=True,
-        )
-        for line in self.process.stdout:
-            if line.startswith("desk: "):
-                assert self.address in line, line
-                return
-        raise RuntimeError("the node did not start")
+        self.cluster.start([1], "--log-level", "error")
+        assert f"desk: {self.address}" in self.cluster.log(1)
 
     def kill(self):
-        self.process.kill()
-        self.process.wait()
+        self.cluster.stop(1, signal.SIGKILL)
 
     def ctl(self, *words, token=None, given=None):
-        command = [programs / "casectl", *words, "--plaintext", "--output", "json"]
-        environment = os.environ | {
-            "CASECTL_SERVER": f"127.0.0.1:{self.port}", "CASECTL_TOKEN": token or self.token,
-        }
-        done = subprocess.run(command, env=environment, input=given, capture_output=True, text=True, check=False)
-        assert done.returncode == 0, f"{words}: {done.stderr}"
-        return [json.loads(line) for line in done.stdout.splitlines()]
+        return self.cluster.ctl(None, *words, f"--token={token or self.token}", nodes=[1], text=given)
 
     def calls(self):
         """The number of clients' calls that have ended, without streams."""
-        lines = urllib.request.urlopen(f"http://127.0.0.1:{self.operations}/metrics").read().decode().splitlines()
+        lines = urllib.request.urlopen(f"http://{self.cluster.address(1, OPERATIONS)}/metrics").read().decode().splitlines()
         return sum(int(line.split()[-1]) for line in lines if line.startswith("casecluster_calls_total{") and "Watch" not in line)
 
     def link(self, name):
         secret = self.ctl("token", "issue", name, "--once")[0]["secret"]
         return f"{self.address}/signin#{secret}"
-
-
-def free_port():
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
 
 
 class Screen:

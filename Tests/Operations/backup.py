@@ -1,21 +1,19 @@
 """One node and a directory: refused targets, small repeats, outages, damage, expiry, a read-only copy, and a restore in place."""
 import datetime
 import os
-import pathlib
 import shutil
 import signal
 import sys
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "Upgrade"))
-from cluster import BIN, Cluster, Refused, until
+sys.path.append(f"{sys.path[0]}/../Python")
+from cluster import CASENODE, Cluster, Refused, until
 
 KEY = ["--key-file", "backup.key"]
 
 
 def start():
     # Checkpoint frequently, so that the test fails if log compaction drops entries that are not backed up yet.
-    cluster.start(1, [f"{BIN}/casenode"], "--shards", "2", "--checkpoint-milliseconds", "200")
-    cluster.await_node(1)
+    cluster.start([1], "--shards", "2", "--checkpoint-milliseconds", "200")
 
 
 def backup(*words):
@@ -99,8 +97,7 @@ with Cluster() as cluster:
     backup("create", "backup", *KEY, "--keep", "10s")
     assert backup("verify")["drill_cases"] == 5
 
-    cluster.start(2, [f"{BIN}/casenode", "restore", "backup", "--read-only", *KEY])
-    cluster.await_node(2)
+    cluster.start([2], program=[*CASENODE, "restore", "backup", "--read-only", *KEY])
     assert len(cluster.ctl("data-2/reader", "case", "list", nodes=[2])) == 5
     cluster.refuses("read-only", "data-2/reader", "case", "create", "--message", "No", "--requester-name", "Ann", nodes=[2])
     until("the copy's admin token", (cluster.work / "data-2/admin.token").exists)

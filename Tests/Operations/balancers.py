@@ -9,8 +9,10 @@ import subprocess
 import sys
 import time
 
-from rig import BIN, ISOLATED, NODES, PORTS, ROOT, Rig, localised, until
+sys.path.append(f"{sys.path[0]}/../Python")
+from cluster import BIN, NODES, OPERATIONS, ROOT, until
 from mailsystem import letter
+from rig import ISOLATED, Rig
 
 if not sys.argv[1:]:
     sys.exit(max(subprocess.call([*ISOLATED, sys.executable, __file__, name]) for name in ("haproxy", "nginx")))
@@ -19,7 +21,7 @@ name = sys.argv[1]
 
 def start_balancer():
     text = re.search(f"```{name}\n(.*?)```", (ROOT / "Deploy/load-balancers.md").read_text(), re.S)[1]
-    text = localised(re.sub(r"(case(\d):\d+ port) 7490", lambda found: f"{found[1]} {PORTS[7490] + int(found[2])}", text))
+    text = rig.localised(re.sub(r"(case(\d):\d+ port) 7490", lambda found: f"{found[1]} {rig.port + OPERATIONS + int(found[2])}", text))
     if name == "nginx":
         text = text.replace("/etc/nginx", str(rig.work)).replace("public.", "node-1.")
         text = f"user www-data; pid {rig.work}/pid; error_log {rig.work}/nginx.log; events {{}} http {{ access_log off; {text} }}"

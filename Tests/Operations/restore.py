@@ -9,7 +9,6 @@ import datetime
 import json
 import math
 import os
-import pathlib
 import shutil
 import signal
 import subprocess
@@ -19,18 +18,16 @@ import time
 
 import grpc
 
-sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / name) for name in ("Browser", "Upgrade", "ProcessTests/Python")]
+sys.path += [f"{sys.path[0]}/../Python", f"{sys.path[0]}/../ProcessTests/Python"]
 from client import compile_protocol, module
-from cluster import BIN, PORT, ROOT, Cluster, peer, until
-from mailsystem import IMAP, PASSWORD, SMTP, MailSystem, letter, wait
+from cluster import NODES, ROOT, Cluster, until
+from mailsystem import IMAP, PASSWORD, SMTP, MailSystem, letter
 
 parser = argparse.ArgumentParser(description=__doc__)
 parser.add_argument("--cases", type=int, default=100_000)
 parser.add_argument("--rate", type=int, default=500, help="writes a second")
 parser.add_argument("--shards", default="16")
 wish = parser.parse_args()
-NODES = (1, 2, 3)
-OPTIONS = ["--shards", wish.shards, "--initial-members", ",".join(f"{node}={peer(node)}" for node in NODES)]
 WRITERS = 16
 LAG_SECONDS_MAX = 10
 # The tolerance for comparing times. The cluster's timestamps are whole milliseconds and follow the median of the nodes'
@@ -50,7 +47,7 @@ def target():
         print("skipped: S3, since weed is not on the PATH; the target is a directory")
         yield str(cluster.work / "backup")
         return
-    folder, port = cluster.work / "s3", PORT + 20
+    folder, port = cluster.work / "s3", cluster.port + 20
     folder.mkdir()
     (folder / "users").write_text(json.dumps({"identities": [
         {"name": "test", "credentials": [{"accessKey": "test", "secretKey": "s3-sesame"}], "actions": ["Admin"]}]}))
@@ -64,13 +61,6 @@ def target():
             yield "s3://backups/centre/one"
         finally:
             server.kill()
-
-
-def start(*nodes):
-    for node in nodes:
-        cluster.start(node, [f"{BIN}/casenode"], *OPTIONS)
-    for node in nodes:
-        cluster.await_node(node)
 
 
 def case(*words):
@@ -87,8 +77,8 @@ def titled(title):
 
 def connect():
     """Returns a function that calls the nodes in turn until one answers."""
-    stubs = [module("casecluster.v1.cases_pb2_grpc").CasesStub(grpc.insecure_channel(f"127.0.0.1:{PORT + node}")) for node in NODES]
-    metadata = [("authorization", "Bearer " + (cluster.work / "sara.token").read_text().strip())]
+    stubs = [module("casecluster.v1.cases_pb2_grpc").CasesStub(grpc.insecure_channel(cluster.address(node))) for node in NODES]
+    metadata = [("authorization", "Bearer " + cluster.token_file("sara").read_text().strip())]
 
     def call(method, **fields):
         request = getattr(module("casecluster.v1.cases_pb2"), f"{method}Request")(**fields)
@@ -100,7 +90,7 @@ def connect():
                 except grpc.RpcError as error:
                     if error.code().name not in ("UNAVAILABLE", "RESOURCE_EXHAUSTED", "CANCELLED"):
                         raise
-        return wait(method, attempt)
+        return until(method, attempt)
     return call
 
 
@@ -113,7 +103,7 @@ def write(number):
 
 
 def await_cases(count):
-    wait(f"{count} cases", lambda: len(written) >= count or any(writer.done() and writer.result() for writer in writers), 60 + count / 10)
+    until(f"{count} cases", lambda: len(written) >= count or any(writer.done() and writer.result() for writer in writers), 60 + count / 10)
 
 
 def stamp(seconds):
@@ -122,7 +112,8 @@ def stamp(seconds):
 
 with MailSystem() as post, Cluster() as cluster, target() as place, concurrent.futures.ThreadPoolExecutor(WRITERS) as pool:
     compile_protocol(f"{ROOT}/Protocol", str(cluster.work))
-    start(*NODES)
+    options = ["--shards", wish.shards, "--initial-members", cluster.members()]
+    cluster.start(NODES, *options)
     cluster.add("sara", "--role", "supervisor")
     cluster.ctl("admin", "queue", "add", "mail", "--team", "default", "--acknowledge")
     cluster.ctl("admin", "mailbox", "add", "help@example.com", "--queue", "mail", "--imap", IMAP, "--smtp", SMTP,
@@ -148,7 +139,7 @@ with MailSystem() as post, Cluster() as cluster, target() as place, concurrent.f
         await_cases(wish.cases * 2 // 3)
         leader = cluster.ctl("admin", "cluster", "status")[0]["coordinator"]
         cluster.stop(leader, signal.SIGKILL)
-        start(leader)
+        cluster.start([leader], *options)
         await_cases(wish.cases)
 
         # Limit sending to one mail per minute. Each node then sends at most one of the following replies, and the rest
@@ -184,12 +175,12 @@ with MailSystem() as post, Cluster() as cluster, target() as place, concurrent.f
 
     began = time.time()
     reports = list(pool.map(lambda node: cluster.offline(
-        node, "restore", place, "--at", stamp(second), "--key-file", "backup.key", "--secret-keys", "secret.keys", *OPTIONS), NODES))
+        node, "restore", place, "--at", stamp(second), "--key-file", "backup.key", "--secret-keys", "secret.keys", *options), NODES))
     assert len({report["cluster"] for report in reports}) == 1 and reports[0]["erased_again"] == 1, reports
-    start(*NODES)
+    cluster.start(NODES, *options)
     until("a new admin token", lambda: list(cluster.work.glob("data-*/admin.token")))
     cluster.refuses("known and not expired", "sara", "case", "list")
-    (cluster.work / "sara.token").unlink()
+    cluster.token_file("sara").unlink()
     cluster.issue("sara")
     found = {found["id"] for found in cluster.ctl("sara", "case", "list", "--all")}
     print(f"{len(found)} cases are back on three nodes after {time.time() - began:.0f} s, as at {stamp(second)}", flush=True)

@@ -2,17 +2,11 @@
 import json
 import re
 import signal
+import sys
 
-from rig import MONITORING, NODES, ROOT, Refused, Rig, until
-
-
-def refused(reason, *words):
-    try:
-        rig.ctl("admin", *words)
-    except Refused as refusal:
-        assert reason in str(refusal), refusal
-    else:
-        raise AssertionError(f"not refused: {words}")
+sys.path.append(f"{sys.path[0]}/../Python")
+from cluster import NODES, ROOT, until
+from rig import MONITORING, Rig
 
 
 def check_monitoring():
@@ -38,18 +32,18 @@ def check_drain():
     assert [one["node_id"] for one in status["nodes"] if one["drained"]] == [node]
     assert not rig.probe(node, "readyz") and rig.probe(node, "livez")
     assert "drained" in str(rig.ctl("admin", "audit", "list")[0])
-    refused(f"node {node} is drained", "node", "drain", str(other))
+    rig.refuses(f"node {node} is drained", "admin", "node", "drain", str(other))
     rig.ctl("admin", "node", "undrain", str(node))
     rig.await_ready()
     rig.stop(node, signal.SIGKILL)
-    refused("no quorum without it", "node", "drain", str(other))
+    rig.refuses("no quorum without it", "admin", "node", "drain", str(other))
     print("the coordinator was drained; a second drain and a drain without a quorum were refused")
 
 
 def check_retention():
     old, live = rig.create(), rig.create()
     rig.case("close", old, "--notes", "done")
-    refused("whole years", "settings", "set", "erase-after", "7d")
+    rig.refuses("whole years", "admin", "settings", "set", "erase-after", "7d")
     rig.set("erase-after", "1y")
     rig.set("night", "every 1s")
     for node in list(rig.processes):

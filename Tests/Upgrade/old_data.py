@@ -14,9 +14,11 @@ import time
 import grpc_tools.protoc
 from google.protobuf import symbol_database
 
-from cluster import BIN, ROOT, Cluster, peer, until
+sys.path.append(f"{sys.path[0]}/../Python")
+from cluster import CASENODE, PEER, ROOT, Cluster, until
 
 HERE = pathlib.Path(__file__).resolve().parent
+PORT = 7860  # The saved data directories refer to this port.
 OPTIONS = ["--shards", "1", "--log-segment-bytes", "65536"]
 MAIL = "From: Ann <ann@example.net>\nTo: help@example.com\nCc: ben@example.net\nSubject: Mörkt\nMessage-ID: <1@example.net>\n\nIt is dark.\n"
 CREATE = ["case", "create", "--message", "No light.", "--requester-name", "Åsa", "--tag", "lamp", "--field", "order=7", "--as-owner"]
@@ -37,7 +39,7 @@ MESSAGES = {
 
 
 def program(version):
-    return [f"{BIN}/casenode", "--cluster-version-max", str(version)]
+    return [*CASENODE, "--cluster-version-max", str(version)]
 
 
 def answers(cluster, ids):
@@ -96,8 +98,7 @@ def assert_googles_bytes(cluster):
 
 
 def make(cluster, version):
-    cluster.start(1, program(version), *OPTIONS)
-    cluster.await_node(1)
+    cluster.start([1], *OPTIONS, program=program(version))
     cluster.add("sara", "--role", "supervisor")
     cluster.ctl("admin", "queue", "set", "default", "--address", "help@example.com", "--hours", "mon-fri 08:00-17:00")
     ids = [cluster.ctl("sara", "intake", "mail", "-", text=MAIL)[0]["id"]]
@@ -118,10 +119,8 @@ def carry_on(cluster, archive, version):
     subprocess.run(["tar", "-xf", archive, "--no-same-owner"], cwd=cluster.work, check=True)
     made = json.loads((cluster.work / "made.json").read_text())
     assert_kept(made["schema"], schema(cluster))
-    timers = cluster.work / "timers.so"
-    subprocess.run(["gcc", "-shared", "-fPIC", "-o", timers, ROOT / "Tests/Interposer/timers.c", "-ldl"], check=True)
-    then = ["env", f"LD_PRELOAD={timers}", "NO_FAKE_STAT=1", "faketime", "-m", "--exclude-monotonic", "-f", f"{made['at'] - int(time.time()):+}"]
-    new = [*then, f"{BIN}/casenode"]
+    then = cluster.shifted(seconds=made["at"] - int(time.time()))
+    new = [*then, *CASENODE]
 
     def write(followed):
         id = made["ids"][0]
@@ -130,19 +129,17 @@ def carry_on(cluster, archive, version):
         assert cluster.ctl("sara", "case", "verify", id)[0]["valid"]
         cluster.await_equal_replicas(followed)
 
-    cluster.start(1, new, *OPTIONS)
-    cluster.await_node(1)
+    cluster.start([1], *OPTIONS, program=new)
     assert_kept(made["answers"], answers(cluster, made["ids"]))
     write(version)
-    join = ["--join", ",".join(f"{node}={peer(node)}" for node in (1, 2, 3)), "--cluster-id", cluster.ctl("admin", "cluster", "status")[0]["cluster_id"]]
+    join = ["--join", cluster.members(), "--cluster-id", cluster.ctl("admin", "cluster", "status")[0]["cluster_id"]]
     for node in (2, 3):
-        cluster.start(node, [*then, *program(version)], *join)
-        cluster.ctl("admin", "node", "join", "--id", str(node), "--peer-address", peer(node), nodes=[1])
+        cluster.launch(node, *join, program=[*then, *program(version)])
+        cluster.ctl("admin", "node", "join", "--id", str(node), "--peer-address", cluster.address(node, PEER), nodes=[1])
     write(version)
     for node in (2, 3):
         cluster.stop(node)
-        cluster.start(node, new, *join)
-        cluster.await_node(node)
+        cluster.start([node], *join, program=new)
     until("all nodes have reported", lambda: len(set(cluster.versions()[1])) == 1)
     newest = cluster.ctl("admin", "cluster", "upgrade")[0]["version"]
     write(newest)
@@ -151,9 +148,9 @@ def carry_on(cluster, archive, version):
 
 
 if sys.argv[1:2] == ["--make"]:
-    with Cluster() as cluster:
+    with Cluster(PORT) as cluster:
         make(cluster, int(sys.argv[2]))
 else:
     for archive in sorted(HERE.glob("version-*.tar.gz")) or sys.exit("there is no old data"):
-        with Cluster() as cluster:
+        with Cluster(PORT) as cluster:
             carry_on(cluster, archive, int(archive.name.removeprefix("version-").removesuffix(".tar.gz")))

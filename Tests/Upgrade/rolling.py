@@ -7,12 +7,11 @@ import contextlib
 import sys
 import threading
 
-from cluster import BIN, PATIENCE_SECONDS, Cluster, Refused, peer, until
+sys.path.append(f"{sys.path[0]}/../Python")
+from cluster import CASENODE, NODES, PATIENCE_SECONDS, Cluster, Refused, until
 
-NEW = [f"{BIN}/casenode"]
+NEW = CASENODE
 OLD = sys.argv[1:] or [*NEW, "--cluster-version-max", "1"]
-NODES = (1, 2, 3)
-OPTIONS = ["--shards", "3", "--initial-members", ",".join(f"{node}={peer(node)}" for node in NODES)]
 EXIT_CONFIGURATION = 78
 solved = []
 
@@ -50,17 +49,14 @@ def load():
 def restart(node, program, version):
     with load():
         cluster.stop(node)
-        cluster.start(node, program, *OPTIONS)
-        cluster.await_node(node)
+        cluster.start([node], *options, program=program)
     cluster.await_equal_replicas(version)
     print(f"node {node} runs the {'old' if program is OLD else 'new'} program; versions {cluster.versions()}", flush=True)
 
 
 with Cluster() as cluster:
-    for node in NODES:
-        cluster.start(node, OLD, *OPTIONS)
-    for node in NODES:
-        cluster.await_node(node)
+    options = ["--shards", "3", "--initial-members", cluster.members()]
+    cluster.start(NODES, *options, program=OLD)
     cluster.add("sara", "--role", "supervisor")
     old, _ = cluster.versions()
     for program in (NEW, OLD):
@@ -82,7 +78,7 @@ with Cluster() as cluster:
         assert cluster.ctl("sara", "case", "verify", id)[0]["valid"]
     if new > old:
         cluster.stop(3)
-        cluster.start(3, OLD, *OPTIONS)
+        cluster.launch(3, *options, program=OLD)
         assert cluster.processes[3].wait(PATIENCE_SECONDS) == EXIT_CONFIGURATION
         assert f"the cluster has version {new}" in cluster.log(3)
     print(f"version {old} to {new}: {len(solved)} cases solved meanwhile, no client saw an error")

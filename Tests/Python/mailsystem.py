@@ -17,14 +17,14 @@ import struct
 import subprocess
 import tempfile
 import threading
-import time
 import urllib.parse
 import zlib
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+from cluster import ROOT, reserve_ports, until
+
 # The first of five ports: SMTP, IMAP, LMTP, the OAuth provider over HTTP (for Dovecot), and the OAuth provider over
 # HTTPS.
-PORT = 7940
+PORT = reserve_ports()
 SMTP, IMAP, PROVIDER = f"smtp://localhost:{PORT}", f"imap://localhost:{PORT + 1}", f"https://localhost:{PORT + 4}"
 PASSWORD, CLIENT_SECRET = "open-sesame", "client-sesame"
 TOKEN_SECONDS = 6
@@ -70,48 +70,47 @@ class Provider(http.server.BaseHTTPRequestHandler):
         pass
 
 
-class MailSystem(contextlib.ExitStack):
-    """Nodes that start inside the `with` block trust its certificate."""
+class Mailroom(contextlib.ExitStack):
+    """Exim and Dovecot without TLS. The end of the `with` block stops them."""
 
-    def __enter__(self):
-        self.work = pathlib.Path(self.enter_context(tempfile.TemporaryDirectory(ignore_cleanup_errors=True)))
-        pem = os.environ["SSL_CERT_FILE"] = str(self.work / "tls.pem")
-        self.callback(os.environ.pop, "SSL_CERT_FILE")
-        subprocess.run(f"openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout - >{pem} 2>/dev/null", shell=True, check=True)
-        Provider.tokens = self.work / "tokens"
-        Provider.tokens.mkdir()
-        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-        tls.load_cert_chain(pem)
-        for port in (PORT + 3, PORT + 4):
-            server = self.enter_context(http.server.ThreadingHTTPServer(("127.0.0.1", port), Provider))
-            if port == PORT + 4:
-                server.socket = tls.wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False)
-                # Ignore errors: browsers drop their first connection to a server with an unknown certificate.
-                server.handle_error = lambda *_: None
-            threading.Thread(target=server.serve_forever, daemon=True).start()
-            self.callback(server.shutdown)
-        unused = {"CASECTL_SERVER": "", "CASECTL_TOKEN_FILE": "/dev/null"}
-        subprocess.run([ROOT / "Deploy/demo-mail/start", self.work, str(PORT), "/bin/false"], env=os.environ | unused, check=True)
-        self.callback(lambda: [os.kill(self.pid(name), signal.SIGTERM) for name in ("exim", "master")])
-        self.push(lambda failure, *_: failure and print(*(log.read_text()[-1500:] for log in self.work.glob("log/*")), sep="\n"))
-        return self
+    def start(self, work, casectl="/bin/false", servers="", token_file="/dev/null"):
+        """Starts both servers. Exim pipes mail for support@example.com to `casectl`."""
+        self.work = work
+        self.callback(self.stop)
+        self.push(lambda failure, *_: failure and print(*(log.read_text()[-1500:] for log in work.glob("log/*")), sep="\n"))
+        intake = {"CASECTL_SERVER": servers, "CASECTL_TOKEN_FILE": str(token_file)}
+        subprocess.run([ROOT / "Deploy/demo-mail/start", work, str(PORT), casectl], env=os.environ | intake, check=True)
+
+    def stop(self):
+        for name in ("exim", "master"):
+            with contextlib.suppress(OSError, ValueError):  # The server is down, or it never started.
+                os.kill(self.pid(name), signal.SIGTERM)
 
     def pid(self, name):
         return int((self.work / f"run/{name}.pid").read_text())
+
+    def kill_relay(self):
+        """Kills Exim and its deliveries in progress."""
+        os.kill(self.pid("exim"), signal.SIGKILL)
+        subprocess.run(["pkill", "-9", "-f", str(self.work / "exim.conf")])
+
+    def start_relay(self):
+        command = ["/usr/sbin/exim4", "-C", self.work / "exim.conf", "-bd", "-q2s"]
+        subprocess.run(command, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, check=True)
 
     def kill_imap(self):
         """Kills Dovecot and all its sessions, and starts it again."""
         os.killpg(os.getpgid(self.pid("master")), signal.SIGKILL)
         (self.work / "run/master.pid").unlink()
         start = ["/usr/sbin/dovecot", "-c", self.work / "dovecot.conf"]
-        wait("Dovecot starts", lambda: not subprocess.call(start, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
+        until("Dovecot starts", lambda: not subprocess.call(start, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
 
     def files(self, user, folder=""):
         return [path for part in ("new", "cur") for path in self.work.glob(f"mail/{user}/.{folder}/{part}/*")]
 
     def take(self, user):
         """Waits for a mail, and removes it from its mailbox."""
-        path = wait(f"a mail for {user}", lambda: self.files(user))[0]
+        path = until(f"a mail for {user}", lambda: self.files(user))[0]
         found = email.message_from_bytes(path.read_bytes(), policy=email.policy.default)
         path.unlink()
         return found
@@ -132,12 +131,28 @@ class MailSystem(contextlib.ExitStack):
             server.send_message(mail)
 
 
-def wait(what, found, seconds=60):
-    deadline = time.monotonic() + seconds
-    while not (result := found()):
-        assert time.monotonic() < deadline, f"timed out: {what}"
-        time.sleep(0.05)
-    return result
+class MailSystem(Mailroom):
+    """Adds TLS, sign-in and the OAuth provider. Nodes that start inside the `with` block trust the certificate."""
+
+    def __enter__(self):
+        self.work = pathlib.Path(self.enter_context(tempfile.TemporaryDirectory(ignore_cleanup_errors=True)))
+        pem = os.environ["SSL_CERT_FILE"] = str(self.work / "tls.pem")
+        self.callback(os.environ.pop, "SSL_CERT_FILE")
+        subprocess.run(f"openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout - >{pem} 2>/dev/null", shell=True, check=True)
+        Provider.tokens = self.work / "tokens"
+        Provider.tokens.mkdir()
+        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        tls.load_cert_chain(pem)
+        for port in (PORT + 3, PORT + 4):
+            server = self.enter_context(http.server.ThreadingHTTPServer(("127.0.0.1", port), Provider))
+            if port == PORT + 4:
+                server.socket = tls.wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False)
+                # Ignore errors: browsers drop their first connection to a server with an unknown certificate.
+                server.handle_error = lambda *_: None
+            threading.Thread(target=server.serve_forever, daemon=True).start()
+            self.callback(server.shutdown)
+        self.start(self.work)
+        return self
 
 
 def letter(subject, text, sender="ann", to="help", answers=None, subtype="plain"):
