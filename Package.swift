@@ -6,7 +6,6 @@ import PackageDescription
 let nio: Target.Dependency = .product(name: "NIOCore", package: "swift-nio")
 let nioPosix: Target.Dependency = .product(name: "NIOPosix", package: "swift-nio")
 let nioEmbedded: Target.Dependency = .product(name: "NIOEmbedded", package: "swift-nio")
-let protobuf: Target.Dependency = .product(name: "SwiftProtobuf", package: "swift-protobuf")
 let logging: Target.Dependency = .product(name: "Logging", package: "swift-log")
 let grdb: Target.Dependency = .product(name: "GRDB", package: "GRDB.swift")
 let grdbSQLite: Target.Dependency = .product(name: "GRDBSQLite", package: "GRDB.swift")
@@ -61,7 +60,7 @@ let pureTargets: [Target] = [
 let shellTargets: [Target] = [
     .target(
         name: "CaseProtocol",
-        dependencies: ["ClusterPrimitives", "CaseModel", "CoordinatorCore", protobuf]
+        dependencies: ["ClusterPrimitives", "CaseModel", "CoordinatorCore"]
     ),
     .target(
         name: "HTTP2Transport",
@@ -76,7 +75,7 @@ let shellTargets: [Target] = [
     .target(
         name: "RPC",
         dependencies: [
-            "HTTP2Transport", "CaseProtocol", "ClusterPrimitives", protobuf, nio, nioPosix,
+            "HTTP2Transport", "CaseProtocol", "ClusterPrimitives", nio, nioPosix,
         ]
     ),
     .target(name: "ReplicationLog", dependencies: ["ClusterPrimitives", "RaftCore"]),
@@ -96,7 +95,7 @@ let shellTargets: [Target] = [
         dependencies: [
             "ClusterPrimitives", "CaseModel", "RaftCore", "CoordinatorCore", "ReplicationLog",
             "CaseStore", "ReplicaDriver", "CaseProtocol", "HTTP2Transport", "RPC", nio, nioPosix,
-            logging, protobuf,
+            logging,
         ]
     ),
     .target(
@@ -115,7 +114,7 @@ let shellTargets: [Target] = [
         name: "CaseFeatures",
         dependencies: [
             "ClusterPrimitives", "CaseModel", "CoordinatorCore", "CaseProtocol", "CaseStore", "RPC",
-            "ShardRuntime", "CaseDelivery", "CaseBackup", nio, nioPosix, logging, protobuf,
+            "ShardRuntime", "CaseDelivery", "CaseBackup", nio, nioPosix, logging,
         ]
     ),
     .target(
@@ -124,16 +123,14 @@ let shellTargets: [Target] = [
             "ClusterPrimitives", "CaseModel", "RaftCore", "CoordinatorCore", "CaseProtocol",
             "HTTP1Transport", "HTTP2Transport", "RPC", "ReplicationLog", "CaseStore",
             "ReplicaDriver", "ShardRuntime", "CaseFeatures", "CaseBackup", nio, nioPosix, logging,
-            lifecycle,
-            protobuf, hummingbird,
+            lifecycle, hummingbird,
         ]
     ),
     .target(
         name: "CaseClient",
         dependencies: [
-            "ClusterPrimitives", "CaseModel", "CaseProtocol", "HTTP2Transport", "RPC", nio,
-            nioPosix,
-            protobuf,
+            "ClusterPrimitives", "CaseModel", "CoordinatorCore", "CaseProtocol", "HTTP2Transport",
+            "RPC", nio, nioPosix,
         ]
     ),
     .target(
@@ -165,7 +162,6 @@ let programs: [Target] = [
             "CaseClient", "CaseProtocol", "CaseModel", "ClusterPrimitives", "HTTP2Transport",
             "COpenSSL",
             arguments,
-            protobuf,
         ]
     ),
     .executableTarget(
@@ -209,7 +205,7 @@ let tests: [Target] = [
         name: "ChaosHarness",
         dependencies: [
             "CaseClient", "CaseModel", "CaseProtocol", "CaseStore", "ClusterPrimitives",
-            "HistoryChecker", "ProcessSupport", nio, nioPosix, protobuf,
+            "HistoryChecker", "ProcessSupport", nio, nioPosix,
         ],
         path: "Tests/ChaosHarness"
     ),
@@ -230,7 +226,7 @@ let tests: [Target] = [
         dependencies: [
             "CaseClient", "CaseProtocol", "CaseNode", "ClusterPrimitives", "ProcessSupport", "RPC",
             "ReplicationLog", "ShardRuntime", "caseagent", "casebench", "casenode",
-            "casenode-control", "casectl", nio, nioPosix, protobuf,
+            "casenode-control", "casectl", nio, nioPosix,
         ],
         exclude: ["Python"]
     ),
@@ -280,7 +276,7 @@ let tests: [Target] = [
         name: "RPCTests",
         dependencies: [
             "RPC", "HTTP2Transport", "CNghttp2", "CaseProtocol", "ClusterPrimitives", "TestSupport",
-            nio, nioPosix, protobuf,
+            nio, nioPosix,
         ]
     ),
     .testTarget(
@@ -305,12 +301,12 @@ let tests: [Target] = [
             "CaseNode", "CaseFeatures", "CaseDelivery", "CaseModel", "CaseProtocol", "CaseStore",
             "ClusterPrimitives", "CoordinatorCore", "DiskSimulator", "HTTP2Transport",
             "ProcessSupport", "RPC", "RaftCore", "ReplicaDriver", "ReplicationLog", "ShardRuntime",
-            "TestSupport", lifecycle, logging, nio, nioPosix, protobuf,
+            "TestSupport", lifecycle, logging, nio, nioPosix,
         ]
     ),
     .testTarget(
         name: "CaseProtocolTests",
-        dependencies: ["CaseProtocol", "CaseModel", "ClusterPrimitives", protobuf]
+        dependencies: ["CaseProtocol", "CaseModel", "ClusterPrimitives"]
     ),
     .testTarget(
         name: "CaseDeliveryTests",
@@ -321,7 +317,7 @@ let tests: [Target] = [
         name: "CaseClientTests",
         dependencies: [
             "CaseClient", "CaseProtocol", "CaseModel", "ClusterPrimitives", "HTTP2Transport",
-            "ProcessSupport", "RPC", "TestSupport", nio, nioPosix, protobuf, "casectl", "casebench",
+            "ProcessSupport", "RPC", "TestSupport", nio, nioPosix, "casectl", "casebench",
         ]
     ),
 ]
@@ -344,7 +340,6 @@ let package = Package(
     ],
     dependencies: [
         .package(url: "https://github.com/apple/swift-nio.git", exact: "2.101.2"),
-        .package(url: "https://github.com/apple/swift-protobuf.git", exact: "1.39.0"),
         .package(url: "https://github.com/apple/swift-log.git", exact: "1.16.2"),
         .package(url: "https://github.com/apple/swift-argument-parser.git", exact: "1.8.2"),
         .package(

@@ -31,7 +31,7 @@ class Argument:
         self.is_required, self.is_name = name in row.required, name in row.names
         self.is_asked = self.is_required or name in row.asked
         self.is_enumeration = field.described.type == field.described.TYPE_ENUM
-        self.type, self.zero = (f"PB{field.target.name}", ".unspecified") if field.target else field.scalar
+        self.type, self.zero = (field.target.swift, "nil") if field.target else (field.element, field.scalar[1])
         self.is_text = self.type == "String" and not self.is_name
         self.default = "" if self.is_asked else f" = {self.zero}"
 
@@ -52,24 +52,24 @@ class Argument:
     def from_option(self):
         if self.type == "Int64":
             return f"try Times.future({self.name})"
-        if self.is_enumeration and not self.is_asked:
-            return f"{self.name} ?? .unspecified"
         return f"try Texts.read({self.name})" if self.is_text else self.name
 
     def from_form(self):
         value = f'value("{self.field.described.name}")'
-        parsed = f"{self.type}({'label: ' * self.is_enumeration}{value}) ?? {self.zero}"
+        parsed = f"{self.type}(label: {value})" if self.is_enumeration else f"{self.type}({value}) ?? {self.zero}"
         return {"String": value, "Bool": f"!{value}.isEmpty"}.get(self.type, parsed)
 
     def checked(self, wanted):
         """The expression that turns the field into `wanted`, a value of the nodes' `CaseAction`."""
         value = f"body.{self.name}"
-        if self.is_enumeration:
-            return f"{value}.{'optional' if wanted.shape == 'optional' else 'required'}({self.path})"
+        if self.field.shape == "optional" and wanted.shape == "plain":
+            value = f"Check.present({value}, {self.path})"
         if self.type == "String":
             limit = "CaseLimits.nameBytesMax" if self.is_name else "CaseLimits.textBytesMax"
             value = f"Check.{'name' if self.is_required else 'length'}({value}, {self.path}, bytesMax: {limit})"
-        return value if wanted.type == self.type else f"directory.resolve({value}, {self.path})"
+        # A message may name a queue or a team, which must exist.
+        is_ready = wanted.element == self.type and (self.is_enumeration or not self.field.target)
+        return value if is_ready else f"directory.resolve({value}, {self.path})"
 
 
 class Action:
@@ -92,9 +92,17 @@ class Action:
     def client(self):
         if not self.arguments:
             return [*self.member.doc, f"public static let {self.function} = CaseOperation(.{self.name}(.init()))"]
-        parameters = [f"{label} " * (label != a.name) + f"{a.name}: {a.type}{a.default}" for label, a in zip(self.labels, self.arguments)]
-        body = block(f"CaseOperation(.{self.name}(.with {{", [f"$0.{a.name} = {a.name}" for a in self.arguments], "}))")
+        parameters = [f"{label} " * (label != a.name) + f"{a.name}: {a.type}{'?' * (a.is_enumeration and not a.is_asked)}{a.default}" for label, a in zip(self.labels, self.arguments)]
+        if self.member.target.home:
+            body = [f"CaseOperation(.{self.name}(.init({', '.join(a.field.label + a.name for a in self.arguments)})))"]
+        else:
+            body = block(f"CaseOperation(.{self.name}(.with {{", [f"$0.{a.name} = {a.name}" for a in self.arguments], "}))")
         return self.member.doc + block(f"public static func {self.function}({', '.join(parameters)}) -> CaseOperation {{", body)
+
+    def from_form(self):
+        needed = [a for a in self.arguments if a.is_enumeration and a.is_asked]
+        guards = [f"guard let {a.name} = {a.from_form()} else {{ return nil }}" for a in needed]
+        return block(f'case "{self.label}":', guards + ["self = " + self.call(lambda a: a.name if a in needed else a.from_form())])[:-1]
 
     def casectl(self):
         abstract, *rest = paragraphs(self.member.doc)
@@ -135,20 +143,20 @@ class Action:
 
 def sources():
     members = TYPES[".casecluster.v1.ExecuteRequest"].fields
-    actions = [Action(m) for m in members if m.described.HasField("oneof_index") and not m.described.proto3_optional]
+    actions = [Action(m) for m in members if m.is_member]
 
     def file(module, imports, *parts):
         return f"Sources/{module}/Generated/Actions.swift", source("casecluster/v1/cases.proto", imports, parts)
 
     plain = [a for a in actions if "function" not in a.row.custom]
-    named = switch("name", [f'case "{a.label}": self = {a.call(Argument.from_form)}' for a in plain] + ["default: return nil"])
-    yield file("CaseClient", ["CaseProtocol"], block("extension CaseOperation {", [
+    named = switch("name", [line for a in plain for line in a.from_form()] + ["default: return nil"])
+    yield file("CaseClient", ["CaseModel", "CaseProtocol"], block("extension CaseOperation {", [
         *(line for a in plain for line in [*a.client(), ""]),
         "/// The action of this name, with its fields read from a form; nil for an unknown name.",
         *block("package init?(named name: String, _ value: (_ field: String) -> String) {", named)]))
     groups = [f'CommandGroup(name: "{group}", subcommands: [{", ".join(a.command + ".self" for a in actions if a.row.group == group)}])'
               for group in dict.fromkeys(a.row.group for a in actions)]
-    yield file("casectl", ["ArgumentParser", "CaseClient", "CaseProtocol"],
+    yield file("casectl", ["ArgumentParser", "CaseClient", "CaseModel"],
                block("extension CaseCommand {", listed("static let verbs = [", groups, "]")), *(a.casectl() for a in actions))
     buttons = [a.button() for a in sorted(actions, key=lambda a: a.row.button.order) if a.row.HasField("button")]
     yield file("CaseConsole", [], block("extension Move {", listed("static let all = [", buttons, "]")))

@@ -157,7 +157,7 @@ package struct Restorer: Sendable {
             // has no timestamp.
             stamp = max(
                 stamp,
-                try ProtoReader.read(entry.command, unknownFields: .skip) {
+                try ProtoReader.read(entry.command, from: .response) {
                     reader throws(DecodingFault) in try reader.plain(1) as Timestamp
                 }
             )

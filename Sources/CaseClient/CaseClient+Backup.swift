@@ -65,6 +65,7 @@ extension CaseClient {
 extension PBBackupStatus {
     /// True if a drill (a test restore of the backup) has been requested or is running.
     public var isDrilling: Bool {
-        drillRequestedAt > drill.startedAt || drill.startedAt > 0 && drill.finishedAt == 0
+        drillRequestedAt > drill.startedAt.rawValue
+            || drill.startedAt > .zero && drill.finishedAt == .zero
     }
 }

@@ -2,13 +2,12 @@ import CaseProtocol
 import ClusterPrimitives
 import NIOCore
 import RPC
-import SwiftProtobuf
 
 /// The retry loop of a call. Each attempt follows at most one redirect to a leader, and all
 /// attempts and pauses share one deadline.
 extension CaseClient {
     /// Performs a read. Reads need no idempotency key and never report an unknown outcome.
-    func read<In: Message, Out: Message>(
+    func read<In: CallMessage, Out: CallMessage>(
         _ method: ProtocolMethod<In, Out>,
         _ message: In,
         _ options: CaseCallOptions
@@ -17,7 +16,7 @@ extension CaseClient {
     }
 
     /// Performs a read and returns the response with its metadata.
-    func answer<In: Message, Out: Message>(
+    func answer<In: CallMessage, Out: CallMessage>(
         _ method: ProtocolMethod<In, Out>,
         _ message: In,
         _ options: CaseCallOptions,
@@ -34,7 +33,7 @@ extension CaseClient {
 
     /// Sends a command with the same idempotency key in every attempt. Uses the key from the
     /// options, otherwise the message's key, otherwise a new key.
-    func command<In: KeyedRequest, Out: Message>(
+    func command<In: KeyedRequest, Out: CallMessage>(
         _ method: ProtocolMethod<In, Out>,
         _ message: In,
         _ options: CaseCallOptions
@@ -53,18 +52,13 @@ extension CaseClient {
 
     /// Performs a call with retries. Use it directly for commands that have no idempotency key.
     /// Unlike `read`, its errors can report that the call may have taken effect.
-    func call<In: Message, Out: Message>(
+    func call<In: CallMessage, Out: CallMessage>(
         _ method: ProtocolMethod<In, Out>,
         _ request: In,
         _ options: CaseCallOptions,
         staleness: RPCMetadata? = nil
     ) async throws(CaseClientError) -> Answer<Out> {
-        let message: [UInt8]
-        do {
-            message = try request.serializedBytes()
-        } catch {
-            throw .misconfigured("the request can't be encoded: \(error)")
-        }
+        let message = request.encodedBytes
         let identity = try identity(options.token ?? configuration.token)
         let metadata = staleness.map { identity.plain.merging($0) } ?? identity.plain
         // Stale reads may go to any node.
@@ -113,7 +107,7 @@ extension CaseClient {
         }
     }
 
-    private func attempt<In: Message, Out: Message>(
+    private func attempt<In: CallMessage, Out: CallMessage>(
         _ node: Nodes.Node,
         _ shard: ShardID?,
         _ method: ProtocolMethod<In, Out>,
@@ -140,7 +134,7 @@ extension CaseClient {
         if let shard { learn(shard, from: answer, of: node) }
         do {
             return Answer(
-                value: try Out(serializedBytes: answer.message),
+                value: try Out(decoding: answer.message, from: .response),
                 metadata: answer.trailers
             )
         } catch {

@@ -33,7 +33,7 @@ extension CaseClient {
     ) async throws(CaseClientError) -> CommandReceipt {
         var request = action.wire
         request.caseID = try Self.checked(caseID)
-        if let version { request.expectedVersion = version }
+        request.expectedVersion = version
         return try await command(CasesMethods.execute, request, options)
     }
 

@@ -16,16 +16,18 @@ extension CaseClient {
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> DeskContents {
         var page = try await read(CasesMethods.desk, query, options)
-        let isCut = !page.hasQueues
+        let isCut = page.queues == nil
         for filter in query.lists where isCut {
             page.lists.append(try await list(filter, options: options))
         }
-        if isCut || page.queues.more { page.queues.queues = try await queues(options: options) }
+        if page.queues?.more != false {
+            let all = try await queues(options: options)
+            page.queues = .with { $0.queues = all }
+        }
         if isCut && query.principals || page.principals.more {
             page.principals.principals = try await principals(options: options)
         }
-        guard page.hasOpened else { return page }
-        let record = page.opened
+        guard let record = page.opened else { return page }
         if isCut || page.replies.more { page.replies.replies = try await replies(options: options) }
         if isCut || page.history.more {
             let after =
@@ -37,7 +39,9 @@ extension CaseClient {
         }
         if isCut {
             let filter = CaseFilter.with {
-                ($0.requester, $0.pageSize) = (record.requester.principal, query.customersCases)
+                ($0.requester, $0.pageSize) = (
+                    record.requester.principal.rawValue, query.customersCases
+                )
             }
             page.customersCases = try await list(filter, options: options)
         }

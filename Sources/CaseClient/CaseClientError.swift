@@ -165,7 +165,7 @@ enum ErrorTrailer {
     static func read(_ metadata: RPCMetadata) -> PBErrorDetail? {
         guard let bytes = metadata.bytes(WireError.trailer) else { return nil }
         do {
-            return try PBErrorDetail(serializedBytes: bytes)
+            return try PBErrorDetail(decoding: bytes, from: .response)
         } catch {
             return nil
         }

@@ -1,3 +1,4 @@
+import CaseModel
 import CaseProtocol
 
 /// An action on a case. The server decides whether the action is allowed for the case and the
@@ -8,7 +9,7 @@ public struct CaseOperation: Sendable, Hashable {
     /// The protobuf request that holds the action, its attachments and any changes to the Cc list.
     let wire: PBExecuteRequest
 
-    init(_ wire: PBExecuteRequest.OneOf_Action) { self.wire = .with { $0.action = wire } }
+    init(_ wire: PBExecuteRequest.Action) { self.wire = .with { $0.action = wire } }
 
     private init(_ wire: PBExecuteRequest) { self.wire = wire }
 
@@ -59,29 +60,10 @@ extension CaseOperation {
             .escalate(
                 .with {
                     $0.reason = reason
-                    $0.target = target.wire
+                    $0.target = target
                     $0.summary = summary
                 }
             )
         )
     }
-
-    /// The target of an escalation.
-    public enum EscalationTarget: Sendable, Hashable {
-        /// Any human agent in the team that serves this queue.
-        case queue(String)
-        /// Any human agent in this team.
-        case team(String)
-        /// A supervisor.
-        case supervisor
-
-        var wire: PBEscalationTarget {
-            switch self {
-            case .queue(let name): .with { $0.queue = name }
-            case .team(let name): .with { $0.team = name }
-            case .supervisor: .with { $0.supervisor = true }
-            }
-        }
-    }
-
 }

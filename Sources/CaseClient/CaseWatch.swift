@@ -148,12 +148,7 @@ private final class Feed {
         token: String?,
         life: Duration
     ) throws(CaseClientError) {
-        let bytes: [UInt8]
-        do {
-            bytes = try request.serializedBytes()
-        } catch {
-            throw .misconfigured("the request can't be encoded: \(error)")
-        }
+        let bytes = request.encodedBytes
         self.node = node
         endOfLife = .now() + TimeAmount(life)
         stream = node.rpc.serverStream(
@@ -176,7 +171,7 @@ private final class Feed {
         }
         guard let bytes else { return nil }
         do {
-            return try WatchEvent(serializedBytes: bytes)
+            return try WatchEvent(decoding: bytes, from: .response)
         } catch {
             throw CaseClientError(
                 code: .internal,

@@ -1,5 +1,6 @@
 import CaseModel
 import CaseProtocol
+import CoordinatorCore
 
 // The protocol's messages under the names that callers use. Their fields are documented in
 // Protocol/casecluster/v1; times are milliseconds since 1970-01-01 UTC, 0 means "not set".
@@ -7,11 +8,11 @@ import CaseProtocol
 /// One case, without its history.
 public typealias CaseDetails = PBCase
 /// The lifecycle status of a case.
-public typealias CaseState = PBCaseStatus
+public typealias CaseState = CaseStatus
 /// One item of a case's history.
 public typealias CaseEntry = PBEntry
 /// The reason why supervisors are alerted to a case.
-public typealias CaseHelpReason = PBHelpReason
+public typealias CaseHelpReason = HelpReason
 /// An alert to supervisors that a case needs their help.
 public typealias CaseHelpCall = PBHelpCall
 /// The last public message of a case.
@@ -27,27 +28,27 @@ public typealias CaseEntryKind = PBEntryKind
 /// A chat message and its author.
 public typealias CaseChatLine = PBChatLine
 /// A file that came with a message.
-public typealias CaseAttachment = PBAttachment
+public typealias CaseAttachment = Attachment
 /// The result of an accepted command.
 public typealias CommandReceipt = PBReceipt
 /// The customer of a case.
-public typealias CaseRequester = PBRequester
+public typealias CaseRequester = Requester
 /// A link to another case.
 public typealias LinkedCase = PBCaseLink
 /// The relation between two linked cases.
-public typealias CaseLinkKind = PBLinkKind
+public typealias CaseLinkKind = LinkKind
 /// The requester's feedback after the case has ended.
-public typealias CaseSurvey = PBSurvey
+public typealias CaseSurvey = Survey
 /// The role that a sender other than the customer has in a case.
-public typealias CaseSenderKind = PBSenderKind
+public typealias CaseSenderKind = SenderKind
 /// The urgency of a case.
-public typealias CasePriority = PBPriority
+public typealias CasePriority = Priority
 /// The channel, such as mail or chat, through which a customer contacted the help desk.
-public typealias CaseChannel = PBChannel
+public typealias CaseChannel = Channel
 /// A name and a value.
-public typealias CaseNamedValue = PBNamedValue
+public typealias CaseNamedValue = NamedValue
 /// The target of an escalation.
-public typealias CaseEscalationTarget = PBEscalationTarget
+public typealias CaseEscalationTarget = EscalationTarget
 /// A request to create a case. The client generates its `idempotencyKey` if none is set.
 public typealias CaseDraft = PBCreateRequest
 /// Changes to a case's fields. Unset fields stay unchanged.
@@ -79,9 +80,9 @@ public typealias IntakeOutcome = PBSubmitOutcome
 /// A person or program that can perform actions.
 public typealias Principal = PBPrincipal
 /// Whether an agent is present and accepts new cases.
-public typealias PrincipalPresence = PBPresence
+public typealias PrincipalPresence = Presence
 /// The role in which a principal acts.
-public typealias PrincipalRole = PBRole
+public typealias PrincipalRole = Role
 /// A canned reply: a saved text that staff send often.
 public typealias StandardReply = PBReply
 /// A team.
@@ -99,7 +100,7 @@ public typealias DirectoryVerification = PBVerifyChangesResponse
 /// A new token, with its secret.
 public typealias IssuedToken = PBIssueTokenResponse
 /// A token's purpose.
-public typealias TokenPurpose = PBTokenKind
+public typealias TokenPurpose = TokenKind
 /// A session, with its secret.
 public typealias SignedIn = PBSignInResponse
 
@@ -116,7 +117,7 @@ public typealias BoardAgent = PBBoardAgent
 /// A group of waiting cases that can all be assigned to the same agents.
 public typealias BoardLine = PBBoardLine
 /// The reason why waiting cases cannot be assigned.
-public typealias BoardObstacle = PBObstacle
+public typealias BoardObstacle = Obstacle
 
 /// The cluster's status as seen by one node.
 public typealias ClusterStatus = PBStatusResponse

@@ -14,11 +14,11 @@ public enum RawContact: Sendable, Hashable {
     /// The maximum size in bytes. This is the limit for a mail; a chat or call has a lower one.
     public static let bytesMax = 36 << 20
 
-    var wire: PBSubmitRequest.OneOf_Contact {
+    var wire: PBSubmitRequest.Contact {
         switch self {
-        case .mail(let bytes): .mail(Data(bytes))
-        case .chat(let bytes): .chat(Data(bytes))
-        case .call(let bytes): .call(Data(bytes))
+        case .mail(let bytes): .mail(bytes)
+        case .chat(let bytes): .chat(bytes)
+        case .call(let bytes): .call(bytes)
         }
     }
 }

@@ -1,6 +1,6 @@
 import CaseProtocol
+import ClusterPrimitives
 import RPC
-import SwiftProtobuf
 
 /// The result of a read, with a bound on its staleness.
 public struct Aged<Value: Sendable>: Sendable {
@@ -63,7 +63,7 @@ extension CaseClient {
         return try await stale(CasesMethods.history, request, ageMax, options)
     }
 
-    private func stale<In: Message, Out: Message>(
+    private func stale<In: CallMessage, Out: CallMessage>(
         _ method: ProtocolMethod<In, Out>,
         _ request: In,
         _ ageMax: Duration?,

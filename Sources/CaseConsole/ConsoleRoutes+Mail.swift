@@ -79,9 +79,10 @@ extension ConsoleRoutes {
         )
         let options = CaseCallOptions(token: session.token)
         let first = try await client.file(id, entry: entry, index: index, options: options)
+        guard let file = first.file else { throw HTTPError(.notFound) }
         let type = first.viewableType
         let name =
-            first.file.fileName.addingPercentEncoding(withAllowedCharacters: .alphanumerics)
+            file.fileName.addingPercentEncoding(withAllowedCharacters: .alphanumerics)
             ?? "file"
         return Response(
             status: .ok,
@@ -94,7 +95,7 @@ extension ConsoleRoutes {
                 .contentSecurityPolicy: Self.inert
                     + (type.isEmpty ? "; sandbox allow-downloads" : "; style-src 'unsafe-inline'"),
             ],
-            body: ResponseBody(contentLength: Int(first.file.byteCount)) { [client] writer in
+            body: ResponseBody(contentLength: Int(file.byteCount)) { [client] writer in
                 var chunk = first
                 for next in UInt32(1)... {
                     try await writer.write(ByteBuffer(bytes: chunk.content))

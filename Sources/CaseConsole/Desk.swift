@@ -260,13 +260,13 @@ struct Desk: Sendable {
             isOnlyCase: onlyCase,
             isFirstPage: place.isEmpty,
             counts: counts,
-            queues: page.queues.queues.filter { counts[.queue($0.name)] != nil },
-            allQueues: page.queues.queues,
+            queues: page.queues?.queues.filter { counts[.queue($0.name)] != nil } ?? [],
+            allQueues: page.queues?.queues ?? [],
             colleagues: page.principals.principals,
             cases: cases,
             nextPage: list.nextPageToken,
-            reach: list.hasReach ? list.reach : nil,
-            opened: page.hasOpened ? opened(in: page) : nil
+            reach: list.reach,
+            opened: page.opened.map { opened($0, in: page) }
         )
     }
 
@@ -311,10 +311,10 @@ struct Desk: Sendable {
         }
     }
 
-    private func opened(in page: DeskContents) -> Opened {
-        let others = page.customersCases.cases.filter { $0.id != page.opened.id }
+    private func opened(_ record: CaseDetails, in page: DeskContents) -> Opened {
+        let others = page.customersCases.cases.filter { $0.id != record.id }
         return Opened(
-            record: page.opened,
+            record: record,
             entries: page.history.entries,
             others: Array(others.prefix(Int(Self.othersShown))),
             hasMoreOthers: others.count > Self.othersShown

@@ -76,12 +76,15 @@ extension CaseOperation {
                     if let name = form.given("name") { $0.requesterName = name }
                     if let address = form.given("address") { $0.requesterAddress = address }
                     if let phone = form.given("phone") { $0.requesterPhone = phone }
-                    $0.priority = CasePriority(label: form["priority"]) ?? .unspecified
+                    $0.priority = CasePriority(label: form["priority"])
                 }
             )
         case "escalate":
             let team = form["target"]
-            return .escalate(to: team.isEmpty ? .supervisor : .team(team), reason: form["reason"])
+            return .escalate(
+                to: team.isEmpty ? .supervisor : .team(.init(team)),
+                reason: form["reason"]
+            )
         // An empty `silence-solves` means "unchecked", because browsers do not submit unchecked
         // checkboxes.
         case "request-info" where form["silence-solves"].isEmpty:

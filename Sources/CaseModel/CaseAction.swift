@@ -58,14 +58,3 @@ extension Array {
         return kept
     }
 }
-
-extension ActionName {
-    private static let labels = Labels<ActionName>()
-
-    /// The name in kebab case, such as `propose-solution` or `close-by-timer`.
-    package var label: String { Self.labels[self] }
-
-    /// Parses a label. Returns nil if it is unknown.
-    package init?(label: String) { self.init(label, \.label) }
-
-}

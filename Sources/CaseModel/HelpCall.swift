@@ -8,11 +8,6 @@ extension HelpReason {
         case .solution: self = .solutionLate
         }
     }
-
-    private static let labels = Labels<HelpReason>()
-
-    /// The reason's label: `answer-late`, `solution-late` or `urgent`.
-    package var label: String { Self.labels[self] }
 }
 
 extension CaseRecord {

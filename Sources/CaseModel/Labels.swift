@@ -1,18 +1,19 @@
-// Text labels for enum values, used in the protocol, the command line, the audit log and the UI.
-// English labels are in kebab case. Swedish labels use the terms of Swedish contact centres. Stored
-// data always uses raw values, not labels.
+import ClusterPrimitives
 
-extension CaseStatus {
-    private static let labels = Labels<CaseStatus>()
-
-    /// The status's label, such as `new` or `escalated`.
-    package var label: String { Self.labels[self] }
-
-    /// Parses a label. Returns nil if it is unknown.
-    package init?(label: String) { self.init(label, \.label) }
-
+/// An enumeration that people see in Swedish too. The English labels are generated.
+public protocol SwedishNamed: ProtoEnumeration {
     /// The term used in Swedish contact centres.
-    package var swedish: String {
+    var swedish: String { get }
+}
+
+extension Optional where Wrapped: SwedishNamed {
+    /// The Swedish term. Empty if the field is unset, or has a value that is unknown here.
+    public var swedish: String { self?.swedish ?? "" }
+}
+
+extension CaseStatus: SwedishNamed {
+    /// The term used in Swedish contact centres.
+    public var swedish: String {
         switch self {
         case .new: "Nytt"
         case .escalated: "Eskalerat"
@@ -28,17 +29,9 @@ extension CaseStatus {
     }
 }
 
-extension Role {
-    private static let labels = Labels<Role>()
-
-    /// The role's label, such as `requester` or `ai-agent`.
-    package var label: String { Self.labels[self] }
-
-    /// Parses a label. Returns nil if it is unknown.
-    package init?(label: String) { self.init(label, \.label) }
-
+extension Role: SwedishNamed {
     /// The term used in Swedish contact centres.
-    package var swedish: String {
+    public var swedish: String {
         switch self {
         case .requester: "Begärande"
         case .agent: "Agent"
@@ -52,17 +45,9 @@ extension Role {
     }
 }
 
-extension Priority {
-    private static let labels = Labels<Priority>()
-
-    /// The priority's label: `low`, `normal`, `high` or `urgent`.
-    package var label: String { Self.labels[self] }
-
-    /// Parses a label. Returns nil if it is unknown.
-    package init?(label: String) { self.init(label, \.label) }
-
+extension Priority: SwedishNamed {
     /// The term used in Swedish contact centres.
-    package var swedish: String {
+    public var swedish: String {
         switch self {
         case .low: "Låg"
         case .normal: "Normal"
@@ -72,14 +57,9 @@ extension Priority {
     }
 }
 
-extension Channel {
-    private static let labels = Labels<Channel>()
-
-    /// The channel's label: `email`, `chat`, `call` or `api`.
-    package var label: String { Self.labels[self] }
-
+extension Channel: SwedishNamed {
     /// The term used in Swedish contact centres.
-    package var swedish: String {
+    public var swedish: String {
         switch self {
         case .email: "E-post"
         case .chat: "Chatt"
@@ -87,52 +67,4 @@ extension Channel {
         case .api: "API"
         }
     }
-}
-
-extension ServicePromise {
-    private static let labels = Labels<ServicePromise>()
-
-    /// The service level's label: `first-answer`, `next-answer` or `solution`.
-    package var label: String { Self.labels[self] }
-
-    /// Parses a label. Returns nil if it is unknown.
-    package init?(label: String) { self.init(label, \.label) }
-}
-
-extension LinkKind {
-    private static let labels = Labels<LinkKind>()
-
-    /// The link kind's label: `follow-up-of`, `related-to` or `followed-up-by`.
-    package var label: String { Self.labels[self] }
-
-    /// Parses a label. Returns nil if it is unknown.
-    package init?(label: String) { self.init(label, \.label) }
-}
-
-extension CaseIterable {
-    /// Finds the enum case with the given label.
-    init?(_ label: String, _ labelOf: (Self) -> String) {
-        guard let found = Self.allCases.first(where: { labelOf($0) == label }) else { return nil }
-        self = found
-    }
-}
-
-/// Caches the labels of an enum's values. Every response needs labels, and computing them by
-/// reflection is slow.
-struct Labels<Value: CaseIterable & Hashable & Sendable>: Sendable {
-    private let texts = Dictionary(
-        uniqueKeysWithValues: Value.allCases.map { ($0, kebab("\($0)")) }
-    )
-
-    subscript(_ value: Value) -> String { texts[value] ?? "" }
-}
-
-/// Converts camel case to kebab case: `aiAgent` becomes `ai-agent`.
-private func kebab(_ camel: String) -> String {
-    var text = ""
-    for character in camel {
-        if character.isUppercase { text += "-" }
-        text += character.lowercased()
-    }
-    return text
 }

@@ -15,41 +15,51 @@ extension CaseStatus {
 
 /// A name that is compared bytewise. `String` comparison normalises text with the build's Unicode
 /// tables, so different builds could disagree with each other and with SQLite.
-package protocol ByteName: Hashable, Comparable, Sendable, CustomStringConvertible, ProtoWrapper
+public protocol ByteName: Hashable, Comparable, Sendable, CustomStringConvertible, ProtoWrapper
 where RawValue == String {
     /// Wraps at most `CaseLimits.nameBytesMax` bytes of UTF-8.
     init(_ rawValue: String)
 }
 
 extension ByteName {
-    package init(rawValue: String) { self.init(rawValue) }
-    package var description: String { rawValue }
+    /// Wraps a name.
+    public init(rawValue: String) { self.init(rawValue) }
+    /// The name.
+    public var description: String { rawValue }
 
-    package static func == (left: Self, right: Self) -> Bool {
+    /// Compares the bytes.
+    public static func == (left: Self, right: Self) -> Bool {
         left.rawValue.hasSameBytes(as: right.rawValue)
     }
 
-    package static func < (left: Self, right: Self) -> Bool {
+    /// Orders by bytes.
+    public static func < (left: Self, right: Self) -> Bool {
         left.rawValue.precedesByBytes(right.rawValue)
     }
 }
 
 /// An actor's ID: the name of a directory entry, or a `mailto:` or `tel:` URI.
-package struct PrincipalID: ByteName {
-    package let rawValue: String
-    package init(_ rawValue: String) { self.rawValue = rawValue }
+public struct PrincipalID: ByteName {
+    /// The name.
+    public let rawValue: String
+    /// Wraps a name.
+    public init(_ rawValue: String) { self.rawValue = rawValue }
 }
 
 /// A team's name.
-package struct TeamID: ByteName {
-    package let rawValue: String
-    package init(_ rawValue: String) { self.rawValue = rawValue }
+public struct TeamID: ByteName {
+    /// The name.
+    public let rawValue: String
+    /// Wraps a name.
+    public init(_ rawValue: String) { self.rawValue = rawValue }
 }
 
 /// A work queue's name.
-package struct QueueID: ByteName {
-    package let rawValue: String
-    package init(_ rawValue: String) { self.rawValue = rawValue }
+public struct QueueID: ByteName {
+    /// The name.
+    public let rawValue: String
+    /// Wraps a name.
+    public init(_ rawValue: String) { self.rawValue = rawValue }
 }
 
 /// The limits on a case's contents. Each is checked before a command is proposed, and again in

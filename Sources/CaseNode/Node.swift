@@ -234,10 +234,7 @@ package final class Node: Service, Sendable {
         health.set("", serving: true)
         for name in Features.services { health.set(name, serving: true) }
         health.register(in: &router)
-        guard let descriptors = Data(base64Encoded: ProtocolDescriptors.fileDescriptorSet) else {
-            preconditionFailure("the generated descriptors are base 64")
-        }
-        try ReflectionService(fileDescriptorSet: [UInt8](descriptors)).register(in: &router)
+        ReflectionService.register(in: &router)
         var listening = RPCServer.Configuration(
             host: configuration.listenHost,
             port: configuration.listenPort,

@@ -18,7 +18,7 @@ extension PBCase {
         silenceSolves = record.silence?.solvedFor != nil
         mayBeOver = record.mayBeOver
         messageIsOptional = record.needsNoMessage
-        if record.lastMessage?.isCustomers == true { lastMessage.customers = true }
+        if record.lastMessage?.isCustomers == true { lastMessage?.customers = true }
         answerDue = record.promisedAt(.answer)?.rawValue ?? 0
         solutionDue = record.promisedAt(.solution)?.rawValue ?? 0
         unread = record.isUnread
@@ -41,7 +41,7 @@ extension PBCase {
         isOutline = true
         id = record.id.description
         title = record.title
-        requester = PBRequester(record.requester)
+        requester = record.requester
         createdAt = record.createdAt.rawValue
         closedAt = record.closedAt?.rawValue ?? 0
     }
@@ -50,7 +50,7 @@ extension PBCase {
 extension PBCaseLink {
     package init(_ link: CaseLink) {
         self.init()
-        kind = PBLinkKind(link.kind)
+        kind = link.kind
         caseID = link.other.description
         entry = link.entry
     }
@@ -58,29 +58,9 @@ extension PBCaseLink {
     /// Converts the link to the model type. Throws if its kind or id is invalid.
     package func model(_ field: String) throws(RequestFault) -> CaseLink {
         CaseLink(
-            kind: try kind.required("\(field).kind"),
+            kind: try Check.present(kind, "\(field).kind"),
             other: try CaseID(field: "\(field).case_id", caseID)
         )
-    }
-}
-
-extension PBEscalationTarget {
-
-    /// Converts the target to the model type. Throws if no target is set.
-    package func model(_ field: String) throws(RequestFault) -> EscalationTarget {
-        switch target {
-        case .queue(let name):
-            return .queue(
-                QueueID(try Check.name(name, "\(field).queue", bytesMax: CaseLimits.nameBytesMax))
-            )
-        case .team(let name):
-            return .team(
-                TeamID(try Check.name(name, "\(field).team", bytesMax: CaseLimits.nameBytesMax))
-            )
-        case .supervisor(true): return .supervisor
-        case .supervisor(false): throw RequestFault("\(field).supervisor", "must be true")
-        case nil: throw RequestFault(field, "is required")
-        }
     }
 }
 

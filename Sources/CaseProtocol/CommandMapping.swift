@@ -37,15 +37,15 @@ extension PBCreateRequest {
         return NewCase(
             title: try Check.length(title, "title", bytesMax: CaseLimits.titleBytesMax),
             requester: try requesterModel(by: actor, directory: directory),
-            channel: try channel.optional("channel") ?? .api,
-            channelInfo: try channelInfo.models("channel_info"),
+            channel: channel ?? .api,
+            channelInfo: try channelInfo.checked("channel_info"),
             firstMessage: CaseMessage(
                 text: try Check.name(message, "message", bytesMax: CaseLimits.textBytesMax)
             ),
             queue: facts,
-            priority: try priority.optional("priority") ?? .normal,
+            priority: priority ?? .normal,
             tags: try tags.names("tags"),
-            fields: try fields.models("fields"),
+            fields: try fields.checked("fields"),
             links: links,
             asOwner: asOwner
         )
@@ -54,9 +54,9 @@ extension PBCreateRequest {
     /// Throws if a requester has set a field that only staff may set.
     private func requireNothingForStaff() throws(RequestFault) {
         let given: [(field: String, isGiven: Bool)] = [
-            ("queue", !queue.isEmpty), ("priority", priority != .unspecified),
+            ("queue", !queue.isEmpty), ("priority", priority != nil),
             ("tags", !tags.isEmpty), ("fields", !fields.isEmpty), ("links", !links.isEmpty),
-            ("channel", channel != .unspecified), ("channel_info", !channelInfo.isEmpty),
+            ("channel", channel != nil), ("channel_info", !channelInfo.isEmpty),
         ]
         if let first = given.first(where: \.isGiven) {
             throw RequestFault(first.field, "can be set only by staff")
@@ -69,7 +69,7 @@ extension PBCreateRequest {
         by actor: Actor,
         directory: some DirectoryLookup
     ) throws(RequestFault) -> Requester {
-        let limit = CaseLimits.nameBytesMax
+        let (limit, requester) = (CaseLimits.nameBytesMax, requester ?? Requester())
         let name = try Check.length(requester.name, "requester.name", bytesMax: limit)
         let address = try Check.length(requester.address, "requester.address", bytesMax: limit)
         let phone = try requester.phone.number("requester.phone", directory)
@@ -82,9 +82,9 @@ extension PBCreateRequest {
                 phone: phone
             )
         }
-        if !requester.principal.isEmpty {
+        if !requester.principal.rawValue.isEmpty {
             let given = try Check.length(
-                requester.principal,
+                requester.principal.rawValue,
                 "requester.principal",
                 bytesMax: limit
             )
@@ -138,12 +138,11 @@ extension DirectoryLookup {
     }
 
     func resolve(
-        _ given: PBEscalationTarget,
+        _ target: EscalationTarget,
         _ field: String
     ) throws(RequestFault) -> EscalationTarget {
-        let target = try given.model(field)
         switch target {
-        case .queue(let id) where queueFacts(named: id.rawValue) == nil:
+        case .queue(let id) where id.rawValue.isEmpty || queueFacts(named: id.rawValue) == nil:
             throw RequestFault("\(field).queue", "there is no queue of this name")
         case .team(let id) where !hasTeam(named: id.rawValue):
             throw RequestFault("\(field).team", "there is no team of this name")
@@ -172,32 +171,31 @@ extension PBCaseLink {
     }
 }
 
-extension PBSurvey {
+extension Survey {
     func action(_ directory: some DirectoryLookup) throws(RequestFault) -> CaseAction {
         guard (1...5).contains(rating) else {
             throw RequestFault("submit_survey.rating", "must be 1 to 5")
         }
-        let text = try Check.length(text, "submit_survey.text", bytesMax: CaseLimits.textBytesMax)
-        return .submitSurvey(Survey(rating: UInt8(rating), text: text))
+        _ = try Check.length(text, "submit_survey.text", bytesMax: CaseLimits.textBytesMax)
+        return .submitSurvey(self)
     }
 }
 
 extension PBUpdateAction {
     func action(_ directory: some DirectoryLookup) throws(RequestFault) -> CaseAction {
         try Check.count(fields.count, "update.fields", max: CaseLimits.fieldsMax)
-        let names = CaseLimits.nameBytesMax
+        for (text, field, limit) in [
+            (title, "title", CaseLimits.titleBytesMax),
+            (requesterName, "requester_name", CaseLimits.nameBytesMax),
+            (requesterAddress, "requester_address", CaseLimits.nameBytesMax),
+        ] { _ = try Check.length(text ?? "", "update.\(field)", bytesMax: limit) }
         let update = FieldUpdate(
-            title: hasTitle
-                ? try Check.length(title, "update.title", bytesMax: CaseLimits.titleBytesMax) : nil,
-            requesterName: hasRequesterName
-                ? try Check.length(requesterName, "update.requester_name", bytesMax: names) : nil,
-            requesterAddress: hasRequesterAddress
-                ? try Check.length(requesterAddress, "update.requester_address", bytesMax: names)
-                : nil,
-            requesterPhone: hasRequesterPhone
-                ? try requesterPhone.number("update.requester_phone", directory) : nil,
-            priority: try priority.optional("update.priority"),
-            fields: try fields.models("update.fields")
+            title: title,
+            requesterName: requesterName,
+            requesterAddress: requesterAddress,
+            requesterPhone: try requesterPhone?.number("update.requester_phone", directory),
+            priority: priority,
+            fields: try fields.checked("update.fields")
         )
         return .update(update)
     }
@@ -215,26 +213,18 @@ extension String {
     }
 }
 
-extension [PBNamedValue] {
-    func models(_ field: String) throws(RequestFault) -> [NamedValue] {
-        var pairs: [NamedValue] = []
+extension [NamedValue] {
+    func checked(_ field: String) throws(RequestFault) -> [NamedValue] {
         for (position, pair) in enumerated() {
-            pairs.append(
-                NamedValue(
-                    try Check.name(
-                        pair.name,
-                        "\(field)[\(position)].name",
-                        bytesMax: CaseLimits.nameBytesMax
-                    ),
-                    try Check.length(
-                        pair.value,
-                        "\(field)[\(position)].value",
-                        bytesMax: CaseLimits.fieldValueBytesMax
-                    )
-                )
+            let item = "\(field)[\(position)]"
+            _ = try Check.name(pair.name, "\(item).name", bytesMax: CaseLimits.nameBytesMax)
+            _ = try Check.length(
+                pair.value,
+                "\(item).value",
+                bytesMax: CaseLimits.fieldValueBytesMax
             )
         }
-        return pairs
+        return self
     }
 }
 

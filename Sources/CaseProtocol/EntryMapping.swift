@@ -48,10 +48,10 @@ extension PBEntry {
         version = context.version
         at = context.at.rawValue
         actor = context.actor.rawValue
-        role = PBRole(context.role)
+        role = context.role
         if context.isByLink { linkSentTo = ContactURI.address(in: context.actor.rawValue) ?? "" }
         staffOnly = context.isStaffOnly
-        hasRaw_p = context.hasRaw
+        hasRaw = context.hasRaw
         fill(event)
     }
 
@@ -172,18 +172,18 @@ extension PBEntry {
 
     private mutating func set(_ found: Interaction) {
         html = found.html
-        attachments = found.attachments.map(PBAttachment.init)
-        interaction = [PBNamedValue(NamedValue("channel", found.channel.label))]
+        attachments = found.attachments
+        interaction = [NamedValue("channel", found.channel.label)]
         if !found.externalKey.isEmpty {
-            interaction.append(PBNamedValue(NamedValue("key", found.externalKey)))
+            interaction.append(NamedValue("key", found.externalKey))
         }
         if found.sentAt != .zero {
-            interaction.append(PBNamedValue(NamedValue("sent-at", found.sentAt.description)))
+            interaction.append(NamedValue("sent-at", found.sentAt.description))
         }
         if !found.sentTo.isEmpty {
-            interaction.append(PBNamedValue(NamedValue("to", found.sentTo)))
+            interaction.append(NamedValue("to", found.sentTo))
         }
-        interaction += found.info.map(PBNamedValue.init)
+        interaction += found.info
         if found.channel == .chat { setChat(begunAt: found.sentAt) }
     }
 }

@@ -36,6 +36,11 @@ enum Check {
         return text
     }
 
+    static func present<Value>(_ value: Value?, _ field: String) throws(RequestFault) -> Value {
+        guard let value else { throw RequestFault(field, "is required") }
+        return value
+    }
+
     static func count(_ count: Int, _ field: String, max: Int) throws(RequestFault) {
         guard count <= max else {
             throw RequestFault(field, "has \(count) items, at most \(max) are allowed")

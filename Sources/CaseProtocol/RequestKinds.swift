@@ -1,7 +1,7 @@
-import SwiftProtobuf
+import ClusterPrimitives
 
 /// A request that is executed at most once per idempotency key.
-package protocol KeyedRequest: Message {
+package protocol KeyedRequest: CallMessage {
     var idempotencyKey: String { get set }
 }
 
@@ -15,7 +15,7 @@ package protocol PutRequest: KeyedRequest {
 }
 
 /// A page of one of the directory's lists.
-package protocol DirectoryPage: Message {
+package protocol DirectoryPage: CallMessage {
     var more: Bool { get set }
     var directoryVersion: UInt64 { get set }
 }

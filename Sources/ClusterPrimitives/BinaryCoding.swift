@@ -90,24 +90,6 @@
     }
 }
 
-/// A decoding error. The bytes are malformed or come from a newer program, so retrying does not
-/// help.
-public struct DecodingFault: Error, Equatable, Sendable, CustomStringConvertible {
-    /// The position of the error, in bytes from the start.
-    public let offset: Int
-    /// A description of the problem.
-    public let reason: String
-
-    /// Creates an error at the given offset.
-    public init(offset: Int, reason: String) {
-        self.offset = offset
-        self.reason = reason
-    }
-
-    /// The offset and the reason as readable text.
-    public var description: String { "byte \(offset): \(reason)" }
-}
-
 /// Reads the output of `ByteWriter`. Malformed input never causes a trap, and lengths are checked
 /// against the input's size before allocating.
 @frozen

@@ -80,9 +80,9 @@ struct Worker {
     private func work(on id: String, _ me: Principal) async throws {
         try await unlessRefused(id) {
             let record = try await client.get(id)
-            guard record.lastMessage.customers else { return }
+            guard let last = record.lastMessage, last.customers else { return }
             if record.owner == me.name { return try await goOn(record) }
-            guard record.actions.contains("draft"), record.draft.at < record.lastMessage.at else {
+            guard record.actions.contains("draft"), record.draft?.at ?? 0 < last.at else {
                 return
             }
             let talk = try await Conversation(of: record, client)
@@ -178,7 +178,7 @@ struct Worker {
         let summary = try await Conversation(of: record, client).summary
         try await whole {
             try await client.execute(
-                .escalate(to: .queue(record.queue), reason: reason, summary: summary),
+                .escalate(to: .queue(.init(record.queue)), reason: reason, summary: summary),
                 on: record.id,
                 expecting: record.version
             )

@@ -46,8 +46,10 @@ struct BrowserWorkload: Workload {
                 CaseDraft.with {
                     $0.title = title
                     $0.message = "A case to watch."
-                    $0.requester.name = "Bench \(index)"
-                    $0.requester.address = "bench-\(index)@example.com"
+                    $0.requester = .init(
+                        name: "Bench \(index)",
+                        address: "bench-\(index)@example.com"
+                    )
                     $0.queue = names[index % stage.agents.count % teams]
                     $0.asOwner = true
                 },

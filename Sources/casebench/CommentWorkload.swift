@@ -79,8 +79,10 @@ struct OwnedCase: Sendable {
                 CaseDraft.with {
                     $0.title = title
                     $0.message = "A case to load."
-                    $0.requester.name = "Bench \(index)"
-                    $0.requester.address = "bench-\(index)@example.com"
+                    $0.requester = .init(
+                        name: "Bench \(index)",
+                        address: "bench-\(index)@example.com"
+                    )
                     $0.queue = stage.queue
                     $0.asOwner = true
                 },

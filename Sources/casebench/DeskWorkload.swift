@@ -77,8 +77,10 @@ struct DeskWorkload: Workload {
             CaseDraft.with {
                 $0.title = title
                 $0.message = "A case to find."
-                $0.requester.name = "Bench \(index / 10)"
-                $0.requester.address = "bench-\(index / 10)@example.com"
+                $0.requester = .init(
+                    name: "Bench \(index / 10)",
+                    address: "bench-\(index / 10)@example.com"
+                )
                 $0.queue = queues[(index / 10) % queues.count]
                 $0.asOwner = !waits(index)
             },
@@ -168,7 +170,7 @@ struct DeskWorkload: Workload {
             let page = try await meter.time { () async throws(CaseClientError) in
                 try await client.list(view, options: call)
             }
-            let isListed = page.cases.allSatisfy { view.statuses.contains($0.status) }
+            let isListed = page.cases.allSatisfy { $0.status.map(view.statuses.contains) == true }
             if !isListed { note("a list has a case with another status") }
         }
 

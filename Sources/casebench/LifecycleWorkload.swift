@@ -57,7 +57,7 @@ struct LifecycleWorkload: Workload {
                     $0.title = "bench \(stage.run) life \(index)/\(sequence)"
                     $0.message = opening.text(bytes: payloadBytes)
                     $0.queue = stage.queue
-                    $0.requester.principal = requester.name
+                    $0.requester = .init(principal: .init(requester.name))
                 }
                 let created = try await meter.time { () async throws(CaseClientError) in
                     // Only staff may choose a queue, so the agent creates the case for the customer.

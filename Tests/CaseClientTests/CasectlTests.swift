@@ -114,7 +114,7 @@ import Testing
             (["decline", "--reason", "r"], .decline(reason: "r")),
             (
                 ["escalate", "--reason", "r", "--to-team", "t", "--summary", "s"],
-                .escalate(to: .team("t"), reason: "r", summary: "s")
+                .escalate(to: .team(.init("t")), reason: "r", summary: "s")
             ),
             (
                 ["escalate", "--reason", "r", "--to-supervisor"],
@@ -161,10 +161,7 @@ import Testing
                         $0.title = "t"
                         $0.priority = .high
                         $0.fields = [
-                            .with {
-                                $0.name = "a"
-                                $0.value = "b=c"
-                            }
+                            .init("a", "b=c")
                         ]
                     }
                 )

@@ -48,7 +48,7 @@ import Testing
         try await withScript([try .reply(Self.receipt())]) { client, server in
             let options = CaseCallOptions(idempotencyKey: "mine", token: "theirs")
             try await client.create(.with { $0.message = "m" }, options: options)
-            let request = try PBCreateRequest(serializedBytes: server.received[0].message)
+            let request = try PBCreateRequest(decoding: server.received[0].message, from: .response)
             #expect(request.idempotencyKey == "mine")
             #expect(server.received[0].authorization == "Bearer theirs")
         }
@@ -164,7 +164,7 @@ import Testing
                 #expect(follower.received.count == 1)
                 #expect(leader.received.count == 1)
                 let keys = try (follower.received + leader.received).map {
-                    try PBExecuteRequest(serializedBytes: $0.message).idempotencyKey
+                    try PBExecuteRequest(decoding: $0.message, from: .response).idempotencyKey
                 }
                 #expect(Set(keys).count == 1)
             }
@@ -257,7 +257,10 @@ import Testing
             #expect(error?.field == "case_id")
             #expect(error?.attempts == 0)
             try await client.execute(.resume, on: Self.caseID.lowercased())
-            let request = try PBExecuteRequest(serializedBytes: server.received[0].message)
+            let request = try PBExecuteRequest(
+                decoding: server.received[0].message,
+                from: .response
+            )
             #expect(request.caseID == Self.caseID)
         }
     }

@@ -4,7 +4,6 @@ import ClusterPrimitives
 import NIOCore
 import NIOPosix
 import RPC
-import SwiftProtobuf
 import Synchronization
 import Testing
 
@@ -19,21 +18,21 @@ final class ScriptedServer: Sendable {
         /// Streams these messages and ends with this status. A nil status leaves the stream open.
         case stream([[UInt8]], RPCStatus?)
 
-        static func reply(_ message: some Message) throws -> Answer {
-            .message(try message.serializedBytes())
+        static func reply(_ message: some CallMessage) throws -> Answer {
+            .message(message.encodedBytes)
         }
 
         /// Returns a response to a stale read. `age` is the staleness that the server reports, in
         /// milliseconds.
-        static func reply(_ message: some Message, age: String) throws -> Answer {
-            .message(try message.serializedBytes(), ["casecluster-age-ms": age])
+        static func reply(_ message: some CallMessage, age: String) throws -> Answer {
+            .message(message.encodedBytes, ["casecluster-age-ms": age])
         }
 
         static func failure(_ code: RPCStatusCode, _ detail: PBErrorDetail? = nil) throws -> Answer
         {
             var metadata = RPCMetadata()
             if let detail {
-                metadata.add(WireError.trailer, bytes: try detail.serializedBytes())
+                metadata.add(WireError.trailer, bytes: detail.encodedBytes)
             }
             return .status(RPCStatus(code, "scripted", metadata: metadata))
         }
@@ -65,8 +64,8 @@ final class ScriptedServer: Sendable {
     var received: [Received] { state.withLock { $0.received } }
 
     /// The requests so far, decoded.
-    func requests<Request: Message>(_ type: Request.Type) throws -> [Request] {
-        try received.map { try Request(serializedBytes: $0.message) }
+    func requests<Request: CallMessage>(_ type: Request.Type) throws -> [Request] {
+        try received.map { try Request(decoding: $0.message, from: .response) }
     }
 
     /// Starts a server and runs `body` with it.

@@ -8,11 +8,11 @@ import Testing
 /// errors that a retry can't fix.
 @Suite struct WatchTests {
     static func event(_ number: Int, heartbeat: Bool = false) throws -> [UInt8] {
-        try PBWatchEvent.with {
+        PBWatchEvent.with {
             $0.resumeToken = "token-\(number)"
             $0.version = UInt64(number)
             $0.heartbeat = heartbeat
-        }.serializedBytes()
+        }.encodedBytes
     }
 
     /// Returns the case versions of the first `count` events.

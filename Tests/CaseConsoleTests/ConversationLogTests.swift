@@ -26,7 +26,7 @@ import Testing
             // Mimic the server, which sets `from` only on messages that the customer did not write.
             $0.from = kind == .comment ? facts.first { $0.0 == "from" }?.1 ?? "" : ""
             $0.interaction = facts.map { fact in
-                .with { ($0.name, $0.value) = fact }
+                .init(fact.0, fact.1)
             }
         }
         return log.entries([entry]).map(\.text).joined()

@@ -64,14 +64,14 @@ import Testing
         let fault = #expect(throws: DecodingFault.self) { try Reservation(decoding: bytes) }
         #expect(fault?.reason == "Reservation: Epoch: field 9 is unknown to this program")
         #expect(
-            try Reservation(decoding: bytes, unknownFields: .skip)
+            try Reservation(decoding: bytes, from: .response)
                 == Reservation(epoch: epoch, number: 7)
         )
     }
 
     @Test(arguments: [
-        ("0801", "field 2 is missing"),
-        ("1001", "field 1 is missing"),
+        ("0801", "field 2 is required"),
+        ("1001", "field 1 is required"),
         ("08631001", "field 1 has a value that is unknown to this program"),
         ("080110010801", "field 1 is out of order"),
         ("0a001001", "field 1 has the wrong wire type"),

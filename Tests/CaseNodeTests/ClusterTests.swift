@@ -89,7 +89,7 @@ import Testing
             )
             let age = try #require(stale.trailers["casecluster-age-ms"].flatMap { Int($0) })
             #expect((0..<10_000).contains(age))
-            #expect(try PBCase(serializedBytes: stale.message).id == receipt.caseID)
+            #expect(try PBCase(decoding: stale.message, from: .response).id == receipt.caseID)
             let list = try await node.reply(
                 "Cases/List",
                 PBListRequest(),
@@ -97,7 +97,7 @@ import Testing
                 metadata: ["casecluster-stale": "1"]
             )
             #expect(list.trailers["casecluster-age-ms"] != nil)
-            #expect(try PBListResponse(serializedBytes: list.message).cases.count == 1)
+            #expect(try PBListResponse(decoding: list.message, from: .response).cases.count == 1)
         }
         try await rig.stop()
     }

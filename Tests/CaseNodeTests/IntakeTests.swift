@@ -23,7 +23,11 @@ import Testing
         _ mail: Data,
         _ token: String
     ) async throws -> PBSubmitResponse {
-        try await node.call("Intake/Submit", PBSubmitRequest.with { $0.mail = mail }, token: token)
+        try await node.call(
+            "Intake/Submit",
+            PBSubmitRequest.with { $0.contact = .mail(Array(mail)) },
+            token: token
+        )
     }
 
     private func found(_ node: RunningNode, _ id: String, _ token: String) async throws -> PBCase {
@@ -200,16 +204,16 @@ import Testing
         let node = try await RunningNode.start(temporary.path + "/data") { $0.shardCount = 4 }
         let channel = try await node.add("exchange", .intake)
         let supervisor = try await node.add("sanna", .supervisor)
-        func submit(_ contact: PBSubmitRequest.OneOf_Contact) async throws -> PBSubmitResponse {
+        func submit(_ contact: PBSubmitRequest.Contact) async throws -> PBSubmitResponse {
             let request = PBSubmitRequest.with { $0.contact = contact }
             return try await node.call("Intake/Submit", request, token: channel)
         }
-        func call(_ more: String) -> PBSubmitRequest.OneOf_Contact {
+        func call(_ more: String) -> PBSubmitRequest.Contact {
             let call = """
                 {"callID":"9","direction":"inbound","callerNumber":"+46701234567",
                  "dialledNumber":"+4681234567","startedAt":"2026-03-02T08:00:00Z"\(more)}
                 """
-            return .call(Data(call.utf8))
+            return .call(Array(call.utf8))
         }
         let ring = try await submit(call(""))
         let spoken = call(",\"transcript\":\"The technician never came.\"")
@@ -221,7 +225,7 @@ import Testing
         )
         #expect(try await submit(spoken).duplicate)
 
-        func chat(_ words: [(String, String)]) -> PBSubmitRequest.OneOf_Contact {
+        func chat(_ words: [(String, String)]) -> PBSubmitRequest.Contact {
             let messages = words.map {
                 "{\"at\":\"2026-03-02T08:00:00Z\",\"from\":\"\($0.0)\",\"text\":\"\($0.1)\"}"
             }
@@ -229,7 +233,7 @@ import Testing
                 {"chatID":"7","widget":"shop","startedAt":"2026-03-02T08:00:00Z",
                  "visitor":{"name":"Anna"},"messages":[\(messages.joined(separator: ","))]}
                 """
-            return .chat(Data(chat.utf8))
+            return .chat(Array(chat.utf8))
         }
         var words = [("visitor", "Hello")]
         let begun = try await submit(chat(words))

@@ -29,7 +29,7 @@ extension MailTests {
     ) async throws {
         try await scene.node.call(CasesMethods.execute, token: scene.agent) {
             $0.caseID = id
-            $0.comment.text = text
+            $0.action = .comment(.with { $0.text = text })
             $0.copyTo = added
             $0.without = removed
         }

@@ -127,7 +127,7 @@ extension MailTests {
             // acknowledgement is sent.
             let other = try await submit(scene, "4@kund.example", "\(verdict)fail\r\n", text: "Hi")
             let found = try await awaitCase(scene, other.caseID) { _ in true }
-            #expect(found.requester.principal == "unverified:rolf@kund.example")
+            #expect(found.requester.principal.rawValue == "unverified:rolf@kund.example")
             #expect(try await history(scene, other.caseID).count == 1)
         }
     }

@@ -69,7 +69,7 @@ import Testing
             "From: \(from)\r\nTo: help@example.com\r\nSubject: \(subject)\r\nMessage-ID: <\(id)>\r\n"
             + "Content-Type: text/plain; charset=utf-8\r\n\(headers)\r\n\(text)\r\n"
         return try await scene.node.call(IntakeMethods.submit, token: scene.intake) {
-            $0.mail = Data(mail.utf8)
+            $0.contact = .mail(Array(mail.utf8))
         }
     }
 
@@ -292,7 +292,7 @@ import Testing
             // The link does not allow changing the address or the title, or closing or deleting the
             // case.
             let elsewhere = PBUpdateAction.with { $0.requesterAddress = "eve@evil.example" }
-            let forbidden: [PBExecuteRequest.OneOf_Action] = [
+            let forbidden: [PBExecuteRequest.Action] = [
                 .update(elsewhere), .update(.with { $0.title = "Mine" }), .close(.init()),
                 .delete(.init()),
             ]

@@ -61,7 +61,7 @@ import Testing
         for number in 0..<23 {
             ids.insert(try await node.create("case \(number)", token: supervisor).caseID)
         }
-        for order in [PBListOrder.unspecified, .created, .queue] {
+        for order in [nil, PBListOrder.created, .queue] {
             var seen: [String] = []
             var token = ""
             repeat {
@@ -142,24 +142,24 @@ import Testing
     @Test func aListCanBeWatched() async throws {
         let node = try await RunningNode.start(path)
         let boss = try await node.add("sanna", .supervisor)
-        let request = PBWatchRequest.with { $0.list.statuses = [.new] }
+        let request = PBWatchRequest.with { $0.list = .with { $0.statuses = [.new] } }
         let stream = try node.watch(request, token: boss)
         var reader = stream.messages.makeAsyncIterator()
         _ = try await reader.next()
         let one = try await node.create("one", token: boss).caseID
-        let close = PBExecuteRequest.OneOf_Action.close(.with { $0.text = "done" })
+        let close = PBExecuteRequest.Action.close(.with { $0.text = "done" })
         _ = try await node.execute(one, close, token: boss)
         let two = try await node.create("two", token: boss).caseID
         var seen: [String] = []
         while seen.count < 3, let bytes = try await reader.next() {
-            let event = try PBWatchEvent(serializedBytes: bytes)
+            let event = try PBWatchEvent(decoding: bytes, from: .response)
             if !event.heartbeat { seen.append("\(event.caseID) \(event.gone)") }
         }
         // Compare as a set. Shards report independently, so only the changes of one case are
         // ordered.
         #expect(Set(seen) == ["\(one) false", "\(one) true", "\(two) false"])
         stream.cancel()
-        let mixed = PBWatchRequest.with { $0.list.tag = "vip" }
+        let mixed = PBWatchRequest.with { $0.list = .with { $0.tag = "vip" } }
         let refused = try node.watch(mixed, token: boss)
         await #expect(throws: RPCStatus.self) { for try await _ in refused.messages {} }
         try await node.stop()

@@ -189,7 +189,7 @@ import Testing
             )
             let call = client.stream(PeerMethods.link.path, metadata: handshake.metadata)
             let frame = PBPeerFrame.with { $0.hello = handshake.hello(to: NodeID(to)) }
-            let bytes = try MessageCoding.encode(frame)
+            let bytes = frame.encodedBytes
             let found = await thrown(RPCStatus.self) {
                 // This throws if the handshake has already failed.
                 try await call.writer.send(bytes)

@@ -1,7 +1,7 @@
 import CaseProtocol
+import ClusterPrimitives
 import Foundation
 import RPC
-import SwiftProtobuf
 import TestSupport
 import Testing
 
@@ -26,7 +26,7 @@ import Testing
              "recording": "https://recordings.example.com/\(mark).ogg"}
             """
         let submitted = try await node.call(IntakeMethods.submit, token: channel) {
-            $0.call = Data(call.utf8)
+            $0.contact = .call(Array(call.utf8))
         }
         let id = submitted.caseID
         let whole = try await node.call(CasesMethods.history, token: supervisor) { $0.caseID = id }
@@ -34,7 +34,7 @@ import Testing
             let shown = try await node.get(id, token: token)
             let history = try await node.call(CasesMethods.history, token: token) { $0.caseID = id }
             #expect(!history.entries.isEmpty)
-            let text = try shown.jsonString() + history.jsonString()
+            let text = String(describing: shown) + String(describing: history)
             #expect(text.contains(mark) == isStaff, "\(text)")
             var records = 0
             for entry in whole.entries {
@@ -55,7 +55,7 @@ import Testing
         let node = try await RunningNode.start { $0.shardCount = 1 }
         let (rolf, eve) = try await (node.add("rolf", .requester), node.add("eve", .requester))
         let file = try await node.call(CasesMethods.upload, token: rolf) {
-            ($0.createKey, $0.fileName, $0.content) = ("k", "a.txt", Data([1]))
+            ($0.createKey, $0.fileName, $0.content) = ("k", "a.txt", [1])
         }.token
         let stolen = await refusal {
             try await node.create("mine", token: eve) { $0.files = [file] }
@@ -121,7 +121,7 @@ import Testing
             $0.reply.name = "hello"
             $0.reply.text = "Hello!"
         }
-        let calls: [(method: String, request: any Message, isForAgents: Bool)] = [
+        let calls: [(method: String, request: any CallMessage, isForAgents: Bool)] = [
             ("Cases/Look", PBGetRequest.with { $0.caseID = id }, true),
             ("Directory/ListReplies", PBListDirectoryRequest(), true),
             ("Directory/Board", PBBoardRequest(), true), ("Directory/PutReply", reply, false),

@@ -21,12 +21,9 @@ import Testing
     }
 
     /// An unrecognized failure kind from a newer version is treated as an unknown outcome.
-    @Test func unknownFailureKindMeansUnknownOutcome() {
-        var wire = ReplicaFailure.diskFull.wire
-        wire.kind = .UNRECOGNIZED(99)
-        #expect(ReplicaFailure(wire) == .outcomeUnknown)
-        wire.kind = .unspecified
-        #expect(ReplicaFailure(wire) == .outcomeUnknown)
+    @Test func unknownFailureKindMeansUnknownOutcome() throws {
+        #expect(ReplicaFailure(try PBPeerFailure(response: [0x08, 99])) == .outcomeUnknown)
+        #expect(ReplicaFailure(PBPeerFailure()) == .outcomeUnknown)
     }
 
     /// A stalled leader receives a command and never responds. Once a new leader is elected, the

@@ -1,4 +1,6 @@
+import CaseModel
 import CaseProtocol
+import ClusterPrimitives
 import Foundation
 import Logging
 import NIOCore
@@ -6,7 +8,6 @@ import NIOPosix
 import RPC
 import ReplicationLog
 import ServiceLifecycle
-import SwiftProtobuf
 import TestSupport
 import Testing
 
@@ -17,7 +18,7 @@ final class RunningNode: Sendable {
     let node: Node
     /// The temporary data directory, or nil if the test supplied its own path.
     private let temporary: TemporaryDirectory?
-    private let client: RPCClient
+    let client: RPCClient
     private let services: ServiceGroup
     private let serving: Task<Void, any Error>
 
@@ -63,14 +64,14 @@ final class RunningNode: Sendable {
     }
 
     /// Calls a method. Throws `Refused` if the node returns an error.
-    func call<Response: Message>(
+    func call<Response: CallMessage>(
         _ method: String,
-        _ request: some Message,
+        _ request: some CallMessage,
         token: String,
         seconds: Int64 = 20
     ) async throws -> Response {
         let reply = try await reply(method, request, token: token, seconds: seconds)
-        return try Response(serializedBytes: reply.message)
+        return try Response(decoding: reply.message, from: .response)
     }
 
     /// Calls a typed protocol method. If `token` is nil, uses the first admin's token.
@@ -87,7 +88,7 @@ final class RunningNode: Sendable {
     /// Like `call`, but accepts request metadata and returns the raw reply with its trailers.
     func reply(
         _ method: String,
-        _ request: some Message,
+        _ request: some CallMessage,
         token: String,
         metadata: RPCMetadata = [:],
         seconds: Int64 = 20
@@ -95,19 +96,19 @@ final class RunningNode: Sendable {
         do {
             return try await client.unary(
                 "/casecluster.v1.\(method)",
-                try request.serializedBytes(),
+                request.encodedBytes,
                 metadata: (["authorization": "Bearer \(token)"] as RPCMetadata).merging(metadata),
                 deadline: .now() + .seconds(seconds)
             )
-        } catch let status as RPCStatus {
-            throw try Refused(status)
+        } catch {
+            throw try Refused(error)
         }
     }
 
     func watch(_ request: PBWatchRequest, token: String) throws -> RPCClientStream {
         client.serverStream(
             "/casecluster.v1.Cases/Watch",
-            try request.serializedBytes(),
+            request.encodedBytes,
             metadata: ["authorization": "Bearer \(token)"]
         )
     }
@@ -123,7 +124,7 @@ struct Refused: Error {
         code = status.code
         message = status.message
         let bytes = status.metadata.bytes("casecluster-error-bin") ?? []
-        detail = try PBErrorDetail(serializedBytes: bytes)
+        detail = try PBErrorDetail(decoding: bytes, from: .response)
     }
 }
 
@@ -137,7 +138,7 @@ extension RPCClientStream {
     func endAfterHeartbeats() async -> RPCStatus? {
         await thrown(RPCStatus.self) {
             for try await bytes in messages {
-                #expect(try PBWatchEvent(serializedBytes: bytes).heartbeat)
+                #expect(try PBWatchEvent(decoding: bytes, from: .response).heartbeat)
             }
         }
     }
@@ -147,7 +148,7 @@ extension RunningNode {
     /// Adds a principal and returns its token.
     func add(
         _ name: String,
-        _ role: PBRole,
+        _ role: Role,
         teams: [String] = [],
         admin: String? = nil,
         _ change: (inout PBPrincipal) -> Void = { _ in }
@@ -198,7 +199,7 @@ extension RunningNode {
         var request = PBCreateRequest.with {
             $0.message = message
             $0.idempotencyKey = key
-            $0.requester.name = "Anna"
+            $0.requester = .init(name: "Anna")
         }
         change(&request)
         return try await call("Cases/Create", request, token: token, seconds: seconds)
@@ -206,7 +207,7 @@ extension RunningNode {
 
     func execute(
         _ id: String,
-        _ action: PBExecuteRequest.OneOf_Action,
+        _ action: PBExecuteRequest.Action,
         token: String
     ) async throws -> PBReceipt {
         try await call(CasesMethods.execute, token: token) {

@@ -33,11 +33,11 @@ import Testing
                     try await node.create("The lamp is dark.", token: boss) {
                         $0.title = title
                         $0.queue = queue
-                        $0.requester = .with {
-                            $0.principal = name
-                            $0.name = name
-                            $0.phone = name == "ann" ? "+46701234567" : ""
-                        }
+                        $0.requester = .init(
+                            principal: .init(name),
+                            name: name,
+                            phone: name == "ann" ? "+46701234567" : ""
+                        )
                     }.caseID
             }
         }
@@ -51,7 +51,7 @@ import Testing
             _ = try await events.next()
             _ = try await node.execute(id, .close(.with { $0.text = "Done." }), token: boss)
             while let bytes = try await events.next() {
-                if try PBWatchEvent(serializedBytes: bytes).status == .archived { return }
+                if try PBWatchEvent(decoding: bytes, from: .response).status == .archived { return }
             }
         }
 
@@ -60,7 +60,7 @@ import Testing
             _ change: (inout PBListRequest) -> Void = { _ in }
         ) async throws -> [PBCase] {
             let page = try await node.call(CasesMethods.list, token: token, change)
-            #expect(page.nextPageToken.isEmpty && !page.hasReach)
+            #expect(page.nextPageToken.isEmpty && page.reach == nil)
             return page.cases
         }
     }

@@ -1,4 +1,5 @@
 import CaseProtocol
+import CoordinatorCore
 import Foundation
 import TestSupport
 import Testing
@@ -98,7 +99,7 @@ import Testing
         )
         try await node.putQueue("quick") { $0.absentTime = "1s" }
         let ids = [try await make(node, boss), try await make(node, boss)]
-        for (id, agent, presence) in [(ids[0], eva, PBPresence.offline), (ids[1], bo, .available)] {
+        for (id, agent, presence) in [(ids[0], eva, Presence.offline), (ids[1], bo, .available)] {
             _ = try await node.execute(id, .assignToMe(PBTakeAction()), token: agent)
             try await node.call(DirectoryMethods.setPresence, token: agent) {
                 $0.presence = presence

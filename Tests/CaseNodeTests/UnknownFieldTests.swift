@@ -1,3 +1,4 @@
+import CaseModel
 import CaseProtocol
 import ClusterPrimitives
 import RPC
@@ -14,16 +15,20 @@ import Testing
     @Test func refusalOfAClientRequestNamesTheUnknownField() async throws {
         let node = try await RunningNode.start()
         let token = try await node.add("olle", .supervisor)
-        let request = try PBCreateRequest.with {
-            $0.message = "It is dark."
-            $0.requester = try PBRequester(serializedBytes: unknown)
-            $0.requester.name = "Ann"
+        let requester = Requester(name: "Ann").encodedBytes + unknown
+        let request =
+            PBCreateRequest.with { $0.message = "It is dark." }.encodedBytes + [
+                0x1A, UInt8(requester.count),
+            ] + requester
+        let refused = await #expect(throws: RPCStatus.self) {
+            try await node.client.unary(
+                CasesMethods.create.path,
+                request,
+                metadata: ["authorization": "Bearer \(token)"]
+            )
         }
-        let refused = await refusal { try await node.reply("Cases/Create", request, token: token) }
         #expect(refused?.code == .invalidArgument)
-        #expect(
-            refused?.message.hasPrefix("field 99 of casecluster.v1.Requester is unknown") == true
-        )
+        #expect(refused?.message.hasPrefix("requester: field 99 is unknown") == true)
         let list = try await node.call(CasesMethods.list, token: token)
         #expect(list.cases.isEmpty)
         try await node.stop()

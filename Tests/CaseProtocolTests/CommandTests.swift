@@ -5,67 +5,77 @@ import Testing
 
 @Suite struct CommandTests {
 
-    /// Parses a request in protobuf text format and returns its action.
-    private func action(_ text: String) throws -> CaseAction {
-        try PBExecuteRequest(textFormatString: text).caseAction(directory: TestDirectory())
+    private typealias Action = PBExecuteRequest.Action
+
+    private func action(_ wire: Action?) throws -> CaseAction {
+        try PBExecuteRequest.with { $0.action = wire }.caseAction(directory: TestDirectory())
     }
 
     @Test func everyWireActionConvertsToTheModel() throws {
-        let pairs: [(String, CaseAction)] = [
-            ("comment { text: 't' }", .comment(CaseMessage(text: "t"))),
-            ("note { text: 't' }", .note("t")),
-            ("assign { agent: 'anna' }", .assign(TestDirectory.anna)),
-            ("assign { agent: 'anna' reason: 'r' }", .assign(TestDirectory.anna, reason: "r")),
-            ("accept {}", .accept),
-            ("decline { reason: 'r' }", .decline(reason: "r")),
-            ("assign_to_me {}", .assignToMe),
+        let pairs: [(Action, CaseAction)] = [
+            (.comment(.with { $0.text = "t" }), .comment(CaseMessage(text: "t"))),
+            (.note(.with { $0.text = "t" }), .note("t")),
+            (.assign(.with { $0.agent = "anna" }), .assign(TestDirectory.anna)),
             (
-                "escalate { reason: 'r' summary: 's' target { supervisor: true } }",
+                .assign(.with { ($0.agent, $0.reason) = ("anna", "r") }),
+                .assign(TestDirectory.anna, reason: "r")
+            ),
+            (.accept(.init()), .accept),
+            (.decline(.with { $0.reason = "r" }), .decline(reason: "r")),
+            (.assignToMe(.init()), .assignToMe),
+            (
+                .escalate(.with { ($0.reason, $0.summary, $0.target) = ("r", "s", .supervisor) }),
                 .escalate(reason: "r", target: .supervisor, summary: "s")
             ),
-            ("park { reason: 'r' until: 5 }", .park(reason: "r", until: Timestamp(rawValue: 5))),
-            ("park { reason: 'r' }", .park(reason: "r", until: nil)),
             (
-                "request_info { text: 'q' keep_open: true }",
+                .park(.with { ($0.reason, $0.until) = ("r", 5) }),
+                .park(reason: "r", until: Timestamp(rawValue: 5))
+            ),
+            (.park(.with { $0.reason = "r" }), .park(reason: "r", until: nil)),
+            (
+                .requestInfo(.with { ($0.text, $0.keepOpen) = ("q", true) }),
                 .requestInfo(question: "q", keepsOpen: true)
             ),
-            ("helped {}", .helped), ("take_back {}", .takeBack),
-            ("answer_without_taking { text: 'a' }", .answerWithoutTaking("a")),
+            (.helped(.init()), .helped), (.takeBack(.init()), .takeBack),
+            (.answerWithoutTaking(.with { $0.text = "a" }), .answerWithoutTaking("a")),
             (
-                "wait_for_external { party: 'p' reason: 'r' }",
+                .waitForExternal(.with { ($0.party, $0.reason) = ("p", "r") }),
                 .waitForExternal(party: "p", reason: "r")
             ),
-            ("draft { text: 'd' }", .draft("d")), ("resume {}", .resume),
+            (.draft(.with { $0.text = "d" }), .draft("d")), (.resume(.init()), .resume),
             (
-                "propose_solution { note: 'n' message: 'm' }",
+                .proposeSolution(.with { ($0.note, $0.message) = ("n", "m") }),
                 .proposeSolution(note: "n", message: "m")
             ),
-            ("accept_solution { text: 'Thanks' }", .acceptSolution(words: "Thanks")),
-            ("reject_solution { reason: 'r' }", .rejectSolution(reason: "r")),
-            ("reopen { reason: 'r' }", .reopen(reason: "r")),
-            ("close { text: 'n' }", .close(notes: "n")),
+            (.acceptSolution(.with { $0.text = "Thanks" }), .acceptSolution(words: "Thanks")),
+            (.rejectSolution(.with { $0.reason = "r" }), .rejectSolution(reason: "r")),
+            (.reopen(.with { $0.reason = "r" }), .reopen(reason: "r")),
+            (.close(.with { $0.text = "n" }), .close(notes: "n")),
             (
-                "transfer_to_queue { queue: 'billing' reason: 'r' }",
+                .transferToQueue(.with { ($0.queue, $0.reason) = ("billing", "r") }),
                 .transferToQueue(TestDirectory.billing, reason: "r")
             ),
             (
-                "transfer_to_agent { agent: 'anna' }",
+                .transferToAgent(.with { $0.agent = "anna" }),
                 .transferToAgent(TestDirectory.anna, reason: "")
             ),
-            ("reassign { agent: 'anna' }", .reassign(TestDirectory.anna, reason: "")),
-            ("delete { reason: 'r' }", .delete(reason: "r")),
-            ("restore {}", .restore),
-            ("erase { reason: 'r' }", .erase(reason: "r")),
-            ("withdraw {}", .withdraw),
-            ("thanks {}", .thanks), ("mark_read {}", .markRead),
-            ("update { title: 't' }", .update(FieldUpdate(title: "t"))),
-            ("add_tag { text: 't' }", .addTag("t")),
-            ("remove_tag { text: 't' }", .removeTag("t")),
+            (.reassign(.with { $0.agent = "anna" }), .reassign(TestDirectory.anna, reason: "")),
+            (.delete(.with { $0.reason = "r" }), .delete(reason: "r")),
+            (.restore(.init()), .restore),
+            (.erase(.with { $0.reason = "r" }), .erase(reason: "r")),
+            (.withdraw(.init()), .withdraw),
+            (.thanks(.init()), .thanks), (.markRead(.init()), .markRead),
+            (.update(.with { $0.title = "t" }), .update(FieldUpdate(title: "t"))),
+            (.addTag(.with { $0.text = "t" }), .addTag("t")),
+            (.removeTag(.with { $0.text = "t" }), .removeTag("t")),
             (
-                "link { kind: LINK_KIND_RELATED_TO case_id: '\(Fixture.caseID)' }",
+                .link(.with { ($0.kind, $0.caseID) = (.relatedTo, "\(Fixture.caseID)") }),
                 .link(CaseLink(kind: .relatedTo, other: Fixture.caseID))
             ),
-            ("submit_survey { rating: 5 text: 't' }", .submitSurvey(Survey(rating: 5, text: "t"))),
+            (
+                .submitSurvey(Survey(rating: 5, text: "t")),
+                .submitSurvey(Survey(rating: 5, text: "t"))
+            ),
         ]
         for (wire, expected) in pairs { #expect(try action(wire) == expected) }
         // `pairs` has one entry per action, except that park and assign have two each.
@@ -78,7 +88,7 @@ import Testing
             $0.requesterAddress = "a"
             $0.requesterPhone = "+46"
             $0.priority = .urgent
-            $0.fields = [.with { $0.name = "n" }]
+            $0.fields = [NamedValue("n", "")]
         }
         let expected = FieldUpdate(
             requesterName: "",
@@ -87,59 +97,70 @@ import Testing
             priority: .urgent,
             fields: [NamedValue("n", "")]
         )
-        #expect(try action("update { \(wire.textFormatString()) }") == .update(expected))
+        #expect(try action(.update(wire)) == .update(expected))
     }
 
     @Test func everyValidationErrorNamesItsField() {
         let long = Fixture.tooLong
-        let name = Fixture.longName
-        let faults: [(String, String)] = [
-            ("", "action"), ("comment {}", "comment.text"),
-            ("comment { text: '\(long)' }", "comment.text"), ("note {}", "note.text"),
-            ("assign {}", "assign.agent"),
-            ("assign { agent: 'nobody' }", "assign.agent"),
-            ("assign { agent: '\(name)' }", "assign.agent"),
-            ("assign { agent: 'anna' reason: '\(long)' }", "assign.reason"),
-            ("escalate { reason: 'r' target { team: 'none' } }", "escalate.target.team"),
-            ("escalate { reason: 'r' target { queue: 'none' } }", "escalate.target.queue"),
-            ("decline { reason: '\(long)' }", "decline.reason"),
-            ("escalate {}", "escalate.reason"),
-            ("escalate { reason: 'r' }", "escalate.target"),
-            ("park {}", "park.reason"),
-            ("park { reason: 'r' until: -1 }", "park.until"),
-            ("request_info {}", "request_info.text"),
-            ("wait_for_external {}", "wait_for_external.party"),
-            ("wait_for_external { party: 'p' }", "wait_for_external.reason"),
-            ("propose_solution {}", "propose_solution.note"),
-            ("propose_solution { note: 'n' message: '\(long)' }", "propose_solution.message"),
-            ("reject_solution { reason: '\(long)' }", "reject_solution.reason"),
-            ("reopen { reason: '\(long)' }", "reopen.reason"),
-            ("close { text: '\(long)' }", "close.text"),
-            ("transfer_to_queue {}", "transfer_to_queue.queue"),
-            ("transfer_to_queue { queue: 'none' }", "transfer_to_queue.queue"),
+        let (name, pair) = (Fixture.longName, NamedValue("", ""))
+        let faults: [(Action?, String)] = [
+            (nil, "action"), (.comment(.init()), "comment.text"),
+            (.comment(.with { $0.text = long }), "comment.text"), (.note(.init()), "note.text"),
+            (.assign(.init()), "assign.agent"),
+            (.assign(.with { $0.agent = "nobody" }), "assign.agent"),
+            (.assign(.with { $0.agent = name }), "assign.agent"),
+            (.assign(.with { ($0.agent, $0.reason) = ("anna", long) }), "assign.reason"),
             (
-                "transfer_to_queue { queue: 'billing' reason: '\(long)' }",
+                .escalate(.with { ($0.reason, $0.target) = ("r", .team(.init("none"))) }),
+                "escalate.target.team"
+            ),
+            (
+                .escalate(.with { ($0.reason, $0.target) = ("r", .queue(.init("none"))) }),
+                "escalate.target.queue"
+            ),
+            (.decline(.with { $0.reason = long }), "decline.reason"),
+            (.escalate(.init()), "escalate.reason"),
+            (.escalate(.with { $0.reason = "r" }), "escalate.target"),
+            (.park(.init()), "park.reason"),
+            (.park(.with { ($0.reason, $0.until) = ("r", -1) }), "park.until"),
+            (.requestInfo(.init()), "request_info.text"),
+            (.waitForExternal(.init()), "wait_for_external.party"),
+            (.waitForExternal(.with { $0.party = "p" }), "wait_for_external.reason"),
+            (.proposeSolution(.init()), "propose_solution.note"),
+            (
+                .proposeSolution(.with { ($0.note, $0.message) = ("n", long) }),
+                "propose_solution.message"
+            ),
+            (.rejectSolution(.with { $0.reason = long }), "reject_solution.reason"),
+            (.reopen(.with { $0.reason = long }), "reopen.reason"),
+            (.close(.with { $0.text = long }), "close.text"),
+            (.transferToQueue(.init()), "transfer_to_queue.queue"),
+            (.transferToQueue(.with { $0.queue = "none" }), "transfer_to_queue.queue"),
+            (
+                .transferToQueue(.with { ($0.queue, $0.reason) = ("billing", long) }),
                 "transfer_to_queue.reason"
             ),
-            ("transfer_to_agent {}", "transfer_to_agent.agent"),
-            ("transfer_to_agent { agent: 'anna' reason: '\(long)' }", "transfer_to_agent.reason"),
-            ("reassign {}", "reassign.agent"),
-            ("delete { reason: '\(long)' }", "delete.reason"),
-            ("erase { reason: '\(long)' }", "erase.reason"),
-            ("update { title: '\(long)' }", "update.title"),
-            ("update { requester_name: '\(name)' }", "update.requester_name"),
-            ("update { requester_address: '\(name)' }", "update.requester_address"),
-            ("update { requester_phone: '\(name)' }", "update.requester_phone"),
-            ("update { priority: 9 }", "update.priority"),
-            ("update { fields {} }", "update.fields[0].name"),
-            ("update { \(String(repeating: "fields {} ", count: 65)) }", "update.fields"),
-            ("add_tag {}", "add_tag.text"),
-            ("remove_tag { text: '\(name)' }", "remove_tag.text"),
-            ("link {}", "link.kind"), ("link { kind: LINK_KIND_RELATED_TO }", "link.case_id"),
-            ("link { kind: LINK_KIND_RELATED_TO case_id: '0000000000001' }", "link.case_id"),
-            ("submit_survey {}", "submit_survey.rating"),
-            ("submit_survey { rating: 261 }", "submit_survey.rating"),
-            ("submit_survey { rating: 1 text: '\(long)' }", "submit_survey.text"),
+            (.transferToAgent(.init()), "transfer_to_agent.agent"),
+            (
+                .transferToAgent(.with { ($0.agent, $0.reason) = ("anna", long) }),
+                "transfer_to_agent.reason"
+            ),
+            (.reassign(.init()), "reassign.agent"),
+            (.delete(.with { $0.reason = long }), "delete.reason"),
+            (.erase(.with { $0.reason = long }), "erase.reason"),
+            (.update(.with { $0.title = long }), "update.title"),
+            (.update(.with { $0.requesterName = name }), "update.requester_name"),
+            (.update(.with { $0.requesterAddress = name }), "update.requester_address"),
+            (.update(.with { $0.requesterPhone = name }), "update.requester_phone"),
+            (.update(.with { $0.fields = [pair] }), "update.fields[0].name"),
+            (.update(.with { $0.fields = Array(repeating: pair, count: 65) }), "update.fields"),
+            (.addTag(.init()), "add_tag.text"),
+            (.removeTag(.with { $0.text = name }), "remove_tag.text"),
+            (.link(.init()), "link.kind"), (.link(.with { $0.kind = .relatedTo }), "link.case_id"),
+            (.link(.with { ($0.kind, $0.caseID) = (.relatedTo, "0000000000001") }), "link.case_id"),
+            (.submitSurvey(Survey(rating: 0)), "submit_survey.rating"),
+            (.submitSurvey(Survey(rating: 6)), "submit_survey.rating"),
+            (.submitSurvey(Survey(rating: 1, text: long)), "submit_survey.text"),
         ]
         for (wire, expected) in faults {
             let fault = #expect(throws: RequestFault.self) { try action(wire) }
@@ -149,7 +170,7 @@ import Testing
 
     @Test func textAtTheLimitIsAccepted() throws {
         let text = String(Fixture.tooLong.dropLast())
-        #expect(try action("note { text: '\(text)' }") == .note(text))
+        #expect(try action(.note(.with { $0.text = text })) == .note(text))
     }
 }
 
@@ -160,7 +181,7 @@ import Testing
     ) throws(RequestFault) -> NewCase {
         var request = PBCreateRequest.with {
             $0.message = "hello"
-            $0.requester.name = "Kim"
+            $0.requester = Requester(name: "Kim")
         }
         change(&request)
         return try request.newCase(by: actor, directory: TestDirectory())
@@ -184,16 +205,11 @@ import Testing
         let found = try new { request in
             request.title = "t"
             request.channel = .call
-            request.channelInfo = [.with { $0.name = "to" }]
+            request.channelInfo = [NamedValue("to", "")]
             request.queue = "billing"
             request.priority = .high
             request.tags = ["a"]
-            request.fields = [
-                .with {
-                    $0.name = "n"
-                    $0.value = "v"
-                }
-            ]
+            request.fields = [NamedValue("n", "v")]
             request.links = [
                 .with {
                     $0.kind = .followUpOf
@@ -211,25 +227,27 @@ import Testing
 
     @Test func requesterCannotImpersonateAnother() throws {
         let found = try new(by: Fixture.requester) {
-            $0.requester.principal = "somebody"
-            $0.requester.address = "known@example.com"
+            $0.requester = Requester(
+                principal: PrincipalID("somebody"),
+                address: "known@example.com"
+            )
         }
         #expect(found.requester.principal == Fixture.requester.id)
     }
 
     @Test func staffNameTheRequester() throws {
-        func principal(_ change: (inout PBRequester) -> Void) throws -> String {
-            var requester = PBRequester()
+        func principal(_ change: (inout Requester) -> Void) throws -> String {
+            var requester = Requester()
             change(&requester)
             let found = requester
             return try new { $0.requester = found }.requester.principal.rawValue
         }
-        #expect(try principal { $0.principal = "p" } == "p")
+        #expect(try principal { $0.principal = PrincipalID("p") } == "p")
         #expect(try principal { $0.address = "known@example.com" } == "rolf")
         #expect(try principal { $0.address = "x@example.com" } == "mailto:x@example.com")
         #expect(try principal { $0.phone = "+46" } == "tel:+46")
         #expect(try principal { $0.name = "Kim" } == "unverified:Kim")
-        #expect(field { $0.requester = PBRequester() } == "requester")
+        #expect(field { $0.requester = Requester() } == "requester")
     }
 
     @Test func requesterCannotSetStaffOnlyFields() throws {
@@ -237,7 +255,7 @@ import Testing
             $0.kind = .relatedTo
             $0.caseID = Fixture.caseID.description
         }
-        let value = PBNamedValue.with { $0.name = "n" }
+        let value = NamedValue("n", "")
         let given: [(String, (inout PBCreateRequest) -> Void)] = [
             ("links", { $0.links = [link] }), ("queue", { $0.queue = "billing" }),
             ("priority", { $0.priority = .urgent }), ("tags", { $0.tags = ["vip"] }),
@@ -267,20 +285,15 @@ import Testing
         #expect(field { $0.message = Fixture.tooLong } == "message")
         #expect(field { $0.title = String(repeating: "x", count: 1_025) } == "title")
         #expect(field { $0.queue = "none" } == "queue")
-        #expect(field { $0.channel = .UNRECOGNIZED(9) } == "channel")
-        #expect(field { $0.priority = .UNRECOGNIZED(9) } == "priority")
-        #expect(field { $0.requester.name = name } == "requester.name")
-        #expect(field { $0.requester.address = name } == "requester.address")
-        #expect(field { $0.requester.phone = name } == "requester.phone")
-        #expect(field { $0.requester.principal = name } == "requester.principal")
+        #expect(field { $0.requester?.name = name } == "requester.name")
+        #expect(field { $0.requester?.address = name } == "requester.address")
+        #expect(field { $0.requester?.phone = name } == "requester.phone")
+        #expect(field { $0.requester?.principal = PrincipalID(name) } == "requester.principal")
         #expect(field { $0.tags = Array(repeating: "t", count: 65) } == "tags")
         #expect(field { $0.tags = ["a", ""] } == "tags[1]")
-        #expect(field { $0.fields = Array(repeating: .init(), count: 65) } == "fields")
-        #expect(field { $0.fields = [.with { $0.value = "v" }] } == "fields[0].name")
-        let long = PBNamedValue.with {
-            $0.name = "n"
-            $0.value = String(repeating: "x", count: 4_097)
-        }
+        #expect(field { $0.fields = Array(repeating: NamedValue("", ""), count: 65) } == "fields")
+        #expect(field { $0.fields = [NamedValue("", "v")] } == "fields[0].name")
+        let long = NamedValue("n", String(repeating: "x", count: 4_097))
         #expect(field { $0.channelInfo = [long] } == "channel_info[0].value")
         #expect(field { $0.links = Array(repeating: .init(), count: 257) } == "links")
         #expect(field { $0.links = [.init()] } == "links[0].kind")

@@ -1,7 +1,6 @@
 import CaseModel
 import CaseProtocol
 import ClusterPrimitives
-import SwiftProtobuf
 import Testing
 
 @Suite struct ViewTests {
@@ -40,12 +39,12 @@ import Testing
     @Test(arguments: CaseStatus.allCases)
     func requesterViewOmitsStaffOnlyFields(status: CaseStatus) throws {
         let shown = PBCase(marked(status), forStaff: false)
-        #expect(!(try shown.jsonString()).contains(Self.mark))
+        #expect(!(String(describing: shown)).contains(Self.mark))
         #expect(shown.tags.isEmpty && shown.fields.isEmpty)
         #expect(shown.links.map(\.caseID) == [Fixture.caseID.description])
-        #expect(!shown.hasEscalation && !shown.hasExternalWait && shown.parkedReason.isEmpty)
+        #expect(shown.escalation == nil && shown.externalWait == nil && shown.parkedReason.isEmpty)
         #expect(shown.dueAt == (status == .resolved ? 77 : 0))
-        #expect(shown.owner == "anna" && shown.status == PBCaseStatus(status))
+        #expect(shown.owner == "anna" && shown.status == status)
     }
 
     @Test func staffViewIncludesAllFields() {
@@ -53,9 +52,12 @@ import Testing
         let shown = PBCase(marked(), forStaff: true)
         #expect(shown.tags == [mark] && shown.fields.map(\.value) == [mark])
         #expect(shown.links.count == 2 && shown.dueAt == 77)
-        #expect(shown.escalation.by == mark && shown.escalation.target.queue == mark)
+        #expect(
+            shown.escalation?.by.rawValue == mark
+                && shown.escalation?.target == .queue(QueueID(mark))
+        )
         #expect(shown.parkedReason == mark)
-        #expect(shown.externalWait.party == mark && shown.externalWait.reason == mark)
+        #expect(shown.externalWait?.party == mark && shown.externalWait?.reason == mark)
     }
 
     private func entry(_ event: CaseEvent) -> PBEntry {
@@ -77,7 +79,7 @@ import Testing
         let found = entry(.noteAdded(text: "n", interaction: nil))
         #expect(found.number == 3 && found.version == 2 && found.at == 50)
         #expect(found.actor == "anna" && found.role == .agent)
-        #expect(found.staffOnly && found.hasRaw_p)
+        #expect(found.staffOnly && found.hasRaw)
     }
 
     @Test func everyEventBecomesAnEntry() {
@@ -187,7 +189,7 @@ import Testing
         #expect(found.interaction.map(\.name) == ["channel", "key", "sent-at", "from"])
         #expect(found.interaction.map(\.value).first == "email")
         #expect(found.attachments.map(\.fileName) == ["a.png"])
-        #expect(Array(found.attachments[0].sha256) == attachment.sha256.bytes)
+        #expect(found.attachments[0].sha256 == attachment.sha256)
         #expect(found.attachments[0].byteCount == 7)
     }
 

@@ -44,7 +44,7 @@ extension CaseDraft {
     /// A case that staff enter for a customer.
     package static func entered(_ message: String, asOwner: Bool = false) -> CaseDraft {
         var draft = saying(message, title: message)
-        draft.requester.name = "Anna"
+        draft.requester = .init(name: "Anna")
         draft.asOwner = asOwner
         return draft
     }
@@ -53,7 +53,7 @@ extension CaseDraft {
 extension CaseFilter {
     /// A filter that matches cases of every status and uses the maximum page size.
     package static let everything = CaseFilter.with {
-        $0.statuses = CaseState.allCases.filter { $0 != .unspecified }
+        $0.statuses = CaseState.allCases
         $0.pageSize = 500
     }
 }

@@ -75,28 +75,28 @@ struct AIAgentTests {
         try await withAgent { scene in
             let (kim, anna) = (scene.cast.kim, scene.cast.anna)
             let known = try await scene.ask("My router has no internet.")
-            let drafted = try await scene.wait(for: known) { $0.hasDraft }
-            #expect(drafted.draft.text == "Switch the router off for ten seconds.")
-            #expect(drafted.draft.by == "robot" && drafted.status == .new && drafted.owner == "")
-            #expect(drafted.firstResponseAt == 0 && drafted.lastMessage.customers)
-            #expect(try await !kim.get(known).hasDraft)
+            let drafted = try await scene.wait(for: known) { $0.draft != nil }
+            #expect(drafted.draft?.text == "Switch the router off for ten seconds.")
+            #expect(drafted.draft?.by == "robot" && drafted.status == .new && drafted.owner == "")
+            #expect(drafted.firstResponseAt == 0 && drafted.lastMessage?.customers == true)
+            #expect(try await kim.get(known).draft == nil)
             for try await entry in kim.entries(of: known) { #expect(entry.kind == .created) }
             // A command that expects the case version from before the AI agent's draft still
             // succeeds. Sending a reply removes the draft.
             try await anna.execute(.assignToMe, on: known, expecting: 1)
             try await anna.execute(.comment("Is the router's light on?"), on: known)
-            #expect(try await !anna.get(known).hasDraft)
+            #expect(try await anna.get(known).draft == nil)
             try await kim.execute(
                 .comment("No light, and the router is off the internet"),
                 on: known
             )
-            let again = try await scene.wait(for: known) { $0.hasDraft }
+            let again = try await scene.wait(for: known) { $0.draft != nil }
             #expect(again.owner == "anna" && again.status == .open)
             // Only "router" matches a prepared reply. One keyword is not enough, so the AI agent
             // escalates the case.
             let refund = try await scene.ask("I want a refund for my router.")
             let handed = try await scene.wait(for: refund) { $0.status == .escalated }
-            #expect(handed.escalation.reason == "No text answers this." && !handed.hasDraft)
+            #expect(handed.escalation?.reason == "No text answers this." && handed.draft == nil)
             scene.agent.signal(SIGTERM)
             #expect(await scene.agent.end() == 0)
             #expect(try await scene.cast.robot.me().presence == .offline)
@@ -112,7 +112,7 @@ struct AIAgentTests {
             let other = try await scene.ask("The lamp is dark.")
             for caseID in [known, other] {
                 let answered = try await scene.wait(for: caseID) { $0.status == .pending }
-                #expect(answered.owner == "robot" && !answered.hasDraft)
+                #expect(answered.owner == "robot" && answered.draft == nil)
             }
             var said: [String] = []
             for try await entry in kim.entries(of: known) where entry.kind == .comment {
@@ -121,12 +121,12 @@ struct AIAgentTests {
             #expect(said == ["Switch the router off for ten seconds."])
             try await kim.execute(.comment("It does not help."), on: known)
             let handed = try await scene.wait(for: known) { $0.status == .escalated }
-            #expect(handed.escalation.reason == "The customer wrote again.")
+            #expect(handed.escalation?.reason == "The customer wrote again.")
             // The AI agent gives up its cases when it is stopped.
             scene.agent.signal(SIGTERM)
             #expect(await scene.agent.end() == 0)
             let back = try await scene.wait(for: other) { $0.owner.isEmpty }
-            #expect(back.escalation.reason == "The AI agent was stopped.")
+            #expect(back.escalation?.reason == "The AI agent was stopped.")
         }
     }
 
@@ -153,16 +153,16 @@ struct AIAgentTests {
         let url = "http://127.0.0.1:\(port)/v1"
         try await withAgent(["--model-url", url, "--model", "small"]) { scene in
             let known = try await scene.ask("My router has no internet.")
-            let drafted = try await scene.wait(for: known) { $0.hasDraft }
-            #expect(drafted.draft.text == "small says: switch it off for ten seconds.")
+            let drafted = try await scene.wait(for: known) { $0.draft != nil }
+            #expect(drafted.draft?.text == "small says: switch it off for ten seconds.")
             let unknown = try await scene.ask("Where is my invoice?")
             let handed = try await scene.wait(for: unknown) { $0.status == .escalated }
-            #expect(handed.escalation.reason == "No text answers this.")
+            #expect(handed.escalation?.reason == "No text answers this.")
             model.signal(SIGKILL)
             _ = await model.end()
             let late = try await scene.ask("My router has no internet again.")
             let failed = try await scene.wait(for: late) { $0.status == .escalated }
-            #expect(failed.escalation.reason.hasPrefix("The language model failed: "))
+            #expect(failed.escalation?.reason.hasPrefix("The language model failed: ") == true)
         }
     }
 }

@@ -23,7 +23,7 @@ struct Census: Equatable, Sendable {
         precondition(cases.insert(caseID).inserted, "\(caseID) was listed twice")
         for try await entry in client.entries(of: caseID) {
             entries += 1
-            guard entry.hasRaw_p else { continue }
+            guard entry.hasRaw else { continue }
             let bytes = try await client.raw(caseID, entry: entry.number)
             raws[Raw(caseID: caseID, bytes: bytes), default: 0] += 1
         }

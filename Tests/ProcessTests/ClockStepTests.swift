@@ -54,11 +54,11 @@ struct ClockStepTests {
         let node = try await NodeProcess.start(options)
         let admin = try node.admin()
         try clock.jump(to: clock.now + TimeSpan.days(8_000))
-        _ = try await status(admin) { $0.hasClockStep }
+        _ = try await status(admin) { $0.clockStep != nil }
         let script = Command.python("clock.py", "http://127.0.0.1:\(desk)", admin.token, "wrong")
         let answered = try await ChildProcess.outcome(script)
         #expect(answered.output == "answered\n", "\(answered.errors)")
-        #expect(try await admin.clusterStatus().clockStep.refused)
+        #expect(try await admin.clusterStatus().clockStep?.refused == true)
         await admin.shutdown()
         #expect(await node.stop() == 0)
     }
@@ -73,9 +73,10 @@ struct ClockStepTests {
         #expect(try await casectl("clock", "accept", fails: true).isEmpty)
 
         try clock.jump(to: clock.now + Self.step)
-        let asked = try await status(admin) { $0.hasClockStep }
-        #expect(asked.clockStep.time < solved.firstDue.rawValue)
-        #expect(abs(asked.clockStep.aheadMs - Self.step.milliseconds) < 60_000)
+        let asked = try await status(admin) { $0.clockStep != nil }
+        let step = try #require(asked.clockStep)
+        #expect(step.time < solved.firstDue.rawValue)
+        #expect(abs(step.aheadMs - Self.step.milliseconds) < 60_000)
         #expect(try await casectl("cluster", "status").contains("casectl clock accept"))
         // The node ignored the clock jump: the agent's two-day token still works, and the resolved
         // case has not reached its seven-day deadline for closing.
@@ -89,29 +90,29 @@ struct ClockStepTests {
         node = try await start()
         admin = try node.admin()
         agent = try node.client(token: token)
-        #expect(try await admin.clusterStatus().hasClockStep)
+        #expect(try await admin.clusterStatus().clockStep != nil)
         #expect(try await solved.now(agent).map(\.status) == [.resolved])
         #expect(try await casectl("clock", "refuse").contains("set the machine's clock right"))
-        #expect(try await admin.clusterStatus().clockStep.refused)
+        #expect(try await admin.clusterStatus().clockStep?.refused == true)
 
         // Correct the clock, then jump ten days ahead and restart the node. The jump must still
         // need an admin's confirmation. The node must not mistake it for ten days of downtime.
         try clock.jump(to: clock.now + TimeSpan(milliseconds: -Self.step.milliseconds))
-        _ = try await status(admin) { !$0.hasClockStep }
+        _ = try await status(admin) { $0.clockStep == nil }
         try clock.jump(to: clock.now + TimeSpan.days(10))
-        _ = try await status(admin) { $0.hasClockStep }
+        _ = try await status(admin) { $0.clockStep != nil }
         let mark = options.dataDirectory + "/clock-step"
         while !FileManager.default.fileExists(atPath: mark) { await Task.yield() }
         await admin.shutdown()
         #expect(await node.stop() == 0)
         node = try await start()
         admin = try node.admin()
-        #expect(try await admin.clusterStatus().hasClockStep)
+        #expect(try await admin.clusterStatus().clockStep != nil)
         #expect(try await solved.now(agent).map(\.status) == [.resolved])
 
         #expect(try await casectl("clock", "accept").contains("time goes on from"))
         let after = try await status(admin) { $0.count(.closed) + $0.count(.archived) == 2 }
-        #expect(!after.hasClockStep)
+        #expect(after.clockStep == nil)
         await #expect(throws: CaseClientError.self) { _ = try await solved.now(agent) }
         await agent.shutdown()
         await admin.shutdown()

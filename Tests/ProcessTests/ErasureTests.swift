@@ -50,7 +50,7 @@ struct ErasureTests {
         let left = try await supervisor.get(id)
         #expect(left.status == .deleted && left.title.isEmpty && left.requester.address.isEmpty)
         #expect(try await supervisor.verify(id).valid)
-        #expect(try await supervisor.get(keptID).lastMessage.text == Self.kept)
+        #expect(try await supervisor.get(keptID).lastMessage?.text == Self.kept)
         try await nodes.stopAll()
     }
 

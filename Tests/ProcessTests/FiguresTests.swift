@@ -156,7 +156,7 @@ struct FiguresTests {
                 case (.resolved, ..<40): .acceptSolution
                 case (.resolved, ..<80): .rejectSolution(reason: "still broken")
                 case (.closed, _), (.archived, _):
-                    .submitSurvey(rating: UInt32(roll % 5 + 1), text: "")
+                    .submitSurvey(rating: UInt8(roll % 5 + 1), text: "")
                 default: .comment("Are you there?")
                 }
             try await attempt(action, on: found, client)

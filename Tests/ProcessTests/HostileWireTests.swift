@@ -4,7 +4,6 @@ import ClusterPrimitives
 import Foundation
 import ProcessSupport
 import RPC
-import SwiftProtobuf
 import Testing
 
 /// Goal: every invalid request gets a descriptive error, and the node keeps serving.
@@ -29,14 +28,14 @@ struct HostileWireTests {
                 try await call.run(port: cast.node.options.port)
             }
             let trailer = status.metadata.bytes(WireError.trailer) ?? []
-            let detail = try PBErrorDetail(serializedBytes: trailer)
+            let detail = try PBErrorDetail(decoding: trailer, from: .response)
             let place: Comment = "\(call.path): \(status)"
             #expect(status.code == code && detail.kind == kind && detail.field == field, place)
             #expect(words.isEmpty ? !status.message.isEmpty : status.message.contains(words), place)
         }
 
         func get(_ id: String, token: String?) throws -> WireCall {
-            try WireCall("Cases/Get", PBGetRequest.with { $0.caseID = id }, token: token)
+            WireCall("Cases/Get", PBGetRequest.with { $0.caseID = id }, token: token)
         }
 
         func execute(_ adjust: (inout PBExecuteRequest) -> Void) -> PBExecuteRequest {
@@ -64,10 +63,10 @@ struct HostileWireTests {
             func invalid(
                 _ field: String,
                 _ method: String,
-                _ request: some Message,
+                _ request: some CallMessage,
                 by client: CaseClient
             ) async throws {
-                let call = try WireCall(method, request, token: client.token)
+                let call = WireCall(method, request, token: client.token)
                 try await scene.expect(
                     call,
                     .invalidArgument,
@@ -89,32 +88,42 @@ struct HostileWireTests {
             }
             let long = String(repeating: "x", count: 262_145)
             try await create("message") { $0.message = "" }
-            try await create("requester") { $0.clearRequester() }
-            try await create("channel") { $0.channel = .UNRECOGNIZED(99) }
-            try await create("priority") { $0.priority = .UNRECOGNIZED(77) }
+            try await create("requester") { $0.requester = nil }
             try await create("title") { $0.title = String(repeating: "t", count: 1_025) }
             try await create("message") { $0.message = long }
             try await create("tags") { $0.tags = Array(repeating: "t", count: 65) }
             try await create("queue") { $0.queue = "nowhere" }
             try await create("idempotency_key") { $0.idempotencyKey = String(long.prefix(1_001)) }
             try await create("links[0].kind") { $0.links = [.with { $0.caseID = scene.caseID }] }
-            try await execute("case_id") { $0 = .with { $0.accept = PBEmptyAction() } }
-            try await execute("action") { _ in }
-            try await execute("comment.text") { $0.comment = PBTextAction() }
-            try await execute("comment.text") { $0.comment.text = long }
-            try await execute("assign.agent") { $0.assign.agent = "" }
-            try await execute("assign.agent") { $0.assign.agent = "nobody" }
-            try await execute("transfer_to_queue.queue") { $0.transferToQueue.queue = "x" }
-            try await execute("escalate.target") { $0.escalate.reason = "r" }
-            try await execute("submit_survey.rating") { $0.submitSurvey.rating = 6 }
-            try await execute("link.kind") { $0.link.caseID = scene.caseID }
-            try await execute("link.kind") {
-                $0.link.caseID = scene.caseID
-                $0.link.kind = .UNRECOGNIZED(9)
+            try await execute("case_id") { $0 = .with { $0.action = .accept(.init()) } }
+            let actions: [(String, PBExecuteRequest.Action?)] = [
+                ("action", nil), ("comment.text", .comment(.init())),
+                ("comment.text", .comment(.with { $0.text = long })),
+                ("assign.agent", .assign(.init())),
+                ("assign.agent", .assign(.with { $0.agent = "nobody" })),
+                ("transfer_to_queue.queue", .transferToQueue(.with { $0.queue = "x" })),
+                ("escalate.target", .escalate(.with { $0.reason = "r" })),
+                ("submit_survey.rating", .submitSurvey(.init(rating: 6))),
+                ("link.kind", .link(.with { $0.caseID = scene.caseID })),
+            ]
+            for (field, action) in actions { try await execute(field) { $0.action = action } }
+            // Swift's types cannot hold an enumeration's unknown number, so these are bytes.
+            for (field, method, hex) in [
+                ("channel", "Create", "2063"), ("priority", "Create", "404d"),
+                ("link.kind", "Execute", "8a02020809"),
+                ("update.priority", "Execute", "f201022809"), ("statuses[1]", "List", "0a020463"),
+                ("order", "List", "382a"),
+            ] {
+                var call = WireCall("Cases/\(method)", PBMeRequest(), token: sven.token)
+                call.message = try #require(Hex.decode(hex))
+                try await scene.expect(
+                    call,
+                    .invalidArgument,
+                    "invalid-request",
+                    field: field,
+                    words: field
+                )
             }
-            try await execute("update.priority") { $0.update.priority = .UNRECOGNIZED(9) }
-            try await list("statuses[1]") { $0.statuses = [.open, .UNRECOGNIZED(99)] }
-            try await list("order") { $0.order = .UNRECOGNIZED(42) }
             try await list("page_size") { $0.pageSize = 501 }
             try await list("page_token") { $0.pageToken = "made up" }
             let watch = PBWatchRequest.with { $0.resumeToken = "made up" }
@@ -169,17 +178,26 @@ struct HostileWireTests {
             func denied(
                 _ client: CaseClient,
                 _ method: String,
-                _ request: some Message,
+                _ request: some CallMessage,
                 field: String = ""
             ) async throws {
-                let call = try WireCall(method, request, token: client.token)
+                let call = WireCall(method, request, token: client.token)
                 try await scene.expect(call, .permissionDenied, "wrong-role", field: field)
             }
             for (client, field, request) in [
-                (cast.kim, "note", scene.execute { $0.note.text = "n" }),
-                (cast.reviewer, "comment", scene.execute { $0.comment.text = "c" }),
-                (cast.anna, "assign", scene.execute { $0.assign.agent = "bert" }),
-                (cast.anna, "accept-solution", scene.execute { $0.acceptSolution = .init() }),
+                (cast.kim, "note", scene.execute { $0.action = .note(.with { $0.text = "n" }) }),
+                (
+                    cast.reviewer, "comment",
+                    scene.execute { $0.action = .comment(.with { $0.text = "c" }) }
+                ),
+                (
+                    cast.anna, "assign",
+                    scene.execute { $0.action = .assign(.with { $0.agent = "bert" }) }
+                ),
+                (
+                    cast.anna, "accept-solution",
+                    scene.execute { $0.action = .acceptSolution(.init()) }
+                ),
             ] {
                 try await denied(client, "Cases/Execute", request, field: field)
             }
@@ -193,7 +211,7 @@ struct HostileWireTests {
             var setting = PBSetSettingRequest.with { $0.name = "reopen-window" }
             setting.value = "1d"
             try await denied(cast.supervisor, "Cluster/SetSetting", setting)
-            let mail = PBSubmitRequest.with { $0.mail = Data("From: a@b.se\n\nx".utf8) }
+            let mail = PBSubmitRequest.with { $0.contact = .mail(Array("From: a@b.se\n\nx".utf8)) }
             try await denied(cast.anna, "Intake/Submit", mail)
         }
     }
@@ -245,7 +263,7 @@ struct HostileWireTests {
                 let request = PBCreateRequest.with {
                     $0.message = String(repeating: "x", count: length)
                 }
-                let call = try WireCall("Cases/Create", request, token: token)
+                let call = WireCall("Cases/Create", request, token: token)
                 try await scene.expect(call, .resourceExhausted, words: "\(call.message.count)")
             }
         }

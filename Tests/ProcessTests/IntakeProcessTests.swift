@@ -48,7 +48,7 @@ struct IntakeProcessTests {
             for mail in mails {
                 let receipt = try await scene.intake.submit(.mail(mail.bytes))
                 #expect(!receipt.duplicate, "\(mail.name)")
-                #expect(receipt.outcome != .unspecified, "\(mail.name)")
+                #expect(receipt.outcome != nil, "\(mail.name)")
                 first[mail.name] = receipt
                 // A delivery report for a mail that this cluster did not send belongs to no case.
                 guard receipt.outcome != .refused else { continue }

@@ -1,7 +1,6 @@
 import CaseClient
 import Foundation
 import ProcessSupport
-import SwiftProtobuf
 import Testing
 
 /// Goal: the whole case lifecycle follows the domain rules over the network, with all roles and the
@@ -109,7 +108,7 @@ struct LifecycleProcessTests {
         try await script.act(bert, .accept, on: second, to: .open)
         var update = CaseUpdate()
         update.title = "the window, stuck"
-        update.fields = [.with { ($0.name, $0.value) = ("\(mark)-field", mark) }]
+        update.fields = [.init("\(mark)-field", mark)]
         try await script.act(bert, .update(update), on: second, to: .open)
         try await script.act(bert, .addTag("\(mark)-tag"), on: second, to: .open)
         try await script.act(bert, .addTag("\(mark)-gone"), on: second, to: .open)
@@ -120,7 +119,7 @@ struct LifecycleProcessTests {
         try await script.act(kim, .acceptSolution, on: second, to: .closed)
 
         var call = CaseDraft.saying("on the phone")
-        call.requester.principal = "kim"
+        call.requester = .init(principal: .init("kim"))
         call.channel = .call
         call.asOwner = true
         let third = try await script.create(call, by: anna)
@@ -163,10 +162,10 @@ struct LifecycleProcessTests {
     private func everything(_ client: CaseClient) async throws -> [String] {
         var texts: [String] = []
         for found in try await client.list(.everything).cases {
-            texts.append(try found.jsonString())
-            texts.append(try await client.get(found.id).jsonString())
+            texts.append(String(describing: found))
+            texts.append(String(describing: try await client.get(found.id)))
             for entry in try await client.history(found.id, pageSize: 500).entries {
-                texts.append(try entry.jsonString())
+                texts.append(String(describing: entry))
             }
         }
         var request = WatchRequest()
@@ -176,7 +175,7 @@ struct LifecycleProcessTests {
         let end = try await client.create(.entered("the end of the feed")).caseID
         for try await event in try client.watch(request, includesHeartbeats: true) {
             if event.caseID == end { break }
-            texts.append(try event.jsonString())
+            texts.append(String(describing: event))
         }
         return texts
     }

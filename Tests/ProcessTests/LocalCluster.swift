@@ -225,7 +225,7 @@ final class LocalCluster: Sendable {
 extension ClusterStatus {
     /// The number of cases in a state, over all shards.
     func count(_ state: CaseState) -> Int {
-        let place = state.rawValue - CaseState.new.rawValue
+        let place = Int(state.rawValue - CaseState.new.rawValue)
         return groups.reduce(0) { $0 + Int($1.casesByStatus.dropFirst(place).first ?? 0) }
     }
 }

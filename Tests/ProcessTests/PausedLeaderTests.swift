@@ -3,7 +3,6 @@ import CaseProtocol
 import Foundation
 import Glibc
 import RPC
-import SwiftProtobuf
 import Testing
 
 /// Goal: pausing a leader for ten seconds disrupts service for at most two seconds and never breaks
@@ -76,14 +75,14 @@ struct PausedLeaderTests {
         _ token: String
     ) async throws {
         let request = PBGetRequest.with { $0.caseID = worker.caseID }
-        let call = try WireCall("Cases/Get", request, token: token)
+        let call = WireCall("Cases/Get", request, token: token)
         let deadline = ContinuousClock.now + Self.answerTime
         while true {
             do {
-                let found = try PBCase(serializedBytes: await call.run(port: port))
+                let found = try PBCase(decoding: await call.run(port: port))
                 #expect(found.version >= worker.versions.last ?? 1, "a stale read of \(found.id)")
                 return
-            } catch is RPCStatus where ContinuousClock.now < deadline {
+            } catch  where ContinuousClock.now < deadline {
                 // Retry, because a node that has just resumed rejects all callers until it hears
                 // from the system group's leader.
             }

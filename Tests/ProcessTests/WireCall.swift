@@ -1,7 +1,7 @@
+import ClusterPrimitives
 import NIOCore
 import NIOPosix
 import RPC
-import SwiftProtobuf
 
 /// A raw RPC that bypasses the client library, so it is not validated, retried or redirected.
 struct WireCall: Sendable {
@@ -10,9 +10,9 @@ struct WireCall: Sendable {
     var metadata = RPCMetadata()
 
     /// Creates a valid call with one message.
-    init(_ method: String, _ request: some Message, token: String?) throws {
+    init(_ method: String, _ request: some CallMessage, token: String?) {
         path = "/casecluster.v1.\(method)"
-        message = try request.serializedBytes()
+        message = request.encodedBytes
         if let token { metadata["authorization"] = "Bearer \(token)" }
     }
 

@@ -1,16 +1,16 @@
 import CaseProtocol
+import ClusterPrimitives
 import NIOCore
 import RPC
-import SwiftProtobuf
 import Testing
 
 /// Tests the health and reflection services, and calls with protobuf messages.
 @Suite(.timeLimit(.minutes(1)))
 struct ServiceTests {
-    private typealias HealthRequest = Grpc_Health_V1_HealthCheckRequest
-    private typealias HealthResponse = Grpc_Health_V1_HealthCheckResponse
-    private typealias Question = Grpc_Reflection_V1_ServerReflectionRequest
-    private typealias Answer = Grpc_Reflection_V1_ServerReflectionResponse
+    private typealias HealthRequest = PBHealthCheckRequest
+    private typealias HealthResponse = PBHealthCheckResponse
+    private typealias Question = PBServerReflectionRequest
+    private typealias Answer = PBServerReflectionResponse
 
     private func run(
         _ fill: (inout RPCRouter) throws -> Void,
@@ -24,7 +24,7 @@ struct ServiceTests {
     private func request(_ service: String) throws -> [UInt8] {
         var request = HealthRequest()
         request.service = service
-        return try request.serializedBytes()
+        return request.encodedBytes
     }
 
     @Test func health() async throws {
@@ -57,8 +57,8 @@ struct ServiceTests {
                 try request("case.Cases")
             )
             var messages = watch.messages.makeAsyncIterator()
-            func next() async throws -> HealthResponse.ServingStatus {
-                try HealthResponse(serializedBytes: try #require(try await messages.next())).status
+            func next() async throws -> HealthResponse.ServingStatus? {
+                try HealthResponse(response: try #require(try await messages.next())).status
             }
             #expect(try await next() == .serviceUnknown)
             health.set("case.Cases", serving: true)
@@ -74,63 +74,56 @@ struct ServiceTests {
         }
     }
 
-    private func descriptors() throws -> [UInt8] {
-        let text = """
-            file {
-              name: "base.proto" package: "base"
-              message_type { name: "Outer" nested_type { name: "Inner" } }
-              extension { name: "extra" extendee: ".base.Outer" number: 100 }
-            }
-            file {
-              name: "service.proto" package: "one.two" dependency: "base.proto"
-              service { name: "Three" method { name: "Do" } }
-            }
-            """
-        return try Google_Protobuf_FileDescriptorSet(textFormatString: text).serializedBytes()
-    }
-
     @Test(arguments: ["v1", "v1alpha"])
     func reflection(version: String) async throws {
-        let service = try ReflectionService(fileDescriptorSet: try descriptors())
-        try await run({ service.register(in: &$0) }) { client, _ in
+        try await run({ ReflectionService.register(in: &$0) }) { client, _ in
             let call = client.stream(
                 "/grpc.reflection.\(version).ServerReflection/ServerReflectionInfo"
             )
             var messages = call.messages.makeAsyncIterator()
-            func ask(_ question: Question.OneOf_MessageRequest) async throws -> Answer {
-                var request = Question()
-                request.messageRequest = question
-                try await call.writer.send(try request.serializedBytes())
-                let answer = try Answer(
-                    serializedBytes: try #require(try await messages.next())
-                )
+            func ask(_ question: Question.MessageRequest) async throws -> Answer.MessageResponse? {
+                let request = Question.with { $0.messageRequest = question }
+                try await call.writer.send(request.encodedBytes)
+                let answer = try Answer(response: try #require(try await messages.next()))
                 #expect(answer.originalRequest == request)
-                return answer
+                return answer.messageResponse
             }
-            func files(_ question: Question.OneOf_MessageRequest) async throws -> [String] {
-                try await ask(question).fileDescriptorResponse.fileDescriptorProto.map {
-                    try Google_Protobuf_FileDescriptorProto(serializedBytes: $0).name
+            func files(_ question: Question.MessageRequest) async throws -> [String] {
+                guard case .fileDescriptorResponse(let found) = try await ask(question) else {
+                    return []
+                }
+                // A file's name is its first field.
+                return try found.fileDescriptorProto.map { file in
+                    try ProtoReader.read(file, from: .response) { reader throws(DecodingFault) in
+                        try reader.plain(1)
+                    }
                 }
             }
-            let list = try await ask(.listServices("*")).listServicesResponse
-            #expect(list.service.map(\.name) == ["one.two.Three"])
-            for symbol in ["one.two.Three", "one.two.Three.Do"] {
+            guard case .listServicesResponse(let list) = try await ask(.listServices("*")) else {
+                throw RPCStatus(.notFound, "no services")
+            }
+            let names = list.service.map(\.name)
+            #expect(
+                names.contains("casecluster.v1.Intake") && !names.contains("casecluster.v1.Peer")
+            )
+            let options = ["casecluster/v1/options.proto", "google/protobuf/descriptor.proto"]
+            let intake = ["casecluster/v1/intake.proto", "casecluster/v1/model.proto"] + options
+            for symbol in ["Intake", "Intake.Submit", "SubmitRequest.queue"] {
                 #expect(
-                    try await files(.fileContainingSymbol(symbol)) == [
-                        "service.proto", "base.proto",
-                    ]
+                    try await files(.fileContainingSymbol("casecluster.v1." + symbol)) == intake
                 )
             }
-            #expect(try await files(.fileContainingSymbol("base.Outer.Inner")) == ["base.proto"])
-            #expect(try await files(.fileByFilename("base.proto")) == ["base.proto"])
-            let missing = try await ask(.fileContainingSymbol("no.Such"))
-            #expect(missing.errorResponse.errorCode == 5)
-            let numbers = try await ask(.allExtensionNumbersOfType("base.Outer"))
-            #expect(numbers.allExtensionNumbersResponse.extensionNumber == [100])
-            var extending = Grpc_Reflection_V1_ExtensionRequest()
-            extending.containingType = "base.Outer"
-            extending.extensionNumber = 100
-            #expect(try await files(.fileContainingExtension(extending)) == ["base.proto"])
+            #expect(try await files(.fileByFilename(options[0])) == options)
+            guard
+                case .errorResponse(let missing) = try await ask(.fileContainingSymbol("no.Such")),
+                case .allExtensionNumbersResponse(let numbers) = try await ask(
+                    .allExtensionNumbersOfType("google.protobuf.FileOptions")
+                )
+            else { throw RPCStatus(.notFound, "an answer of another kind") }
+            #expect(missing.errorCode == 5 && numbers.extensionNumber == [51_001])
+            var extending = PBExtensionRequest()
+            (extending.containingType, extending.extensionNumber) = (numbers.baseTypeName, 51_001)
+            #expect(try await files(.fileContainingExtension(extending)) == options)
             call.writer.finish()
             #expect(try await messages.next() == nil)
         }

@@ -1,5 +1,6 @@
 // Written by Protocol/generate from casecluster/v1/cases.proto. Do not edit.
 
+import CaseModel
 import CaseProtocol
 
 extension CaseOperation {
@@ -57,11 +58,8 @@ extension CaseOperation {
     }
 
     /// As the customer, rate a case that has ended. Works once.
-    public static func submitSurvey(rating: UInt32, text: String = "") -> CaseOperation {
-        CaseOperation(.submitSurvey(.with {
-            $0.rating = rating
-            $0.text = text
-        }))
+    public static func submitSurvey(rating: UInt8, text: String = "") -> CaseOperation {
+        CaseOperation(.submitSurvey(.init(rating: rating, text: text)))
     }
 
     /// Offer a waiting case to an agent.
@@ -238,7 +236,7 @@ extension CaseOperation {
     }
 
     /// Link a case to another one.
-    public static func link(_ kind: PBLinkKind, to caseID: String) -> CaseOperation {
+    public static func link(_ kind: LinkKind, to caseID: String) -> CaseOperation {
         CaseOperation(.link(.with {
             $0.kind = kind
             $0.caseID = caseID
@@ -251,11 +249,8 @@ extension CaseOperation {
     /// case's status. Participants also get a copy of each reply. Mail from a `machine` is stored as
     /// notes. `other` clears the role. The role applies to the case and its follow-ups, and gives no
     /// access.
-    public static func markSender(_ address: String, as kind: PBSenderKind) -> CaseOperation {
-        CaseOperation(.markSender(.with {
-            $0.address = address
-            $0.kind = kind
-        }))
+    public static func markSender(_ address: String, as kind: SenderKind) -> CaseOperation {
+        CaseOperation(.markSender(.init(address: address, kind: kind)))
     }
 
     /// Create a new, linked case from one incoming message.
@@ -269,51 +264,86 @@ extension CaseOperation {
 
     /// As a reviewer, grade a case and add remarks. The customer sees neither.
     public static func review(mark: UInt32, remarks: String = "") -> CaseOperation {
-        CaseOperation(.review(.with {
-            $0.mark = mark
-            $0.remarks = remarks
-        }))
+        CaseOperation(.review(.init(mark: mark, remarks: remarks)))
     }
 
     /// The action of this name, with its fields read from a form; nil for an unknown name.
     package init?(named name: String, _ value: (_ field: String) -> String) {
         switch name {
-        case "comment": self = .comment(value("text"))
-        case "answer-without-taking": self = .answerWithoutTaking(value("text"))
-        case "note": self = .note(value("text"))
-        case "draft": self = .draft(value("text"))
-        case "request-info": self = .requestInfo(value("text"), keepOpen: !value("keep_open").isEmpty)
-        case "forward": self = .forward(to: value("to"), text: value("text"), entry: UInt64(value("entry")) ?? 0)
-        case "submit-survey": self = .submitSurvey(rating: UInt32(value("rating")) ?? 0, text: value("text"))
-        case "assign": self = .assign(to: value("agent"), reason: value("reason"))
-        case "accept": self = .accept
-        case "decline": self = .decline(reason: value("reason"))
-        case "assign-to-me": self = .takeOver(from: value("from"))
-        case "transfer-to-queue": self = .transfer(toQueue: value("queue"), reason: value("reason"))
-        case "transfer-to-agent": self = .transfer(toAgent: value("agent"), reason: value("reason"))
-        case "reassign": self = .reassign(to: value("agent"), reason: value("reason"))
-        case "take-back": self = .takeBack
-        case "helped": self = .helped
-        case "park": self = .park(reason: value("reason"), until: Int64(value("until")) ?? 0)
-        case "wait-for-external": self = .waitForExternal(party: value("party"), reason: value("reason"))
-        case "resume": self = .resume
-        case "propose-solution": self = .proposeSolution(note: value("note"), message: value("message"))
-        case "accept-solution": self = .acceptSolution(saying: value("text"))
-        case "reject-solution": self = .rejectSolution(reason: value("reason"))
-        case "thanks": self = .thanks
-        case "mark-read": self = .markRead
-        case "reopen": self = .reopen(reason: value("reason"))
-        case "close": self = .close(notes: value("text"))
-        case "withdraw": self = .withdraw
-        case "delete": self = .delete(reason: value("reason"))
-        case "restore": self = .restore
-        case "erase": self = .erase(reason: value("reason"))
-        case "add-tag": self = .addTag(value("text"))
-        case "remove-tag": self = .removeTag(value("text"))
-        case "link": self = .link(PBLinkKind(label: value("kind")) ?? .unspecified, to: value("case_id"))
-        case "mark-sender": self = .markSender(value("address"), as: PBSenderKind(label: value("kind")) ?? .unspecified)
-        case "split": self = .split(entry: UInt64(value("entry")) ?? 0)
-        case "review": self = .review(mark: UInt32(value("mark")) ?? 0, remarks: value("remarks"))
+        case "comment":
+            self = .comment(value("text"))
+        case "answer-without-taking":
+            self = .answerWithoutTaking(value("text"))
+        case "note":
+            self = .note(value("text"))
+        case "draft":
+            self = .draft(value("text"))
+        case "request-info":
+            self = .requestInfo(value("text"), keepOpen: !value("keep_open").isEmpty)
+        case "forward":
+            self = .forward(to: value("to"), text: value("text"), entry: UInt64(value("entry")) ?? 0)
+        case "submit-survey":
+            self = .submitSurvey(rating: UInt8(value("rating")) ?? 0, text: value("text"))
+        case "assign":
+            self = .assign(to: value("agent"), reason: value("reason"))
+        case "accept":
+            self = .accept
+        case "decline":
+            self = .decline(reason: value("reason"))
+        case "assign-to-me":
+            self = .takeOver(from: value("from"))
+        case "transfer-to-queue":
+            self = .transfer(toQueue: value("queue"), reason: value("reason"))
+        case "transfer-to-agent":
+            self = .transfer(toAgent: value("agent"), reason: value("reason"))
+        case "reassign":
+            self = .reassign(to: value("agent"), reason: value("reason"))
+        case "take-back":
+            self = .takeBack
+        case "helped":
+            self = .helped
+        case "park":
+            self = .park(reason: value("reason"), until: Int64(value("until")) ?? 0)
+        case "wait-for-external":
+            self = .waitForExternal(party: value("party"), reason: value("reason"))
+        case "resume":
+            self = .resume
+        case "propose-solution":
+            self = .proposeSolution(note: value("note"), message: value("message"))
+        case "accept-solution":
+            self = .acceptSolution(saying: value("text"))
+        case "reject-solution":
+            self = .rejectSolution(reason: value("reason"))
+        case "thanks":
+            self = .thanks
+        case "mark-read":
+            self = .markRead
+        case "reopen":
+            self = .reopen(reason: value("reason"))
+        case "close":
+            self = .close(notes: value("text"))
+        case "withdraw":
+            self = .withdraw
+        case "delete":
+            self = .delete(reason: value("reason"))
+        case "restore":
+            self = .restore
+        case "erase":
+            self = .erase(reason: value("reason"))
+        case "add-tag":
+            self = .addTag(value("text"))
+        case "remove-tag":
+            self = .removeTag(value("text"))
+        case "link":
+            guard let kind = LinkKind(label: value("kind")) else { return nil }
+            self = .link(kind, to: value("case_id"))
+        case "mark-sender":
+            guard let kind = SenderKind(label: value("kind")) else { return nil }
+            self = .markSender(value("address"), as: kind)
+        case "split":
+            self = .split(entry: UInt64(value("entry")) ?? 0)
+        case "review":
+            self = .review(mark: UInt32(value("mark")) ?? 0, remarks: value("remarks"))
         default: return nil
         }
     }

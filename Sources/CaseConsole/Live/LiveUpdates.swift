@@ -136,16 +136,16 @@ struct LiveUpdates: Sendable {
         let (me, phrases) = (session.me, session.phrases)
         var found: [String: String] = [:]
         for event in news where event.actor != me.name && !event.gone {
-            if event.needsYourHelp, event.hasBefore, !event.before.needsYourHelp {
+            if event.needsYourHelp, event.before?.needsYourHelp == false {
                 found[event.caseID] = phrases.needsHelp
             } else if event.owner == me.name {
                 let last = rows.record(event.caseID)?.lastMessage
-                if event.hasBefore, event.before.owner != me.name {
+                if let before = event.before, before.owner != me.name {
                     found[event.caseID] = phrases.cameToYou
                 } else if let last, last.customers, last.at == event.at {
                     found[event.caseID] = phrases.customerWrote
                 }
-            } else if event.hasBefore, event.before.status != event.status,
+            } else if let before = event.before, before.status != event.status,
                 event.status == (me.role == .agent ? .new : .escalated),
                 !me.takesCases, session.hasView(ofTeam: event.team)
             {
@@ -166,7 +166,8 @@ struct LiveUpdates: Sendable {
         _ session: Session
     ) -> [(DeskView, Task<UInt64, any Error>)] {
         var moved: Set<DeskView> = []
-        for event in news where event.hasBefore {
+        for event in news {
+            guard let before = event.before else { continue }
             let after = WatchPlace.with {
                 $0.status = event.status
                 $0.owner = event.owner
@@ -174,8 +175,8 @@ struct LiveUpdates: Sendable {
                 $0.team = event.team
                 $0.needsYourHelp = event.needsYourHelp
             }
-            if event.needsYourHelp != event.before.needsYourHelp { moved.insert(.help) }
-            for place in event.gone ? [event.before] : [event.before, after] {
+            if event.needsYourHelp != before.needsYourHelp { moved.insert(.help) }
+            for place in event.gone ? [before] : [before, after] {
                 if place.owner == session.me.name { moved.insert(.mine) }
                 guard place.status == .new || place.status == .escalated,
                     session.hasView(ofTeam: place.team)

@@ -19,7 +19,7 @@ struct BackupPage {
             reader: session.me,
             body: Navigation(session: session, place: .backup).body(
                 title,
-                #"<main class="page narrow"><header><h1>\#(title)</h1></header>\#(status.hasTarget ? [extent, drill] : [advice])</main>"#
+                #"<main class="page narrow"><header><h1>\#(title)</h1></header>\#(status.target.map { [extent(at: $0.location), drill] } ?? [advice])</main>"#
             )
         )
     }
@@ -31,7 +31,7 @@ struct BackupPage {
         """
     }
 
-    private var extent: HTML {
+    private func extent(at location: String) -> HTML {
         let isBehind =
             session.now.timeIntervalSince1970 - Double(status.restorableUntil) / 1_000
             > Self.lagSecondsMax
@@ -45,7 +45,7 @@ struct BackupPage {
             ? .nothing
             : "<p>\(phrases("Earliest time to restore:", "Tidigaste tidpunkt att återställa:")) \(Frame.time(status.restorableFrom))<br>\(phrases("Latest:", "Senaste:")) \(Frame.time(status.restorableUntil))</p>"
         return """
-            <section><h2>\(status.target.location)</h2><p class="soft">\(status.encrypted ? phrases("Encrypted", "Krypterad") : phrases("Not encrypted", "Inte krypterad"))</p>\(times)\(gap)
+            <section><h2>\(location)</h2><p class="soft">\(status.encrypted ? phrases("Encrypted", "Krypterad") : phrases("Not encrypted", "Inte krypterad"))</p>\(times)\(gap)
             \(Frame.alert(isBehind ? phrases("The latest changes are not in the backup.", "De senaste ändringarna finns inte i säkerhetskopian.") : ""))
             \(status.problems.map { Frame.alert("\(phrases("Node", "Nod")) \($0.node): \($0.reason)") })</section>
             """

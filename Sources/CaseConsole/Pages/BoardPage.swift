@@ -20,7 +20,7 @@ struct BoardPage {
             queues.first { $0.name == queue }?.title ?? queue
         }
         let waiting = board.lines.reduce(0) { $0 + $1.waiting }
-        let stuck = board.lines.filter { $0.obstacle != .unspecified }.reduce(0) { $0 + $1.waiting }
+        let stuck = board.lines.filter { $0.obstacle != nil }.reduce(0) { $0 + $1.waiting }
         let present = board.agents.count { $0.presence == .available }
         let inHand = board.agents.reduce(0) { $0 + $1.inHand }
         let figures: [(UInt32, String)] = [
@@ -116,7 +116,7 @@ struct BoardPage {
             case .full: phrases.allFull
             case .offers: phrases.allHaveOffers
             case .declined: phrases.justOffered
-            case .unspecified, .UNRECOGNIZED: ""
+            case nil: ""
             }
         return """
             <tr><td>\(link(to: .queue(line.queue), queue))</td>
@@ -137,11 +137,11 @@ struct BoardPage {
 }
 
 extension Phrases {
-    func word(for presence: PrincipalPresence) -> String {
+    func word(for presence: PrincipalPresence?) -> String {
         switch presence {
         case .available: available
         case .away: away
-        case .offline, .unspecified, .UNRECOGNIZED: offline
+        case .offline, nil: offline
         }
     }
 }

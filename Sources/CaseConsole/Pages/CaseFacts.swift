@@ -26,8 +26,8 @@ struct CaseFacts {
             (phrases.channel, "\(phrases.word(for: record.channel))"),
             (phrases.priority, priority), (phrases.queue, queue), (phrases.tags, tags),
         ]
-        if record.hasSurvey {
-            facts.append((phrases.rating, "\(record.survey.rating) / 5 \(record.survey.text)"))
+        if let survey = record.survey {
+            facts.append((phrases.rating, "\(survey.rating) / 5 \(survey.text)"))
         }
         facts += record.fields.map { ($0.name, "\($0.value)") }
         return """
@@ -136,7 +136,7 @@ struct CaseFacts {
                 <li><a\(link)>\(icon)<b class="cut">\(other.title)</b>\(Frame.time(other.shownAt, .short))</a></li>
                 """
         }
-        let view = DeskView.customer(record.requester.principal)
+        let view = DeskView.customer(record.requester.principal.rawValue)
         let all: HTML =
             opened.hasMoreOthers
             ? #"<a class="link" href="/desk/\#(view.address)">\#(phrases.allOfTheirs)</a>"#

@@ -175,8 +175,7 @@ struct CasePane {
 
     /// Shows an AI agent's suggested reply, with a button that adds it to the reply field.
     private var suggestion: HTML {
-        let draft = record.draft
-        guard record.hasDraft else { return #"<div id="suggestion" hidden></div>"# }
+        guard let draft = record.draft else { return #"<div id="suggestion" hidden></div>"# }
         return """
             <div id="suggestion"><header>\(Icon.program.html())<b>\(content.name(of: draft.by))</b>
             <small class="cut">\(phrases.suggestion) \(Frame.time(draft.at))</small>

@@ -20,11 +20,11 @@ struct CaseRow {
     /// defaults, because the browser's script sets both when it inserts the row.
     func html(in view: DeskView = .mine, isOpen: Bool = false) -> HTML {
         guard !record.isOutline else { return outline }
-        let last = record.lastMessage
+        let last = record.lastMessage ?? CaseLastMessage()
         // The format of `from` depends on the author. A third party has a plain mail address. A
         // staff member in a chat has their chat name. A customer has their directory name or a URI
         // such as `mailto:ann@example.com`.
-        let isNamed = last.from != record.requester.principal && !last.from.contains(":")
+        let isNamed = last.from != record.requester.principal.rawValue && !last.from.contains(":")
         let isOthers = isNamed && last.from.contains("@")
         let isCustomer = last.customers && !isNamed
         let name =
@@ -126,7 +126,7 @@ struct CaseRow {
             // Sort in the order in which waiting cases are assigned to agents.
             guard record.status == .new || record.status == .escalated else { return nil }
             return
-                "\(9 - record.priority.rawValue)\(9 - record.turn)\(Self.digits(record.queuedAt))"
+                "\(9 - (record.priority?.rawValue ?? 0))\(9 - record.turn)\(Self.digits(record.queuedAt))"
         case .stage:
             // Cases with a service-level deadline come first, earliest deadline on top.
             guard let stage else { return nil }
@@ -192,7 +192,7 @@ struct CaseRow {
             let words = "\(phrases.needsHelp): \(phrases.word(for: call.reason))"
             return #"<span class="late">\#(Icon.warning.html(words))</span>"#
         }
-        let reason = record.escalation.reason
+        let reason = record.escalation?.reason ?? ""
         let handedUp =
             record.status == .escalated
             ? Icon.escalated.html("\(phrases.word(for: record.status)): \(reason)") : .nothing
@@ -238,19 +238,19 @@ extension Phrases {
         CaseHelpReason.allCases.first { $0.label == label }.map(word) ?? label
     }
 
-    func word(for reason: CaseHelpReason) -> String {
+    func word(for reason: CaseHelpReason?) -> String {
         switch reason {
         case .answerLate: answerLate
         case .solutionLate: solutionLate
         case .urgent: isUrgent
-        case .unspecified, .UNRECOGNIZED: ""
+        case nil: ""
         }
     }
 
     /// The customer's name, falling back to address, phone number or principal.
     func customer(of record: CaseDetails) -> String {
         let requester = record.requester
-        return [requester.name, requester.address, requester.phone, requester.principal]
+        return [requester.name, requester.address, requester.phone, requester.principal.rawValue]
             .first { !$0.isEmpty } ?? customer
     }
 }

@@ -57,7 +57,7 @@ struct ConversationLog {
 
     /// Renders links to related cases. Follow-up cases appear after the conversation, all others
     /// before it.
-    private func links(_ isThere: (CaseLinkKind) -> Bool) -> [HTML] {
+    private func links(_ isThere: (CaseLinkKind?) -> Bool) -> [HTML] {
         record.links.filter { isThere($0.kind) && $0.entry == 0 }.map { link in
             let words =
                 switch link.kind {

@@ -188,7 +188,7 @@ struct CustomerDesk: Sendable {
                     isAsked: true
                 )
             )
-        } else if record.hasSurvey {
+        } else if record.survey != nil {
             parts.append("<p>\(phrases.thanks)</p>")
         } else if parts.isEmpty {
             let new: HTML =

@@ -26,7 +26,7 @@ enum Frame {
     private static func keeper(of reader: Principal) -> HTML {
         let name = reader.onlyCase.isEmpty ? reader.name : "\(reader.name) \(reader.onlyCase)"
         return
-            #"data-reader="\#(name)" data-draft-key="\#(reader.draftKey.base64EncodedString())""#
+            #"data-reader="\#(name)" data-draft-key="\#(Data(reader.draftKey).base64EncodedString())""#
     }
 
     /// Display formats for a timestamp.
@@ -52,7 +52,7 @@ enum Frame {
     }
 
     /// Renders a case's status as an icon and a label.
-    static func status(_ status: CaseState, _ phrases: Phrases) -> HTML {
+    static func status(_ status: CaseState?, _ phrases: Phrases) -> HTML {
         #"<span class="row status">\#(Icon.of(status).html())\#(phrases.word(for: status))</span>"#
     }
 

@@ -25,7 +25,7 @@ struct MessageBody {
                 : .nothing
             // Let staff see the mail's plain-text version too, because it may say something
             // different from the HTML. AI agents and forwarded mails use the plain text.
-            let plain = entry.hasRaw_p ? fold(phrases("As plain text", "Som ren text")) : .nothing
+            let plain = entry.hasRaw ? fold(phrases("As plain text", "Som ren text")) : .nothing
             return
                 #"<section class="text rich">\#(formatted())</section>\#(plain)\#(remote)\#(files)"#
         }

@@ -18,7 +18,7 @@ struct Navigation {
     var isPromising = false
 
     private var phrases: Phrases { session.phrases }
-    private var role: PrincipalRole { session.me.role }
+    private var role: PrincipalRole? { session.me.role }
 
     /// Renders the page body. `bar` is the title shown when the sidebar is hidden. `content` must
     /// be a single element.
@@ -144,7 +144,7 @@ struct Navigation {
     /// A notice that explains why no cases are being assigned to the user, with a button to resume.
     /// It is not shown if the user turned assignment off themselves.
     private var notice: HTML {
-        if session.me.restoreStage != .unspecified {
+        if session.me.restoreStage != nil {
             let text =
                 session.me.restoreStage == .readOnly
                 ? phrases(
@@ -203,7 +203,7 @@ extension Principal {
 }
 
 extension Phrases {
-    func word(for role: PrincipalRole) -> String {
+    func word(for role: PrincipalRole?) -> String {
         if isSwedish { return role.swedish }
         switch role {
         case .aiAgent: return "AI agent"
@@ -211,40 +211,40 @@ extension Phrases {
         default: return role.label.prefix(1).uppercased() + role.label.dropFirst()
         }
     }
-    func word(for priority: CasePriority) -> String {
+    func word(for priority: CasePriority?) -> String {
         let label = isSwedish ? priority.swedish : priority.label
         return label.prefix(1).uppercased() + label.dropFirst()
     }
-    func word(for status: CaseState) -> String {
+    func word(for status: CaseState?) -> String {
         let label = isSwedish ? status.swedish : status.label
         return label.prefix(1).uppercased() + label.dropFirst()
     }
 
-    func word(for channel: CaseChannel) -> String {
+    func word(for channel: CaseChannel?) -> String {
         switch channel {
         case .email: byMail
         case .chat: byChat
         case .call: byCall
-        case .api, .unspecified, .UNRECOGNIZED: byWeb
+        case .api, nil: byWeb
         }
     }
 }
 
 extension Icon {
-    static func of(_ channel: CaseChannel) -> Icon {
+    static func of(_ channel: CaseChannel?) -> Icon {
         switch channel {
         case .email: .mail
         case .chat: .chat
         case .call: .call
-        case .api, .unspecified, .UNRECOGNIZED: .web
+        case .api, nil: .web
         }
     }
 
-    static func of(_ status: CaseState) -> Icon {
+    static func of(_ status: CaseState?) -> Icon {
         switch status {
         case .new: .new
         case .escalated: .escalated
-        case .assigned, .open, .unspecified, .UNRECOGNIZED: .open
+        case .assigned, .open, nil: .open
         case .pending: .waiting
         case .parked: .parked
         case .resolved, .closed, .archived: .solved

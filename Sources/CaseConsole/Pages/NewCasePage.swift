@@ -17,9 +17,7 @@ struct NewCasePage: Sendable {
             $0.title = form["title"]
             $0.message = form["text"]
             $0.queue = form["queue"]
-            $0.requester.name = form["name"]
-            $0.requester.address = form["address"]
-            $0.requester.phone = form["phone"]
+            $0.requester = .init(name: form["name"], address: form["address"], phone: form["phone"])
             $0.files = form.files
             $0.asOwner = isOwn
         }

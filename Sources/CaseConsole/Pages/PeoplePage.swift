@@ -157,8 +157,7 @@ struct PeopleDesk: Sendable {
                 $0.title = sample.title
                 $0.message = sample.message
                 $0.queue = Self.team
-                $0.requester.name = sample.name
-                $0.requester.address = sample.address
+                $0.requester = .init(name: sample.name, address: sample.address)
                 $0.priority = sample.isUrgent ? .urgent : .normal
             }
             // Derive the idempotency key from the title, so that resubmitting the form, for example
@@ -188,7 +187,7 @@ struct PeopleDesk: Sendable {
             body: Navigation(session: session, place: .people).body(
                 phrases.people,
                 """
-                <main class="page narrow"><header><h1>\(phrases.people)</h1></header>\(status.hasClockStep ? clock(status.clockStep) : .nothing)
+                <main class="page narrow"><header><h1>\(phrases.people)</h1></header>\(status.clockStep.map { clock($0) } ?? .nothing)
                 \(notice)\(shown(given))\(onDisk.map { offer(toEnd: $0) })
                 \(isNew ? "<p>\(phrases.firstSteps)</p>\(samples)" as HTML : .nothing)
                 <section><h2>\(phrases.queues)</h2><div class="wide"><table><tr><th>\(phrases.name)</th><th>\(phrases.address)</th></tr>

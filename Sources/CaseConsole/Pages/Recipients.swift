@@ -48,8 +48,7 @@ struct Recipients {
 
     /// The address of the last message's sender, if it is not already a recipient of replies.
     private var otherWriter: String? {
-        let last = record.lastMessage
-        guard record.hasLastMessage, last.customers, last.from.contains("@"),
+        guard let last = record.lastMessage, last.customers, last.from.contains("@"),
             !last.from.hasPrefix("mailto:"), last.from != record.answersTo,
             !record.copies.contains(last.from)
         else { return nil }

@@ -38,7 +38,7 @@ struct BackupService: Sendable {
         // may be outdated.
         record.problems.removeAll { !context.isAlive($0.node) }
         var status = PBBackupStatus(record)
-        status.target = PBBackupTarget(record.plan.target)
+        status.target = record.plan.target
         status.encrypted = !record.plan.key.isEmpty
         status.keep = record.plan.keep.milliseconds
         status.requestedAt = record.plan.requestedAt.rawValue
@@ -62,13 +62,7 @@ struct BackupService: Sendable {
     ) async throws -> PBBackupStatus {
         guard let cluster = state.cluster else { throw WireError.notFounded }
         guard !context.isReadOnly else { throw WireError.readOnly }
-        let (given, old, now) = (request.target, state.backup, context.clock.now())
-        let target = BackupTarget(
-            location: given.location,
-            endpoint: given.endpoint,
-            region: given.region,
-            accessKey: given.accessKey
-        )
+        let (target, old, now) = (request.target, state.backup, context.clock.now())
         guard target.encodedBytes.count + request.secret.utf8.count <= Self.targetBytesMax else {
             throw WireError.invalid("target", "has more than \(Self.targetBytesMax) bytes")
         }
@@ -143,11 +137,9 @@ extension CountHeld: ShardQuery {
     }
 }
 
-extension PBOpenResponse: ProtoValue {}
-
 extension SystemState {
-    var restoreStage: PBRestoreStage {
+    var restoreStage: PBRestoreStage? {
         if restoration?.isReadOnly == true { return .readOnly }
-        return isClosed ? .closed : isOnHold ? .opening : .unspecified
+        return isClosed ? .closed : isOnHold ? .opening : nil
     }
 }

@@ -41,7 +41,7 @@ extension PBEntry {
     }
 }
 
-extension PBNamedValue {
+extension NamedValue {
     /// The estimated encoded size.
     var pageBytes: Int { 16 + name.utf8.count + value.utf8.count }
 }

@@ -4,7 +4,6 @@ import ClusterPrimitives
 import CoordinatorCore
 import RPC
 import ShardRuntime
-import SwiftProtobuf
 
 /// A command for the system group, and a function that builds the response once it is applied.
 struct SystemChange<Response> {

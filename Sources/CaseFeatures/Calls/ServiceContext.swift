@@ -7,7 +7,6 @@ import NIOCore
 import NIOPosix
 import RPC
 import ShardRuntime
-import SwiftProtobuf
 import Synchronization
 
 /// The dependencies that all services share: replicas, directory, clock and a thread pool for
@@ -103,17 +102,11 @@ package final class ServiceContext: Sendable {
                 "has more than \(CaseLimits.keyBytesMax) bytes"
             )
         }
-        let bytes: [UInt8]
-        do {
-            bytes = try plain.serializedBytes()
-        } catch {
-            throw WireError.invalid("request", "can't be encoded again: \(error)")
-        }
         return IdempotencyScope(
             principal: actor.id,
             method: method,
             key: key.isEmpty ? Hex.encode(Self.randomBytes(16)) : key,
-            requestHash: SHA256Digest(hashing: bytes)
+            requestHash: SHA256Digest(hashing: plain.encodedBytes)
         )
     }
 

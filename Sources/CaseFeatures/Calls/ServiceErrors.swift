@@ -4,25 +4,6 @@ import ClusterPrimitives
 import CoordinatorCore
 import RPC
 
-extension RPCStatus {
-    /// Converts a protocol error to an RPC status, with the error detail in a trailer.
-    init(_ error: WireError) {
-        var metadata = RPCMetadata()
-        do {
-            metadata.add(WireError.trailer, bytes: try error.detail.serializedBytes())
-        } catch {
-            // Serializing strings and numbers should never fail. If it does, a release build sends
-            // the status without the trailer.
-            assertionFailure("an error detail does not serialise: \(error)")
-        }
-        self.init(
-            RPCStatusCode(rawValue: error.code),
-            error.message,
-            metadata: metadata
-        )
-    }
-}
-
 extension WireError {
     /// The token is missing, unknown or expired. The error does not reveal which.
     static let unauthenticated = WireError(

@@ -2,7 +2,6 @@ import CaseProtocol
 import CaseStore
 import ClusterPrimitives
 import RPC
-import SwiftProtobuf
 
 /// A read of one shard, run against one snapshot on a node that has a replica. A remote query takes
 /// one round trip. `queries.proto` declares and numbers the queries.
@@ -73,7 +72,7 @@ extension ShardQuery {
     /// Decodes another node's response, skipping unknown fields.
     /// - Throws: the other node's `WireError`, or a `DecodingFault`.
     static func answer(in bytes: [UInt8]) throws -> Answer {
-        try ProtoReader.read(bytes, unknownFields: .skip) {
+        try ProtoReader.read(bytes, from: .response) {
             reader throws(DecodingFault) -> Result<Answer, WireError> in
             guard let failure: QueryFailure = try reader.optional(failureField) else {
                 return .success(try answer(from: &reader))
@@ -92,7 +91,7 @@ struct ForeignQuery: Sendable {
     /// Decodes a query.
     /// - Throws: a `DecodingFault` that names the unknown query or field.
     init(_ question: [UInt8]) throws(DecodingFault) {
-        query = try ProtoReader.read(question, unknownFields: .refuse) {
+        query = try ProtoReader.read(question, from: .node) {
             reader throws(DecodingFault) in
             guard let type = ShardQuestion.members[reader.field] else { throw reader.unexpected }
             let query = try type.init(from: &reader)
@@ -104,43 +103,3 @@ struct ForeignQuery: Sendable {
     /// Runs the query and returns the encoded result or error.
     func read(_ shard: ShardReader) throws -> [UInt8] { try query.encodedAnswer(shard) }
 }
-
-/// Allows client protocol messages to be embedded in node-to-node messages.
-extension ProtoValue where Self: SwiftProtobuf.Message {
-    /// Messages are always length-delimited.
-    public static var wireType: WireType { .delimited }
-    /// Always nil: a field that holds a message is required, so it has no default value.
-    public static var protoDefault: Self? { nil }
-    /// Always false.
-    public var isProtoDefault: Bool { false }
-
-    /// Writes the message as serialised by SwiftProtobuf.
-    public func write(to writer: inout ProtoWriter) {
-        do {
-            (try serializedBytes() as [UInt8]).write(to: &writer)
-        } catch {
-            preconditionFailure("a proto3 message under 2 GB can be written: \(error)")
-        }
-    }
-
-    /// Decodes the message. Rejects unknown fields if `reader` is configured to reject them.
-    public init(from reader: inout ProtoReader) throws(DecodingFault) {
-        let bytes = try [UInt8](from: &reader)
-        do throws(RPCStatus) {
-            self =
-                reader.unknownFields == .refuse
-                ? try MessageCoding.request(Self.self, bytes)
-                : try MessageCoding.decode(Self.self, bytes)
-        } catch {
-            throw reader.fault(error.message)
-        }
-    }
-}
-
-extension PBCase: ProtoValue {}
-extension PBErrorDetail: ProtoValue {}
-extension PBGetRawResponse: ProtoValue {}
-extension PBHistoryResponse: ProtoValue {}
-extension PBMailsResponse: ProtoValue {}
-extension PBRefusedResponse: ProtoValue {}
-extension PBVerifyResponse: ProtoValue {}

@@ -3,10 +3,9 @@ import CaseProtocol
 import CaseStore
 import ClusterPrimitives
 import CoordinatorCore
-import SwiftProtobuf
 
 /// A client's query about one case, consisting of the request and the caller.
-protocol CaseRead: ShardQuery where Answer: Message {
+protocol CaseRead: ShardQuery where Answer: CallMessage {
     associatedtype Request: CaseRequest
 
     /// The RPC method for this query.
@@ -34,14 +33,14 @@ let caseReads: [any CaseRead.Type] = [
 ]
 
 /// A request about one case.
-protocol CaseRequest: Message {
+protocol CaseRequest: CallMessage {
     var caseID: String { get }
 }
 
-extension PBGetRequest: CaseRequest, ProtoValue {}
-extension PBHistoryRequest: CaseRequest, ProtoValue {}
-extension PBVerifyRequest: CaseRequest, ProtoValue {}
-extension PBGetRawRequest: CaseRequest, ProtoValue {}
+extension PBGetRequest: CaseRequest {}
+extension PBHistoryRequest: CaseRequest {}
+extension PBVerifyRequest: CaseRequest {}
+extension PBGetRawRequest: CaseRequest {}
 
 extension CaseRead {
     func read(_ shard: ShardReader) throws -> Answer {
@@ -65,7 +64,7 @@ extension GetCase: CaseRead {
         answer.answersTo = record.mailAddress ?? ""
         answer.copies = record.copies
         answer.noWay = record.status.isLive && !record.reachesCustomer
-        if let draft = try draft(on: record, in: shard) { answer.draft = draft }
+        answer.draft = try draft(on: record, in: shard)
         guard record.undelivered > 0 || !record.copies.isEmpty else { return answer }
         answer.deliveries = try shard.deliveries(of: record.id).map { PBDelivery($0) }
         return answer
@@ -102,8 +101,8 @@ extension PBCase {
     /// Fills in the display name of the last message's author from the directory, if the author is
     /// staff.
     mutating func nameLastSpeaker(_ state: SystemState) {
-        guard hasLastMessage, !lastMessage.customers else { return }
-        lastMessage.fromName = state.principal(PrincipalID(lastMessage.from))?.title ?? ""
+        guard let last = lastMessage, !last.customers else { return }
+        lastMessage?.fromName = state.principal(PrincipalID(last.from))?.title ?? ""
     }
 }
 

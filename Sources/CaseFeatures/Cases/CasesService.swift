@@ -58,7 +58,7 @@ struct CasesService: Sendable {
                 actor,
                 target: id,
                 action: action,
-                expectedVersion: request.hasExpectedVersion ? request.expectedVersion : nil
+                expectedVersion: request.expectedVersion
             )
             command.copies = CopyChoice(added: request.copyTo, removed: request.without)
             for address in request.copyTo where context.system.machine.state.isOwn(address: address)

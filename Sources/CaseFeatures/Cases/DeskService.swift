@@ -25,14 +25,14 @@ struct DeskService: Sendable {
         Task {
             do {
                 let page = try await page(request, reply)
-                let bytes = try MessageCoding.encode(page)
+                let bytes = page.encodedBytes
                 guard bytes.count > PageBudget.bytesMax else { return reply.call.complete(bytes) }
                 reply.complete(
                     .with {
                         ($0.counts, $0.waiting, $0.viewers) = (
                             page.counts, page.waiting, page.viewers
                         )
-                        if page.hasOpened { $0.opened = page.opened }
+                        $0.opened = page.opened
                     }
                 )
             } catch let error as WireError {
@@ -79,7 +79,7 @@ struct DeskService: Sendable {
         if request.principals {
             page.principals = directory.principals(state, all, isManager: isSupervisor)
         }
-        if page.hasOpened {
+        if page.opened != nil {
             page.replies = all.cut(state.replies, into: \.replies, name: { $0.name }, PBReply.init)
         }
         return page
@@ -121,7 +121,7 @@ struct DeskService: Sendable {
             $0.pageSize = UInt32(CasesService.pageMax)
         }
         let others = PBListRequest.with {
-            $0.requester = record.requester.principal
+            $0.requester = record.requester.principal.rawValue
             $0.order = .liveFirst
             $0.pageSize = request.customersCases
         }

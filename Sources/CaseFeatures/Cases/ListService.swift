@@ -254,7 +254,7 @@ extension PBListRequest {
     fileprivate var isOfCustomer: Bool {
         var rest = self
         (rest.words, rest.requester, rest.pageToken) = ("", "", "")
-        (rest.pageSize, rest.order) = (0, .unspecified)
+        (rest.pageSize, rest.order) = (0, nil)
         return rest == PBListRequest() && (!requester.isEmpty || CaseWords(words).isName)
     }
 }
@@ -272,22 +272,13 @@ extension ServiceContext {
     /// role may not use.
     func query(_ request: PBListRequest, _ actor: Actor) throws(WireError) -> CaseQuery {
         var query = CaseQuery(scope: actor)
-        do throws(RequestFault) {
-            for (position, status) in request.statuses.enumerated() {
-                query.statuses.append(try status.required("statuses[\(position)]"))
-            }
-            for (position, priority) in request.priorities.enumerated() {
-                let field = "priorities[\(position)]"
-                let known: Priority = try priority.required(field)
-                query.priorities.append(known)
-            }
-            if request.changedSince != 0 {
-                query.updatedSince = Timestamp(rawValue: request.changedSince)
-            }
-            guard request.pageSize <= CasesService.pageMax else {
-                throw RequestFault("page_size", "must be at most \(CasesService.pageMax)")
-            }
-        } catch { throw WireError(error) }
+        (query.statuses, query.priorities) = (request.statuses, request.priorities)
+        if request.changedSince != 0 {
+            query.updatedSince = Timestamp(rawValue: request.changedSince)
+        }
+        guard request.pageSize <= CasesService.pageMax else {
+            throw .invalid("page_size", "must be at most \(CasesService.pageMax)")
+        }
         if query.statuses.isEmpty {
             query.statuses = CaseStatus.allCases.filter { $0 != .archived && $0 != .deleted }
         }
@@ -295,7 +286,7 @@ extension ServiceContext {
             try addFilters(request, actor, to: &query)
         } catch { throw WireError(error) }
         switch request.order {
-        case .unspecified:
+        case nil:
             let isSearch = !(request.words + request.requester).isEmpty
             query.sort = isSearch ? .liveFirst : .createdDescending
         case .createdDescending: query.sort = .createdDescending
@@ -319,8 +310,6 @@ extension ServiceContext {
             guard !query.statuses.isEmpty else {
                 throw WireError.invalid("statuses", "only new and escalated cases wait in a queue")
             }
-        case .UNRECOGNIZED(let number):
-            throw WireError.invalid("order", "\(number) is not an order")
         }
         query.limit = request.pageSize == 0 ? ListService.pageDefault : Int(request.pageSize)
         if !request.pageToken.isEmpty {

@@ -273,7 +273,7 @@ extension PBSetting {
         name = row.name
         value = settings.value(of: row.name) ?? ""
         defaultValue = row.defaultValue
-        description_p = "\(row.purpose) Takes \(row.form)."
+        description = "\(row.purpose) Takes \(row.form)."
     }
 }
 

@@ -285,7 +285,7 @@ private struct NodeProgress {
         return PBNodeProgressResponse.with {
             $0.alive = isAlive
             $0.groups = groups.filter {
-                $0.wanted != .none || $0.role == .learner || $0.role == .voter
+                $0.wanted != .nothing || $0.role == .learner || $0.role == .voter
             }
             $0.replacing = replacing?.member.id.rawValue ?? 0
             $0.waitsForThird = state.nodesForReplicas.count == 2
@@ -303,7 +303,7 @@ private struct NodeProgress {
             $0.wanted = wanted
             guard let group = led[id.rawValue] else { return }
             guard let member = group.members.first(where: { $0.node == node.rawValue }) else {
-                $0.role = .none
+                $0.role = .nothing
                 $0.lag = group.commit
                 return
             }
@@ -316,13 +316,13 @@ private struct NodeProgress {
     private var systemRole: PBReplicaRole {
         let members = led[GroupID.system.rawValue]?.members ?? []
         let voting = members.filter(\.votes).map { NodeID($0.node) }
-        guard state.nodesForReplicas.contains(node) else { return .none }
+        guard state.nodesForReplicas.contains(node) else { return .nothing }
         return Placement.systemVoters(state, voting: voting).contains(node) ? .voter : .learner
     }
 
     private func role(in placement: ShardPlacement) -> PBReplicaRole {
         if placement.target.contains(node) { return .voter }
-        return state.learnersWanted(of: placement).contains(node) ? .learner : .none
+        return state.learnersWanted(of: placement).contains(node) ? .learner : .nothing
     }
 }
 

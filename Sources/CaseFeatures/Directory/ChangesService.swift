@@ -1,10 +1,8 @@
 import CaseProtocol
 import ClusterPrimitives
 import CoordinatorCore
-import Foundation
 import RPC
 import ShardRuntime
-import SwiftProtobuf
 
 /// Implements `casecluster.v1.Directory/Changes`, `VerifyChanges` and `Restore` on the directory's
 /// audit chain.
@@ -150,7 +148,7 @@ extension DirectoryChange.Subject {
         self = found
     }
 
-    fileprivate var label: String { self == .member ? "node" : "\(self)" }
+    fileprivate var word: String { self == .member ? "node" : label }
 }
 
 extension PBDirectoryChange {
@@ -159,14 +157,14 @@ extension PBDirectoryChange {
         number = change.number
         at = change.at.rawValue
         by = change.by.rawValue
-        role = PBRole(change.role)
+        role = change.role
         origin = change.origin
-        subject = change.subject.label
+        subject = change.subject.word
         name = change.name
         removed = change.isRemoval
         do {
             let (before, after) = try change.content
-            let (old, new) = (try before?.values ?? [:], try after?.values ?? [:])
+            let (old, new) = (before?.values ?? [:], after?.values ?? [:])
             fields = Set(old.keys).union(new.keys).sorted().compactMap { name in
                 guard old[name] != new[name] else { return nil }
                 return .with {
@@ -184,50 +182,49 @@ extension PBDirectoryChange {
 extension DirectoryContent {
     /// The entry's values, keyed by protocol field name.
     fileprivate var values: [String: String] {
-        get throws {
-            switch self {
-            case .settings(let settings):
-                Dictionary(settings.rendered.map { ($0.name, $0.value) }) { first, _ in first }
-            case .member(let record):
-                [
-                    "peer_address": record.member.peerAddress,
-                    "client_address": record.member.clientAddress,
-                    "drained": record.isDrained ? "true" : nil,
-                ].compactMapValues { $0 }
-            case .backup(let plan):
-                try PBBackupTarget(plan.target).values.merging([
-                    "keep": "\(plan.keep)", "requested_at": "\(plan.requestedAt)",
-                ]) { $1 }
-            case .restoration(let record):
-                record.openedAt == nil
-                    ? [:]
-                    : ["restored_to": "\(record.cut)", "sends_waiting": "\(record.sendsWaiting)"]
-            case .team(let team): try PBTeam(team).values
-            case .queue(let queue): try PBQueue(queue).values
-            case .principal(let entry):
-                try PBPrincipal(entry).values
-            case .token(let token): try PBToken(token).values
-            case .mailbox(let mailbox): try PBMailbox(mailbox).values
-            case .provider(let provider): try PBMailProvider(provider).values
-            case .reply(let reply): try PBReply(reply).values
-            }
+        switch self {
+        case .settings(let settings):
+            Dictionary(settings.rendered.map { ($0.name, $0.value) }) { first, _ in first }
+        case .member(let record):
+            [
+                "peer_address": record.member.peerAddress,
+                "client_address": record.member.clientAddress,
+                "drained": record.isDrained ? "true" : nil,
+            ].compactMapValues { $0 }
+        case .backup(let plan):
+            plan.target.values.merging([
+                "keep": "\(plan.keep)", "requested_at": "\(plan.requestedAt)",
+            ]) { $1 }
+        case .restoration(let record):
+            record.openedAt == nil
+                ? [:]
+                : ["restored_to": "\(record.cut)", "sends_waiting": "\(record.sendsWaiting)"]
+        case .team(let team): PBTeam(team).values
+        case .queue(let queue): PBQueue(queue).values
+        case .principal(let entry):
+            PBPrincipal(entry).values
+        case .token(let token): PBToken(token).values
+        case .mailbox(let mailbox): PBMailbox(mailbox).values
+        case .provider(let provider): PBMailProvider(provider).values
+        case .reply(let reply): PBReply(reply).values
         }
     }
 }
 
-extension Message {
-    /// The message's fields as strings. They are read from its JSON form, so new fields are
-    /// included automatically.
+extension ProtoMessage {
+    /// The fields that are set, as text. Reflection finds them, so that a new field is included
+    /// automatically.
     fileprivate var values: [String: String] {
-        get throws {
-            var options = JSONEncodingOptions()
-            options.preserveProtoFieldNames = true
-            let object = try JSONSerialization.jsonObject(
-                with: Data(try jsonUTF8Data(options: options))
-            )
-            return (object as? [String: Any] ?? [:]).mapValues { value in
-                (value as? [Any])?.map { "\($0)" }.joined(separator: ", ") ?? "\(value)"
+        let texts = Mirror(reflecting: self).children.map { child in
+            switch child.value {
+            case let list as [String]: list.joined(separator: ", ")
+            case let flag as Bool: flag ? "true" : ""
+            case let number as any BinaryInteger: "\(number)" == "0" ? "" : "\(number)"
+            case let text as String: text
+            default: (child.value as? any ProtoEnumeration)?.label ?? ""
             }
         }
+        let pairs = zip(Self.fieldNames.map(\.value), texts).filter { !$0.1.isEmpty }
+        return Dictionary(uniqueKeysWithValues: pairs)
     }
 }

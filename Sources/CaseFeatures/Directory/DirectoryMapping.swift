@@ -17,7 +17,7 @@ extension PBPrincipal {
     init(_ entry: DirectoryEntry, _ state: SystemState, _ presence: NodePresence) {
         self.init(entry)
         guard state.agentFacts(entry.id) != nil else { return }
-        self.presence = PBPresence(presence.presence(of: entry.id, state))
+        self.presence = presence.presence(of: entry.id, state)
         guard let said = state.presenceRecord(of: entry.id) else { return }
         takesCases = said.presence == .available
         switchedBy = said.by?.rawValue ?? StoreLimits.systemName
@@ -27,7 +27,7 @@ extension PBPrincipal {
     init(_ entry: DirectoryEntry) {
         self.init()
         name = entry.id.rawValue
-        role = PBRole(entry.role)
+        role = entry.role
         displayName = entry.title
         teams = entry.teams.map(\.rawValue)
         queues = entry.queues.map(\.rawValue)
@@ -91,17 +91,13 @@ extension PBQueue {
     }
 }
 
-extension PBPresence {
-    init(_ presence: Presence) { self = Self(rawValue: Int(presence.rawValue)) ?? .unspecified }
-}
-
 extension PBBoardResponse {
     init(_ board: DispatchBoard) {
         self.init()
         agents = board.agents.map { agent in
             .with {
                 $0.name = agent.id.rawValue
-                $0.presence = PBPresence(agent.presence)
+                $0.presence = agent.presence
                 $0.inHand = agent.inHand
                 $0.maximum = agent.maximum
             }
@@ -112,8 +108,7 @@ extension PBBoardResponse {
                 $0.team = lane.team?.rawValue ?? ""
                 $0.waiting = lane.waiting
                 $0.oldestAt = lane.oldest.rawValue
-                $0.obstacle =
-                    PBObstacle(rawValue: Int(lane.obstacle?.rawValue ?? 0)) ?? .unspecified
+                $0.obstacle = lane.obstacle
             }
         }
     }
@@ -127,6 +122,6 @@ extension PBToken {
         createdAt = token.createdAt.rawValue
         expiresAt = token.expiresAt?.rawValue ?? 0
         revoked = token.revokedAt != nil
-        kind = PBTokenKind(rawValue: Int(token.kind.rawValue)) ?? .unspecified
+        kind = token.kind
     }
 }

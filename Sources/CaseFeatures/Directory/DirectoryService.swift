@@ -4,7 +4,6 @@ import ClusterPrimitives
 import CoordinatorCore
 import RPC
 import ShardRuntime
-import SwiftProtobuf
 
 /// Implements `casecluster.v1.Directory`, which manages principals, teams, queues and tokens. Every
 /// change is a system group command.
@@ -26,7 +25,7 @@ struct DirectoryService: Sendable {
             .removePrincipal(PrincipalID(try named(request.name, "name")))
         }
         unary(&router, DirectoryMethods.putTeam) { request throws(WireError) in
-            guard request.hasTeam else { throw WireError.invalid("team", "is required") }
+            guard request.team != .init() else { throw WireError.invalid("team", "is required") }
             return .putTeam(
                 Team(
                     id: TeamID(try named(request.team.name, "team.name")),
@@ -35,7 +34,7 @@ struct DirectoryService: Sendable {
             )
         }
         unary(&router, DirectoryMethods.putReply) { request throws(WireError) in
-            guard request.hasReply else { throw WireError.invalid("reply", "is required") }
+            guard request.reply != .init() else { throw WireError.invalid("reply", "is required") }
             return .putReply(CannedReply(name: request.reply.name, text: request.reply.text))
         }
         unary(&router, DirectoryMethods.removeTeam) { request throws(WireError) in
@@ -137,14 +136,9 @@ struct DirectoryService: Sendable {
     }
 
     private func putPrincipal(_ request: PBPutPrincipalRequest) throws(WireError) -> SystemCommand {
-        guard request.hasPrincipal else {
-            throw WireError.invalid("principal", "is required")
-        }
         let found = request.principal
-        let role: Role
-        do throws(RequestFault) {
-            role = try found.role.required("principal.role")
-        } catch { throw WireError(error) }
+        guard found != .init() else { throw .invalid("principal", "is required") }
+        guard let role = found.role else { throw .invalid("principal.role", "is required") }
         var contacts: [String] = []
         for (position, address) in found.addresses.enumerated() {
             guard let uri = ContactURI.mail(address) else {
@@ -178,7 +172,7 @@ struct DirectoryService: Sendable {
     private var countryCode: String { context.system.machine.state.settings.countryCode }
 
     private func command(_ request: PBPutQueueRequest) throws(WireError) -> SystemCommand {
-        guard request.hasQueue else { throw WireError.invalid("queue", "is required") }
+        guard request.queue != .init() else { throw WireError.invalid("queue", "is required") }
         let found = request.queue
         var recipients: [String] = []
         for (position, address) in found.addresses.enumerated() {
@@ -419,9 +413,9 @@ struct DirectoryService: Sendable {
         _ request: PBSetPresenceRequest,
         _ actor: Actor
     ) throws(WireError) -> SystemChange<PBDirectoryReceipt> {
-        guard let raw = UInt8(exactly: request.presence.rawValue),
-            let presence = Presence(rawValue: raw)
-        else { throw WireError.invalid("presence", "must be available, away or offline") }
+        guard let presence = request.presence else {
+            throw WireError.invalid("presence", "must be available, away or offline")
+        }
         let isMe = request.name.isEmpty || request.name == "me"
         let id = isMe ? actor.id : PrincipalID(request.name)
         if id == actor.id && presence == .offline {
@@ -512,7 +506,7 @@ struct DirectoryService: Sendable {
 
         /// Builds a response with this page's items, converted by `render`. Sets `more` if further
         /// items follow.
-        func cut<Item, Entry: Message, Response: DirectoryPage>(
+        func cut<Item, Entry: CallMessage, Response: DirectoryPage>(
             _ items: [Item],
             into entries: WritableKeyPath<Response, [Entry]>,
             name: (Item) -> String,
@@ -526,7 +520,7 @@ struct DirectoryService: Sendable {
             var response = Response()
             for item in rest {
                 let entry = render(item)
-                guard budget.take(Self.bytes(of: entry)) else {
+                guard budget.take(entry.encodedBytes.count) else {
                     response.more = true
                     break
                 }
@@ -535,17 +529,6 @@ struct DirectoryService: Sendable {
             return response
         }
 
-        private static func bytes(of message: some Message) -> Int {
-            do {
-                let bytes: [UInt8] = try message.serializedBytes()
-                return bytes.count
-            } catch {
-                // This should be unreachable: the message has no protobuf extensions or required
-                // fields, so serialisation cannot fail.
-                assertionFailure("a directory entry does not serialise: \(error)")
-                return PageBudget.bytesMax
-            }
-        }
     }
 }
 

@@ -118,7 +118,7 @@ struct Assignments: Sendable {
             switch result {
             case .success(let bytes):
                 do {
-                    reply(.success(try Answer(decoding: bytes, unknownFields: .skip)))
+                    reply(.success(try Answer(decoding: bytes, from: .response)))
                 } catch {
                     reply(.failure(.storage))
                 }

@@ -98,7 +98,7 @@ extension PBFigures {
         queue = group.queue?.rawValue ?? ""
         team = group.team?.rawValue ?? ""
         agent = group.agent?.rawValue ?? ""
-        channel = group.channel.map { PBChannel($0) } ?? .unspecified
+        channel = group.channel
         created = UInt64(max(0, figures.created))
         resolved = figures.resolved
         closed = figures.closed
@@ -118,7 +118,7 @@ extension PBFigures {
         pending = UInt64(clamping: figures.backlog.pending)
     }
 
-    fileprivate var place: [String] { [day, queue, team, agent, "\(channel.rawValue)"] }
+    fileprivate var place: [String] { [day, queue, team, agent, "\(channel?.rawValue ?? 0)"] }
 }
 
 extension PBDurations {

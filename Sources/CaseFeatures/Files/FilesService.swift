@@ -187,8 +187,7 @@ extension ServiceContext {
     }
 }
 
-extension PBGetFileRequest: CaseRequest, ProtoValue {}
-extension PBGetFileResponse: ProtoValue {}
+extension PBGetFileRequest: CaseRequest {}
 
 extension GetFile: CaseRead {
     typealias Answer = PBGetFileResponse
@@ -225,7 +224,7 @@ extension GetFile: CaseRead {
             }
         guard let content else { throw missing }
         return .with {
-            $0.file = PBAttachment(file)
+            $0.file = file
             $0.content = .init(content)
             $0.more = request.chunk + 1 < file.chunkCount
             if request.chunk == 0 { $0.viewableType = MailFile.viewableType(of: content) ?? "" }

@@ -481,7 +481,6 @@ package struct ReadFeedBounds: Hashable, Sendable, ProtoMessage {
         }
     }
 
-
     package init(
     ) {
     }

@@ -127,7 +127,7 @@ struct IntakeJob: Sendable {
                 $0.caseID = receipt.id.description
                 $0.outcome = .created
                 $0.externalKey = key
-                $0.status = PBCaseStatus(receipt.status)
+                $0.status = receipt.status
             }
         case .claimed, .swept, .refused(.keyReused): return nil
         case .refused(let refusal): throw WireError(refusal)
@@ -511,7 +511,7 @@ struct IntakeJob: Sendable {
             $0.outcome = outcome
             $0.duplicate = duplicate
             $0.externalKey = key
-            $0.status = record.map { PBCaseStatus($0.status) } ?? .unspecified
+            $0.status = record?.status
         }
     }
 }

@@ -191,8 +191,8 @@ struct IntakeService: Sendable {
     }
 }
 
-extension PBSubmitRequest.OneOf_Contact {
-    fileprivate var parts: (IncomingContact.Way, Data) {
+extension PBSubmitRequest.Contact {
+    fileprivate var parts: (IncomingContact.Way, [UInt8]) {
         switch self {
         case .mail(let data): (.email, data)
         case .chat(let data): (.chat, data)

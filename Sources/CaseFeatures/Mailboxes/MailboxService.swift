@@ -231,5 +231,3 @@ struct MailboxService: Sendable {
         return .with { $0.directoryVersion = state.directoryVersion }
     }
 }
-
-extension PBPutMailboxRequest: ProtoValue {}

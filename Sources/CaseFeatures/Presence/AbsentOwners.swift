@@ -96,7 +96,7 @@ where Machine.Command == ShardCommand, Machine.Answer == ShardResult {
             guard case .success(let bytes) = answer, !isStopped.withLock({ $0 }) else { return }
             let absences: Absences
             do {
-                absences = try Absences(decoding: bytes, unknownFields: .skip)
+                absences = try Absences(decoding: bytes, from: .response)
             } catch {
                 // The coordinator runs a newer version. Ignore its responses until this node is
                 // upgraded.

@@ -5,7 +5,6 @@ import ClusterPrimitives
 import NIOCore
 import RPC
 import ShardRuntime
-import SwiftProtobuf
 import Synchronization
 
 /// Implements `casecluster.v1.Cases/Watch`, which merges the shards' change feeds into one
@@ -77,7 +76,7 @@ final class WatchService: ShardListener {
         }
         let wish = WatchWish(
             only: try only(request.caseID),
-            list: request.hasList ? try list(request.list, actor) : nil,
+            list: try request.list.map { filter throws(WireError) in try list(filter, actor) },
             gatherMilliseconds: Int64(request.gatherMs),
             isDesk: request.desk && (actor.role == .agent || actor.role == .supervisor)
         )
@@ -139,7 +138,7 @@ final class WatchService: ShardListener {
 
     private func list(_ request: PBListRequest, _ actor: Actor) throws(WireError) -> CaseQuery {
         let query = try context.query(request, actor)
-        guard query.isByColumns, query.updatedSince == nil, request.order == .unspecified,
+        guard query.isByColumns, query.updatedSince == nil, request.order == nil,
             request.pageSize == 0, request.pageToken.isEmpty
         else {
             let reason = "takes no order, page, tag, words or time"
@@ -150,7 +149,7 @@ final class WatchService: ShardListener {
 
     private func decode(_ bytes: [UInt8]) throws(WireError) -> PBWatchRequest {
         do {
-            return try MessageCoding.request(PBWatchRequest.self, bytes)
+            return try PBWatchRequest(request: bytes)
         } catch {
             throw WireError.invalid("request", error.message)
         }

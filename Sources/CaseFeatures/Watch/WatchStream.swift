@@ -313,13 +313,9 @@ final class WatchStream: Sendable {
     }
 
     private func send(_ event: PBWatchEvent) {
-        do {
-            // If the client reads too slowly, the send queue overflows and the writer ends the call
-            // itself. Only the cleanup is left to do here.
-            if case .closed = call.writer.write(try event.serializedBytes()) { retire() }
-        } catch {
-            finish(RPCStatus(.internalError, "an event can't be encoded"))
-        }
+        // If the client reads too slowly, the send queue overflows and the writer ends the call
+        // itself. Only the cleanup is left to do here.
+        if case .closed = call.writer.write(event.encodedBytes) { retire() }
     }
 }
 
@@ -337,7 +333,7 @@ extension PBWatchEvent {
         version = item.version
         at = item.at.rawValue
         action = item.action.label
-        status = PBCaseStatus(item.after.status)
+        status = item.after.status
         owner = item.after.owner?.rawValue ?? ""
         self.actor = item.by.rawValue
         guard !isCustomer else { return }
@@ -357,7 +353,7 @@ extension PBWatchEvent {
         let queues = state.queuesCalling(actor.id)
         let calls = outlines.map { $0.needsHelpSince != nil && queues.contains($0.queue) }
         needsYourHelp = calls[0]
-        if hasBefore { before.needsYourHelp = calls[1] }
+        if before != nil { before?.needsYourHelp = calls[1] }
     }
 
     /// Sets the case's previous status, owner, queue and team. They are empty if the case is new or
@@ -366,9 +362,9 @@ extension PBWatchEvent {
         guard item.before != nil || item.version == 1 else { return }
         before = PBWatchPlace()
         guard let known = item.before, known.isVisible(to: actor, as: item.caseID) else { return }
-        before.status = PBCaseStatus(known.status)
-        before.owner = known.owner?.rawValue ?? ""
-        before.queue = known.queue.rawValue
-        before.team = known.team.rawValue
+        before?.status = known.status
+        before?.owner = known.owner?.rawValue ?? ""
+        before?.queue = known.queue.rawValue
+        before?.team = known.team.rawValue
     }
 }

@@ -3,8 +3,8 @@
 import ClusterPrimitives
 
 /// The lifecycle status of a case.
-package enum CaseStatus: UInt8, CaseIterable, Sendable, ProtoWrapper {
-    package typealias RawValue = UInt8
+public enum CaseStatus: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
 
     /// The case waits in a queue for an owner.
     case new = 1
@@ -27,11 +27,26 @@ package enum CaseStatus: UInt8, CaseIterable, Sendable, ProtoWrapper {
     /// The case is in the recycle bin, visible only to supervisors. Its content is erased at the time
     /// `due_at`, but its audit hash chain is kept.
     case deleted = 10
+
+    public var label: String {
+        switch self {
+        case .new: "new"
+        case .escalated: "escalated"
+        case .assigned: "assigned"
+        case .open: "open"
+        case .parked: "parked"
+        case .pending: "pending"
+        case .resolved: "resolved"
+        case .closed: "closed"
+        case .archived: "archived"
+        case .deleted: "deleted"
+        }
+    }
 }
 
 /// The role in which a principal acts.
-package enum Role: UInt8, CaseIterable, Sendable, ProtoWrapper {
-    package typealias RawValue = UInt8
+public enum Role: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
 
     /// The customer.
     case requester = 1
@@ -50,11 +65,24 @@ package enum Role: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case system = 7
     /// A program that submits incoming mails, chats or calls.
     case intake = 8
+
+    public var label: String {
+        switch self {
+        case .requester: "requester"
+        case .agent: "agent"
+        case .supervisor: "supervisor"
+        case .reviewer: "reviewer"
+        case .aiAgent: "ai-agent"
+        case .admin: "admin"
+        case .system: "system"
+        case .intake: "intake"
+        }
+    }
 }
 
 /// The urgency of a case.
-package enum Priority: UInt8, CaseIterable, Sendable, ProtoWrapper {
-    package typealias RawValue = UInt8
+public enum Priority: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
 
     /// Served after normal cases.
     case low = 1
@@ -64,11 +92,20 @@ package enum Priority: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case high = 3
     /// Served before all other cases.
     case urgent = 4
+
+    public var label: String {
+        switch self {
+        case .low: "low"
+        case .normal: "normal"
+        case .high: "high"
+        case .urgent: "urgent"
+        }
+    }
 }
 
 /// The channel through which a customer's message arrived.
-package enum Channel: UInt8, CaseIterable, Sendable, ProtoWrapper {
-    package typealias RawValue = UInt8
+public enum Channel: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
 
     /// E-mail.
     case email = 1
@@ -78,11 +115,20 @@ package enum Channel: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case call = 3
     /// A program or web form that uses this protocol.
     case api = 4
+
+    public var label: String {
+        switch self {
+        case .email: "email"
+        case .chat: "chat"
+        case .call: "call"
+        case .api: "api"
+        }
+    }
 }
 
 /// The relation between two linked cases.
-package enum LinkKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
-    package typealias RawValue = UInt8
+public enum LinkKind: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
 
     /// This case is a follow-up to the linked case, which had already ended.
     case followUpOf = 1
@@ -90,12 +136,20 @@ package enum LinkKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case relatedTo = 2
     /// The other case continues this one.
     case followedUpBy = 3
+
+    public var label: String {
+        switch self {
+        case .followUpOf: "follow-up-of"
+        case .relatedTo: "related-to"
+        case .followedUpBy: "followed-up-by"
+        }
+    }
 }
 
 /// Describes how a case treats mail from an address other than the requester's. None of these values
 /// gives the sender access to the case.
-package enum SenderKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
-    package typealias RawValue = UInt8
+public enum SenderKind: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
 
     /// An unclassified sender. Their mails change the case's status only if they reply to one of our
     /// mails.
@@ -108,11 +162,20 @@ package enum SenderKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case participant = 3
     /// An automated sender. Its mails are stored as notes and never change the status.
     case machine = 4
+
+    public var label: String {
+        switch self {
+        case .other: "other"
+        case .customer: "customer"
+        case .participant: "participant"
+        case .machine: "machine"
+        }
+    }
 }
 
 /// The reason why supervisors are alerted about a case.
-package enum HelpReason: UInt8, CaseIterable, Sendable, ProtoWrapper {
-    package typealias RawValue = UInt8
+public enum HelpReason: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
 
     /// The deadline for a reply has passed.
     case answerLate = 1
@@ -120,16 +183,24 @@ package enum HelpReason: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case solutionLate = 2
     /// The case is urgent.
     case urgent = 3
+
+    public var label: String {
+        switch self {
+        case .answerLate: "answer-late"
+        case .solutionLate: "solution-late"
+        case .urgent: "urgent"
+        }
+    }
 }
 
 /// A name and a value.
-package struct NamedValue: Hashable, Sendable, ProtoMessage {
+public struct NamedValue: Hashable, Sendable, ProtoMessage {
     /// The name, at most 320 bytes.
-    package var name: String
+    public var name: String
     /// The value, at most 4,096 bytes.
-    package var value: String
+    public var value: String
 
-    package init(
+    public init(
         _ name: String = "",
         _ value: String = ""
     ) {
@@ -137,37 +208,39 @@ package struct NamedValue: Hashable, Sendable, ProtoMessage {
         self.value = value
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
+    public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(2, self.value)
         writer.plain(1, self.name)
     }
 
-    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+    public init(fields reader: inout ProtoReader) throws(DecodingFault) {
         self.name = try reader.plain(1)
         self.value = try reader.plain(2)
     }
 
-    package static func == (left: Self, right: Self) -> Bool {
+    public static func == (left: Self, right: Self) -> Bool {
         guard left.name.hasSameBytes(as: right.name) else { return false }
         guard left.value.hasSameBytes(as: right.value) else { return false }
         return true
     }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "value"] }
 }
 
 /// The case's customer.
-package struct Requester: Hashable, Sendable, ProtoMessage {
+public struct Requester: Hashable, Sendable, ProtoMessage {
     /// The customer's identity: a name from the directory, or a URI that starts with `mailto:`, `tel:`
     /// or `visitor:`.
-    package var principal: PrincipalID
+    public var principal: PrincipalID
     /// The name that the customer gave. May be empty.
-    package var name: String
+    public var name: String
     /// The mail address for replies. May be empty.
-    package var address: String
+    public var address: String
     /// The phone number in E.164 format. May be empty.
-    package var phone: String
+    public var phone: String
 
-    package init(
-        principal: PrincipalID,
+    public init(
+        principal: PrincipalID = PrincipalID(""),
         name: String = "",
         address: String = "",
         phone: String = ""
@@ -178,39 +251,41 @@ package struct Requester: Hashable, Sendable, ProtoMessage {
         self.phone = phone
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
+    public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(4, self.phone)
         writer.plain(3, self.address)
         writer.plain(2, self.name)
         writer.plain(1, self.principal)
     }
 
-    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+    public init(fields reader: inout ProtoReader) throws(DecodingFault) {
         self.principal = try reader.plain(1)
         self.name = try reader.plain(2)
         self.address = try reader.plain(3)
         self.phone = try reader.plain(4)
     }
 
-    package static func == (left: Self, right: Self) -> Bool {
+    public static func == (left: Self, right: Self) -> Bool {
         guard left.principal == right.principal else { return false }
         guard left.name.hasSameBytes(as: right.name) else { return false }
         guard left.address.hasSameBytes(as: right.address) else { return false }
         guard left.phone.hasSameBytes(as: right.phone) else { return false }
         return true
     }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "principal", 2: "name", 3: "address", 4: "phone"] }
 }
 
 /// The author, reason and target of an escalation. Shown to staff only.
-package struct Escalation: Hashable, Sendable, ProtoMessage {
+public struct Escalation: Hashable, Sendable, ProtoMessage {
     /// The principal who escalated the case.
-    package var by: PrincipalID
+    public var by: PrincipalID
     /// The reason for the escalation.
-    package var reason: String
+    public var reason: String
     /// The target of the escalation.
-    package var target: EscalationTarget
+    public var target: EscalationTarget
 
-    package init(
+    public init(
         by: PrincipalID,
         reason: String = "",
         target: EscalationTarget
@@ -220,28 +295,30 @@ package struct Escalation: Hashable, Sendable, ProtoMessage {
         self.target = target
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
+    public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.target)
         writer.plain(2, self.reason)
         writer.plain(1, self.by)
     }
 
-    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+    public init(fields reader: inout ProtoReader) throws(DecodingFault) {
         self.by = try reader.plain(1)
         self.reason = try reader.plain(2)
         self.target = try reader.plain(3)
     }
 
-    package static func == (left: Self, right: Self) -> Bool {
+    public static func == (left: Self, right: Self) -> Bool {
         guard left.by == right.by else { return false }
         guard left.reason.hasSameBytes(as: right.reason) else { return false }
         guard left.target == right.target else { return false }
         return true
     }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "by", 2: "reason", 3: "target"] }
 }
 
 /// The target of an escalation.
-package enum EscalationTarget: Hashable, Sendable, ProtoMessage {
+public enum EscalationTarget: Hashable, Sendable, ProtoMessage {
     /// Escalates to any human in the team that serves this queue.
     case queue(QueueID)
     /// Escalates to any human in this team.
@@ -258,7 +335,7 @@ package enum EscalationTarget: Hashable, Sendable, ProtoMessage {
         }
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
+    public func writeFields(to writer: inout ProtoWriter) {
         switch self {
         case .queue(let value1):
             writer.put(1, value1)
@@ -269,28 +346,30 @@ package enum EscalationTarget: Hashable, Sendable, ProtoMessage {
         }
     }
 
-    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+    public init(fields reader: inout ProtoReader) throws(DecodingFault) {
         switch reader.field {
         case 1:
             self = .queue(try reader.take())
         case 2:
             self = .team(try reader.take())
         case 3:
-            guard try reader.take() else { throw reader.fault("supervisor is false") }
+            guard try reader.take() else { throw reader.fault(3, "must be true") }
             self = .supervisor
         default: throw reader.unexpected
         }
     }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "queue", 2: "team", 3: "supervisor"] }
 }
 
 /// The requester's feedback after the case has ended.
-package struct Survey: Hashable, Sendable, ProtoMessage {
+public struct Survey: Hashable, Sendable, ProtoMessage {
     /// The rating, from 1 to 5.
-    package var rating: UInt8
+    public var rating: UInt8
     /// An optional comment.
-    package var text: String
+    public var text: String
 
-    package init(
+    public init(
         rating: UInt8,
         text: String = ""
     ) {
@@ -298,31 +377,33 @@ package struct Survey: Hashable, Sendable, ProtoMessage {
         self.text = text
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
+    public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(2, self.text)
         writer.plain(1, self.rating)
     }
 
-    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+    public init(fields reader: inout ProtoReader) throws(DecodingFault) {
         self.rating = try reader.plain(1)
         self.text = try reader.plain(2)
     }
 
-    package static func == (left: Self, right: Self) -> Bool {
+    public static func == (left: Self, right: Self) -> Bool {
         guard left.rating == right.rating else { return false }
         guard left.text.hasSameBytes(as: right.text) else { return false }
         return true
     }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "rating", 2: "text"] }
 }
 
 /// A sender's mail address, with the role that staff gave that sender on a case.
-package struct Sender: Hashable, Sendable, ProtoMessage {
+public struct Sender: Hashable, Sendable, ProtoMessage {
     /// The address, without a display name.
-    package var address: String
+    public var address: String
     /// The sender's role in the case.
-    package var kind: SenderKind
+    public var kind: SenderKind
 
-    package init(
+    public init(
         address: String = "",
         kind: SenderKind
     ) {
@@ -330,32 +411,34 @@ package struct Sender: Hashable, Sendable, ProtoMessage {
         self.kind = kind
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
+    public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(2, self.kind)
         writer.plain(1, self.address)
     }
 
-    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+    public init(fields reader: inout ProtoReader) throws(DecodingFault) {
         self.address = try reader.plain(1)
         self.kind = try reader.plain(2)
     }
 
-    package static func == (left: Self, right: Self) -> Bool {
+    public static func == (left: Self, right: Self) -> Bool {
         guard left.address.hasSameBytes(as: right.address) else { return false }
         guard left.kind == right.kind else { return false }
         return true
     }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "address", 2: "kind"] }
 }
 
 /// A reviewer's assessment of a conversation. Customers never see it, and it does not affect the
 /// workflow.
-package struct Review: Hashable, Sendable, ProtoMessage {
+public struct Review: Hashable, Sendable, ProtoMessage {
     /// 1 (poor) to 5 (excellent).
-    package var mark: UInt32
+    public var mark: UInt32
     /// At most 4,096 bytes; may be empty.
-    package var remarks: String
+    public var remarks: String
 
-    package init(
+    public init(
         mark: UInt32 = 0,
         remarks: String = ""
     ) {
@@ -363,35 +446,44 @@ package struct Review: Hashable, Sendable, ProtoMessage {
         self.remarks = remarks
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
+    public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(2, self.remarks)
         writer.plain(1, self.mark)
     }
 
-    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+    public init(fields reader: inout ProtoReader) throws(DecodingFault) {
         self.mark = try reader.plain(1)
         self.remarks = try reader.plain(2)
     }
 
-    package static func == (left: Self, right: Self) -> Bool {
+    public static func == (left: Self, right: Self) -> Bool {
         guard left.mark == right.mark else { return false }
         guard left.remarks.hasSameBytes(as: right.remarks) else { return false }
         return true
     }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mark", 2: "remarks"] }
 }
 
 /// The two things that a customer waits for.
-package enum ServiceGoal: UInt8, CaseIterable, Sendable, ProtoWrapper {
+package enum ServiceGoal: UInt8, ProtoEnumeration {
     package typealias RawValue = UInt8
 
     /// The next staff reply.
     case answer = 1
     /// A solution to the customer's problem.
     case solution = 2
+
+    package var label: String {
+        switch self {
+        case .answer: "answer"
+        case .solution: "solution"
+        }
+    }
 }
 
 /// A kind of service-level target that a queue can promise its customers.
-package enum ServicePromise: UInt8, CaseIterable, Sendable, ProtoWrapper {
+package enum ServicePromise: UInt8, ProtoEnumeration {
     package typealias RawValue = UInt8
 
     /// The first staff reply.
@@ -400,6 +492,14 @@ package enum ServicePromise: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case nextAnswer = 2
     /// A solution. The time in which a case is parked or pending does not count.
     case solution = 3
+
+    package var label: String {
+        switch self {
+        case .firstAnswer: "first-answer"
+        case .nextAnswer: "next-answer"
+        case .solution: "solution"
+        }
+    }
 }
 
 /// A case as the state machine stores it. Messages and notes are stored separately, as history
@@ -1391,7 +1491,7 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage {
 /// Tracks a service-level deadline. The clock is paused while staff cannot act on the case.
 package struct ServiceClock: Hashable, Sendable, ProtoMessage {
     /// The latest warning recorded on the case for this deadline.
-    package enum Stage: UInt8, CaseIterable, Sendable, ProtoWrapper {
+    package enum Stage: UInt8, ProtoEnumeration {
         package typealias RawValue = UInt8
 
         /// No warning has been recorded yet.
@@ -1400,6 +1500,14 @@ package struct ServiceClock: Hashable, Sendable, ProtoMessage {
         case near = 2
         /// The deadline has passed.
         case late = 3
+
+        package var label: String {
+            switch self {
+            case .running: "running"
+            case .near: "near"
+            case .late: "late"
+            }
+        }
     }
 
     /// The time at which 80% of the allowed time has elapsed.

@@ -3,17 +3,17 @@
 import ClusterPrimitives
 
 /// A file that came with a message. Its bytes are in the raw message.
-package struct Attachment: Hashable, Sendable, ProtoMessage {
+public struct Attachment: Hashable, Sendable, ProtoMessage {
     /// The file name given by the sender.
-    package var fileName: String
+    public var fileName: String
     /// A media type.
-    package var mediaType: String
+    public var mediaType: String
     /// Size in bytes.
-    package var byteCount: UInt64
+    public var byteCount: UInt64
     /// SHA-256 of the bytes, 32 bytes.
-    package var sha256: SHA256Digest
+    public var sha256: SHA256Digest
 
-    package init(
+    public init(
         fileName: String = "",
         mediaType: String = "",
         byteCount: UInt64 = 0,
@@ -25,31 +25,33 @@ package struct Attachment: Hashable, Sendable, ProtoMessage {
         self.sha256 = sha256
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
+    public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(4, self.sha256)
         writer.plain(3, self.byteCount)
         writer.plain(2, self.mediaType)
         writer.plain(1, self.fileName)
     }
 
-    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+    public init(fields reader: inout ProtoReader) throws(DecodingFault) {
         self.fileName = try reader.plain(1)
         self.mediaType = try reader.plain(2)
         self.byteCount = try reader.plain(3)
         self.sha256 = try reader.plain(4)
     }
 
-    package static func == (left: Self, right: Self) -> Bool {
+    public static func == (left: Self, right: Self) -> Bool {
         guard left.fileName.hasSameBytes(as: right.fileName) else { return false }
         guard left.mediaType.hasSameBytes(as: right.mediaType) else { return false }
         guard left.byteCount == right.byteCount else { return false }
         guard left.sha256 == right.sha256 else { return false }
         return true
     }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "file_name", 2: "media_type", 3: "byte_count", 4: "sha256"] }
 }
 
 /// The action names used by the transition table, the audit chain and the protocol.
-package enum ActionName: UInt8, CaseIterable, Sendable, ProtoWrapper {
+package enum ActionName: UInt8, ProtoEnumeration {
     package typealias RawValue = UInt8
 
     case create = 1
@@ -104,6 +106,63 @@ package enum ActionName: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case split = 50
     case review = 51
     case forward = 52
+
+    package var label: String {
+        switch self {
+        case .create: "create"
+        case .createAsOwner: "create-as-owner"
+        case .comment: "comment"
+        case .automaticReply: "automatic-reply"
+        case .note: "note"
+        case .assign: "assign"
+        case .accept: "accept"
+        case .decline: "decline"
+        case .assignToMe: "assign-to-me"
+        case .escalate: "escalate"
+        case .callForHelp: "call-for-help"
+        case .park: "park"
+        case .requestInfo: "request-info"
+        case .waitForExternal: "wait-for-external"
+        case .resume: "resume"
+        case .proposeSolution: "propose-solution"
+        case .acceptSolution: "accept-solution"
+        case .rejectSolution: "reject-solution"
+        case .reopen: "reopen"
+        case .close: "close"
+        case .transferToQueue: "transfer-to-queue"
+        case .transferToAgent: "transfer-to-agent"
+        case .reassign: "reassign"
+        case .release: "release"
+        case .delete: "delete"
+        case .update: "update"
+        case .addTag: "add-tag"
+        case .removeTag: "remove-tag"
+        case .link: "link"
+        case .attachInteraction: "attach-interaction"
+        case .submitSurvey: "submit-survey"
+        case .closeByTimer: "close-by-timer"
+        case .archive: "archive"
+        case .delivered: "delivered"
+        case .deliveryFailed: "delivery-failed"
+        case .serviceLevel: "service-level"
+        case .restore: "restore"
+        case .erase: "erase"
+        case .withdraw: "withdraw"
+        case .draft: "draft"
+        case .thanks: "thanks"
+        case .answerWithoutTaking: "answer-without-taking"
+        case .remind: "remind"
+        case .noAnswer: "no-answer"
+        case .markRead: "mark-read"
+        case .helped: "helped"
+        case .takeBack: "take-back"
+        case .followQueue: "follow-queue"
+        case .markSender: "mark-sender"
+        case .split: "split"
+        case .review: "review"
+        case .forward: "forward"
+        }
+    }
 
     package var versionNeeded: ClusterVersion {
         switch self {

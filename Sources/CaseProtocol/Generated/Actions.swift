@@ -19,7 +19,7 @@ extension PBExecuteRequest {
         case .accept: .accept
         case .decline(let body): try .decline(reason: Check.length(body.reason, "decline.reason", bytesMax: CaseLimits.textBytesMax))
         case .assignToMe(let body): try body.action(directory)
-        case .escalate(let body): try .escalate(reason: Check.name(body.reason, "escalate.reason", bytesMax: CaseLimits.textBytesMax), target: directory.resolve(body.target, "escalate.target"), summary: Check.length(body.summary, "escalate.summary", bytesMax: CaseLimits.textBytesMax))
+        case .escalate(let body): try .escalate(reason: Check.name(body.reason, "escalate.reason", bytesMax: CaseLimits.textBytesMax), target: directory.resolve(Check.present(body.target, "escalate.target"), "escalate.target"), summary: Check.length(body.summary, "escalate.summary", bytesMax: CaseLimits.textBytesMax))
         case .transferToQueue(let body): try .transferToQueue(directory.resolve(Check.name(body.queue, "transfer_to_queue.queue", bytesMax: CaseLimits.nameBytesMax), "transfer_to_queue.queue"), reason: Check.length(body.reason, "transfer_to_queue.reason", bytesMax: CaseLimits.textBytesMax))
         case .transferToAgent(let body): try .transferToAgent(directory.resolve(Check.name(body.agent, "transfer_to_agent.agent", bytesMax: CaseLimits.nameBytesMax), "transfer_to_agent.agent"), reason: Check.length(body.reason, "transfer_to_agent.reason", bytesMax: CaseLimits.textBytesMax))
         case .reassign(let body): try .reassign(directory.resolve(Check.name(body.agent, "reassign.agent", bytesMax: CaseLimits.nameBytesMax), "reassign.agent"), reason: Check.length(body.reason, "reassign.reason", bytesMax: CaseLimits.textBytesMax))
@@ -43,7 +43,7 @@ extension PBExecuteRequest {
         case .addTag(let body): try .addTag(Check.name(body.text, "add_tag.text", bytesMax: CaseLimits.nameBytesMax))
         case .removeTag(let body): try .removeTag(Check.name(body.text, "remove_tag.text", bytesMax: CaseLimits.nameBytesMax))
         case .link(let body): try body.action(directory)
-        case .markSender(let body): try .markSender(.init(address: Check.name(body.address, "mark_sender.address", bytesMax: CaseLimits.nameBytesMax), kind: body.kind.required("mark_sender.kind")))
+        case .markSender(let body): try .markSender(.init(address: Check.name(body.address, "mark_sender.address", bytesMax: CaseLimits.nameBytesMax), kind: body.kind))
         case .split(let body): try body.action(directory)
         case .review(let body): try .review(.init(mark: body.mark, remarks: Check.length(body.remarks, "review.remarks", bytesMax: CaseLimits.textBytesMax)))
         }

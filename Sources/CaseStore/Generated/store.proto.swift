@@ -5,7 +5,7 @@ import ClusterPrimitives
 import CoordinatorCore
 
 /// The sort order of a case list.
-package enum CaseSort: UInt8, CaseIterable, Sendable, ProtoWrapper {
+package enum CaseSort: UInt8, ProtoEnumeration {
     package typealias RawValue = UInt8
 
     /// The oldest first.
@@ -23,6 +23,18 @@ package enum CaseSort: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case due = 6
     /// Active cases, newest first, followed by ended cases, most recently ended first.
     case liveFirst = 7
+
+    package var label: String {
+        switch self {
+        case .created: "created"
+        case .createdDescending: "created-descending"
+        case .updated: "updated"
+        case .updatedDescending: "updated-descending"
+        case .queue: "queue"
+        case .due: "due"
+        case .liveFirst: "live-first"
+        }
+    }
 }
 
 /// The filter and sort order of a case list.
@@ -460,7 +472,7 @@ package enum FeedPage: Hashable, Sendable, ProtoMessage {
 /// Selects statistics and the dimensions to group them by.
 package struct FigureQuery: Hashable, Sendable, ProtoMessage {
     /// A dimension that statistics are grouped by, in addition to time.
-    package enum Part: UInt8, CaseIterable, Sendable, ProtoWrapper {
+    package enum Part: UInt8, ProtoEnumeration {
         package typealias RawValue = UInt8
 
         /// The case's queue.
@@ -471,6 +483,15 @@ package struct FigureQuery: Hashable, Sendable, ProtoMessage {
         case agent = 3
         /// The channel of the case's first contact.
         case channel = 4
+
+        package var label: String {
+            switch self {
+            case .queue: "queue"
+            case .team: "team"
+            case .agent: "agent"
+            case .channel: "channel"
+            }
+        }
     }
 
     /// The start of each period in ascending order, followed by the end of the last period. The unit

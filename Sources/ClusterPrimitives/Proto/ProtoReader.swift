@@ -1,23 +1,31 @@
-/// Reads the canonical form that `ProtoWriter` writes. Callers must read fields in ascending order.
+/// Reads Protocol Buffers. Callers must read fields in ascending order.
 ///
-/// Malformed input never causes a trap. With `.refuse`, the reader accepts only the canonical
-/// encoding, so equal values have equal digests.
+/// Malformed input never causes a trap.
 public struct ProtoReader: ~Copyable {
-    /// The policy for fields that this program does not know.
-    public enum UnknownFields: Sendable {
-        /// Throws an error. Used for requests, commands and rows, which must be understood
-        /// completely.
-        case refuse
-        /// Skips the field. Used for responses, because a newer node may send additional fields.
-        case skip
+    /// The origin of the bytes, which decides how strictly they are read.
+    public enum Origin: Sendable {
+        /// A command, a row or a query of a node. Only the canonical form that `ProtoWriter` writes
+        /// is accepted, so equal values have equal digests. An unknown field is an error.
+        case node
+        /// A request, which any protobuf library may have written. Fields may come in any order and
+        /// spell out their defaults. An unknown field is an error.
+        case request
+        /// A node's response. An unknown field is skipped, because the node may be newer.
+        case response
     }
+
+    /// The maximum number of fields in a request, counting each item of a repeated field. It bounds
+    /// the memory for decoding, since an item of two bytes can become a struct of hundreds.
+    static let requestFieldsMax = 65_536
 
     /// The enclosing message's end offset and current field, saved while a nested message is read.
     public typealias Outer = (end: Int, field: UInt64)
 
-    /// This reader's policy for unknown fields.
-    public let unknownFields: UnknownFields
-    @usableFromInline let bytes: UnsafeBufferPointer<UInt8>
+    @usableFromInline let origin: Origin
+    @usableFromInline var bytes: UnsafeBufferPointer<UInt8>
+    /// The reader's own copy of the input, made when a request's fields must be sorted.
+    private var copy: UnsafeMutableBufferPointer<UInt8>?
+    private var requestFields = 0
     @usableFromInline var position = 0
     /// The end offset of the current message. Never exceeds `bytes.count`.
     @usableFromInline var end: Int
@@ -25,21 +33,23 @@ public struct ProtoReader: ~Copyable {
     /// The number of the field whose value comes next; `.max` at the message's end.
     public private(set) var field: UInt64 = 0
 
-    private init(_ bytes: UnsafeBufferPointer<UInt8>, _ unknownFields: UnknownFields) {
+    private init(_ bytes: UnsafeBufferPointer<UInt8>, _ origin: Origin) {
         self.bytes = bytes
-        self.unknownFields = unknownFields
+        self.origin = origin
         end = bytes.count
     }
+
+    deinit { copy?.deallocate() }
 
     /// Reads one message that spans all of `bytes`. The `fields` closure reads the known fields.
     public static func read<Value>(
         _ bytes: [UInt8],
-        unknownFields: UnknownFields,
+        from origin: Origin,
         _ fields: (inout ProtoReader) throws(DecodingFault) -> Value
     ) throws(DecodingFault) -> Value {
         try bytes.withUnsafeBufferPointer { bytes throws(DecodingFault) in
-            var reader = ProtoReader(bytes, unknownFields)
-            try reader.advance()
+            var reader = ProtoReader(bytes, origin)
+            try reader.begin()
             let value = try fields(&reader)
             _ = try reader.reaches(.max)
             return value
@@ -51,9 +61,16 @@ public struct ProtoReader: ~Copyable {
         DecodingFault(offset: position, reason: reason)
     }
 
+    /// Creates a decoding error about a field.
+    public func fault(_ field: UInt64, _ problem: String, isUnknown: Bool = false) -> DecodingFault
+    {
+        DecodingFault(offset: position, field: field, problem, isUnknown: isUnknown)
+    }
+
     /// The error to throw if the current field is not an expected one.
     public var unexpected: DecodingFault {
-        fault(field == .max ? "no field is set" : "field \(field) is unknown to this program")
+        field == .max
+            ? fault("no field is set") : fault(field, "is unknown to this program", isUnknown: true)
     }
 
     /// Reads the current field's value, for example a member of a `oneof`.
@@ -70,11 +87,13 @@ public struct ProtoReader: ~Copyable {
         _ number: UInt64
     ) throws(DecodingFault) -> Value {
         guard try reaches(number) else {
-            guard let value = Value.protoDefault else { throw fault(number, "is missing") }
+            guard let value = Value.protoDefault else { throw fault(number, "is required") }
             return value
         }
-        let value: Value = try take()
-        guard !value.isProtoDefault else { throw fault(number, "spells out its default") }
+        let value: Value = try single(number)
+        guard !value.isProtoDefault || origin == .request else {
+            throw fault(number, "spells out its default")
+        }
         return value
     }
 
@@ -83,7 +102,45 @@ public struct ProtoReader: ~Copyable {
         _ number: UInt64
     ) throws(DecodingFault) -> Value? {
         guard try reaches(number) else { return nil }
-        return try take() as Value
+        return try single(number) as Value
+    }
+
+    /// Reads a field of a `CallMessage` that holds an enumeration, or a message with one. Returns nil
+    /// if the field is unset, or if a response has a value that this program does not know.
+    @inlinable public mutating func known<Value: ProtoValue>(
+        _ number: UInt64
+    ) throws(DecodingFault) -> Value? {
+        guard try reaches(number) else { return nil }
+        let start = (position, end, wireType)
+        let isZero = wireType == WireType.varint.rawValue && position < end && bytes[position] == 0
+        do throws(DecodingFault) {
+            if !isZero || Value.wireType != .varint { return try take() as Value }
+        } catch {
+            guard origin == .response, error.isUnknown else { throw error }
+        }
+        try passOver(number, at: start)
+        return nil
+    }
+
+    @usableFromInline mutating func passOver(
+        _ number: UInt64,
+        at start: (position: Int, end: Int, wireType: UInt64)
+    ) throws(DecodingFault) {
+        (position, end, wireType) = start
+        field = number
+        try passValue()
+        try advance()
+    }
+
+    /// Reads a `repeated` field, without the items for which `known` returns nil.
+    @inlinable public mutating func allKnown<Value: ProtoValue>(
+        _ number: UInt64
+    ) throws(DecodingFault) -> [Value] {
+        var values: [Value] = []
+        while try reaches(number) {
+            if let value: Value = try known(number) { values.append(value) }
+        }
+        return values
     }
 
     /// Reads a `repeated` field.
@@ -92,24 +149,46 @@ public struct ProtoReader: ~Copyable {
     ) throws(DecodingFault) -> [Value] {
         var values: [Value] = []
         guard try reaches(number) else { return values }
-        guard Value.wireType == .varint else {
-            while field == number { values.append(try take()) }
-            return values
+        let isPacked = Value.wireType == .varint
+        do throws(DecodingFault) {
+            repeat {
+                if !isPacked || origin == .request && wireType == WireType.varint.rawValue {
+                    values.append(try take())
+                    continue
+                }
+                try expect(.delimited)
+                let outer = try narrow()
+                while position < end || values.isEmpty && origin != .request {
+                    values.append(try Value(from: &self))
+                }
+                end = outer.end
+                try advance()
+            } while field == number && (!isPacked || origin == .request)
+        } catch {
+            throw error.leaving(item: values.count)
         }
-        try expect(.delimited)
-        let outer = try narrow()
-        repeat { values.append(try Value(from: &self)) } while position < end
-        end = outer.end
-        try advance()
         return values
+    }
+
+    @inlinable mutating func single<Value: ProtoValue>(
+        _ number: UInt64
+    ) throws(DecodingFault) -> Value {
+        let value: Value = try take()
+        guard field != number else { throw fault(number, "is given twice") }
+        return value
+    }
+
+    /// Throws if another of a `oneof`'s members follows the one that was read.
+    public func endOneOf(_ members: @autoclosure () -> [UInt64]) throws(DecodingFault) {
+        guard field != .max, members().contains(field) else { return }
+        throw fault(field, "is given beside another member of its oneof")
     }
 
     /// Starts reading the nested message in the current field.
     public mutating func enter() throws(DecodingFault) -> Outer {
         try expect(.delimited)
         let outer = try narrow()
-        field = 0
-        try advance()
+        try begin()
         return outer
     }
 
@@ -129,29 +208,76 @@ public struct ProtoReader: ~Copyable {
 
     /// Treats all fields below `number` as unknown and moves past them. Returns true if field
     /// `number` is next.
-    @inlinable mutating func reaches(_ number: UInt64) throws(DecodingFault) -> Bool {
+    @inlinable public mutating func reaches(_ number: UInt64) throws(DecodingFault) -> Bool {
         while field < number { try skip() }
         return field == number
     }
 
     @usableFromInline mutating func skip() throws(DecodingFault) {
-        guard unknownFields == .skip else { throw unexpected }
+        guard origin == .response else { throw unexpected }
+        try passValue()
+        try advance()
+    }
+
+    private mutating func passValue() throws(DecodingFault) {
         switch WireType(rawValue: wireType) {
         case .varint: _ = try varint()
         case .delimited: _ = try delimited()
-        case .fixed32: position += try fitting(4)
-        case .fixed64: position += try fitting(8)
-        case nil: throw fault(field, "has an unknown wire type")
+        case .fixed32: _ = try fixed(4)
+        case .fixed64: _ = try fixed(8)
+        case nil: throw fault("a field has an unknown wire type")
         }
+    }
+
+    /// Moves to the first field of the message that begins here.
+    private mutating func begin() throws(DecodingFault) {
+        if origin == .request { try sortFields() }
+        field = 0
         try advance()
+    }
+
+    /// Puts the fields of the message that begins here into ascending order. Items of a repeated
+    /// field keep their order.
+    private mutating func sortFields() throws(DecodingFault) {
+        let start = position
+        var (last, isSorted): (UInt64, Bool) = (0, true)
+        while position < end {
+            requestFields += 1
+            guard requestFields <= Self.requestFieldsMax else {
+                throw fault("has more than \(Self.requestFieldsMax) fields and items")
+            }
+            let number = try passField()
+            (last, isSorted) = (number, isSorted && number >= last)
+        }
+        position = start
+        if isSorted { return }
+
+        var fields: [(number: UInt64, start: Int, end: Int)] = []
+        while position < end {
+            let start = position
+            fields.append((try passField(), start, position))
+        }
+        position = start
+        var sorted: [UInt8] = []
+        for field in fields.sorted(by: { ($0.number, $0.start) < ($1.number, $1.start) }) {
+            sorted += bytes[field.start..<field.end]
+        }
+        let own = copy ?? .allocate(capacity: bytes.count)
+        if copy == nil { _ = own.initialize(fromContentsOf: bytes) }
+        _ = own[start..<end].update(fromContentsOf: sorted)
+        (copy, bytes) = (own, UnsafeBufferPointer(own))
+    }
+
+    /// Moves past a tag and its value. Returns the field's number.
+    private mutating func passField() throws(DecodingFault) -> UInt64 {
+        let tag = try varint()
+        wireType = tag & 7
+        try passValue()
+        return tag &>> 3
     }
 
     @inlinable func expect(_ type: WireType) throws(DecodingFault) {
         guard wireType == type.rawValue else { throw fault(field, "has the wrong wire type") }
-    }
-
-    @usableFromInline func fault(_ field: UInt64, _ reason: StaticString) -> DecodingFault {
-        fault("field \(field) \(reason)")
     }
 
     @usableFromInline mutating func varint() throws(DecodingFault) -> UInt64 {
@@ -160,7 +286,9 @@ public struct ProtoReader: ~Copyable {
             let byte = bytes[position]
             position &+= 1
             guard shift < 63 || byte <= 1 else { throw fault("a number has more than 64 bits") }
-            guard byte != 0 || shift == 0 else { throw fault("a number is longer than needed") }
+            guard byte != 0 || shift == 0 || origin == .request else {
+                throw fault("a number is longer than needed")
+            }
             value |= UInt64(byte & 0x7F) &<< shift
             if byte < 0x80 { return value }
             shift &+= 7
@@ -170,7 +298,11 @@ public struct ProtoReader: ~Copyable {
 
     @usableFromInline mutating func delimited() throws(DecodingFault) -> UnsafeBufferPointer<UInt8>
     {
-        let length = try fitting(try varint())
+        try fixed(try varint())
+    }
+
+    mutating func fixed(_ count: UInt64) throws(DecodingFault) -> UnsafeBufferPointer<UInt8> {
+        let length = try fitting(count)
         defer { position += length }
         return UnsafeBufferPointer(rebasing: bytes[position..<position + length])
     }

@@ -23,7 +23,7 @@ public protocol ProtoValue {
     init(from reader: inout ProtoReader) throws(DecodingFault)
 }
 
-/// A message of `Protocol/casecluster/node`. `Protocol/generate` writes all conformances.
+/// A message of a `.proto` file. `Protocol/generate` writes all conformances.
 public protocol ProtoMessage: ProtoValue {
     /// Writes the fields in descending order of field number.
     func writeFields(to writer: inout ProtoWriter)
@@ -34,6 +34,45 @@ public protocol ProtoMessage: ProtoValue {
     /// Describes an invariant that this value violates, or is nil if the value is valid. Decoding
     /// rejects invalid values. Use it for rules that the field types can't express.
     var brokenInvariant: String? { get }
+    /// The names of the fields by number, in the order of their declaration. Only the messages that
+    /// clients see have names, for use in errors.
+    static var fieldNames: KeyValuePairs<UInt64, String> { get }
+}
+
+/// A request or response that is never stored. Any of its fields may be missing.
+public protocol CallMessage: ProtoMessage, Sendable {
+    /// Creates a message with no field set.
+    init()
+}
+
+extension CallMessage {
+    /// Creates a message, and sets its fields in `fill`.
+    @inlinable public static func with<Failure>(
+        _ fill: (inout Self) throws(Failure) -> Void
+    ) throws(Failure) -> Self {
+        var message = Self()
+        try fill(&message)
+        return message
+    }
+}
+
+/// An enumeration of a `.proto` file, without its zero value.
+public protocol ProtoEnumeration: ProtoWrapper, CaseIterable, Hashable, Sendable {
+    /// The value's English name in kebab case, such as `ai-agent`.
+    var label: String { get }
+}
+
+extension ProtoEnumeration {
+    /// Parses a label. Returns nil if it is unknown.
+    public init?(label: String) {
+        guard let found = Self.allCases.first(where: { $0.label == label }) else { return nil }
+        self = found
+    }
+}
+
+extension Optional where Wrapped: ProtoEnumeration {
+    /// The value's label. Empty if the field is unset, or has a value that is unknown here.
+    public var label: String { self?.label ?? "" }
 }
 
 extension ProtoMessage {
@@ -42,6 +81,7 @@ extension ProtoMessage {
     @inlinable public var isProtoDefault: Bool { false }
     @inlinable public var versionNeeded: ClusterVersion { .first }
     @inlinable public var brokenInvariant: String? { nil }
+    @inlinable public static var fieldNames: KeyValuePairs<UInt64, String> { [:] }
 
     @inlinable public func write(to writer: inout ProtoWriter) {
         let end = writer.count
@@ -50,9 +90,14 @@ extension ProtoMessage {
     }
 
     @inlinable public init(from reader: inout ProtoReader) throws(DecodingFault) {
-        let outer = try reader.enter()
-        try self.init(whole: &reader)
-        try reader.leave(outer)
+        let field = reader.field
+        do throws(DecodingFault) {
+            let outer = try reader.enter()
+            try self.init(whole: &reader)
+            try reader.leave(outer)
+        } catch {
+            throw error.leaving(field: field)
+        }
     }
 
     /// The canonical bytes.
@@ -66,9 +111,9 @@ extension ProtoMessage {
     /// messages.
     @inlinable public init(
         decoding bytes: [UInt8],
-        unknownFields: ProtoReader.UnknownFields = .refuse
+        from origin: ProtoReader.Origin = .node
     ) throws(DecodingFault) {
-        self = try ProtoReader.read(bytes, unknownFields: unknownFields) {
+        self = try ProtoReader.read(bytes, from: origin) {
             reader throws(DecodingFault) in
             try Self(whole: &reader)
         }
@@ -80,14 +125,8 @@ extension ProtoMessage {
             _ = try reader.reaches(.max)
             if let brokenInvariant { throw reader.fault(brokenInvariant) }
         } catch {
-            throw error.inside(Self.self)
+            throw error.leaving(Self.self)
         }
-    }
-}
-
-extension DecodingFault {
-    @usableFromInline func inside(_ message: Any.Type) -> DecodingFault {
-        DecodingFault(offset: offset, reason: "\(message): \(reason)")
     }
 }
 
@@ -109,7 +148,8 @@ extension ProtoWrapper {
 
     @inlinable public init(from reader: inout ProtoReader) throws(DecodingFault) {
         guard let value = Self(rawValue: try RawValue(from: &reader)) else {
-            throw reader.fault(reader.field, "has a value that is unknown to this program")
+            let problem = "has a value that is unknown to this program"
+            throw reader.fault(reader.field, problem, isUnknown: true)
         }
         self = value
     }
@@ -127,7 +167,7 @@ extension ProtoValue where Self: FixedWidthInteger {
         let bits = try reader.varint()
         self.init(truncatingIfNeeded: bits)
         guard UInt64(truncatingIfNeeded: self) == bits else {
-            throw reader.fault(reader.field, "is out of range")
+            throw reader.fault(reader.field, "is out of range", isUnknown: true)
         }
     }
 }
@@ -136,6 +176,7 @@ extension UInt8: ProtoValue {}
 extension UInt16: ProtoValue {}
 extension UInt32: ProtoValue {}
 extension UInt64: ProtoValue {}
+extension Int32: ProtoValue {}
 extension Int64: ProtoValue {}
 extension Int: ProtoValue {}
 
@@ -183,6 +224,23 @@ extension [UInt8]: ProtoValue {
     }
     public init(from reader: inout ProtoReader) throws(DecodingFault) {
         self.init(try reader.delimited())
+    }
+}
+
+/// The value of a `fixed32` field.
+public struct Fixed32: Hashable, Sendable, ProtoValue {
+    public let value: UInt32
+
+    public init(_ value: UInt32) { self.value = value }
+
+    public static var wireType: WireType { .fixed32 }
+    public static var protoDefault: Fixed32? { Fixed32(0) }
+    public var isProtoDefault: Bool { value == 0 }
+    public func write(to writer: inout ProtoWriter) {
+        UnsafeMutableRawPointer(writer.claim(4)).storeBytes(of: value.littleEndian, as: UInt32.self)
+    }
+    public init(from reader: inout ProtoReader) throws(DecodingFault) {
+        value = try reader.fixed(4).reversed().reduce(0) { $0 << 8 | UInt32($1) }
     }
 }
 

@@ -37,6 +37,13 @@ public struct ProtoWriter: ~Copyable {
         if !value.isProtoDefault { put(number, value) }
     }
 
+    /// Writes a nested message, unless none of its fields is set.
+    @inlinable public mutating func unlessEmpty(_ number: UInt64, _ value: some ProtoMessage) {
+        let end = count
+        value.writeFields(to: &self)
+        if count > end { nest(number, since: end) }
+    }
+
     /// Writes an `optional` field, unless it is nil.
     @inlinable public mutating func optional(_ number: UInt64, _ value: (some ProtoValue)?) {
         if let value { put(number, value) }

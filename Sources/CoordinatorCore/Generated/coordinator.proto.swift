@@ -6,8 +6,8 @@ import ClusterPrimitives
 /// Whether a person is present and accepts new cases. A person is present if they typed, clicked,
 /// changed data or were in a call or chat in the last 10 minutes. They become absent one minute
 /// after closing their last window of the web UI.
-package enum Presence: UInt8, CaseIterable, Sendable, ProtoWrapper {
-    package typealias RawValue = UInt8
+public enum Presence: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
 
     /// The person is present and accepts new cases.
     case available = 1
@@ -16,11 +16,19 @@ package enum Presence: UInt8, CaseIterable, Sendable, ProtoWrapper {
     /// The person is absent, so colleagues may take over their cases. Setting this value also turns
     /// takes_cases off. The person then stays offline until their next activity.
     case offline = 3
+
+    public var label: String {
+        switch self {
+        case .available: "available"
+        case .away: "away"
+        case .offline: "offline"
+        }
+    }
 }
 
 /// The reason why waiting cases cannot be assigned.
-package enum Obstacle: UInt8, CaseIterable, Sendable, ProtoWrapper {
-    package typealias RawValue = UInt8
+public enum Obstacle: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
 
     /// The team has no agents, or the help desk has no supervisor.
     case nobody = 1
@@ -35,6 +43,17 @@ package enum Obstacle: UInt8, CaseIterable, Sendable, ProtoWrapper {
     /// Every eligible agent recently declined the cases, or assigning the cases to them failed. The
     /// cases are offered again after a minute.
     case declined = 6
+
+    public var label: String {
+        switch self {
+        case .nobody: "nobody"
+        case .skills: "skills"
+        case .absent: "absent"
+        case .full: "full"
+        case .offers: "offers"
+        case .declined: "declined"
+        }
+    }
 }
 
 /// A node's request to the coordinator.

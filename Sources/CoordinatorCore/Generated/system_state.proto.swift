@@ -4,17 +4,17 @@ import CaseModel
 import ClusterPrimitives
 
 /// The place where a backup is kept.
-package struct BackupTarget: Hashable, Sendable, ProtoMessage {
+public struct BackupTarget: Hashable, Sendable, ProtoMessage {
     /// `s3://BUCKET/FOLDER`, or the absolute path of a directory that all nodes see.
-    package var location: String
+    public var location: String
     /// The S3 server's URL. Empty means Amazon's server for the region.
-    package var endpoint: String
+    public var endpoint: String
     /// The S3 region. Empty means us-east-1.
-    package var region: String
+    public var region: String
     /// The ID of the S3 access key.
-    package var accessKey: String
+    public var accessKey: String
 
-    package init(
+    public init(
         location: String = "",
         endpoint: String = "",
         region: String = "",
@@ -26,44 +26,46 @@ package struct BackupTarget: Hashable, Sendable, ProtoMessage {
         self.accessKey = accessKey
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
+    public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(4, self.accessKey)
         writer.plain(3, self.region)
         writer.plain(2, self.endpoint)
         writer.plain(1, self.location)
     }
 
-    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+    public init(fields reader: inout ProtoReader) throws(DecodingFault) {
         self.location = try reader.plain(1)
         self.endpoint = try reader.plain(2)
         self.region = try reader.plain(3)
         self.accessKey = try reader.plain(4)
     }
 
-    package static func == (left: Self, right: Self) -> Bool {
+    public static func == (left: Self, right: Self) -> Bool {
         guard left.location.hasSameBytes(as: right.location) else { return false }
         guard left.endpoint.hasSameBytes(as: right.endpoint) else { return false }
         guard left.region.hasSameBytes(as: right.region) else { return false }
         guard left.accessKey.hasSameBytes(as: right.accessKey) else { return false }
         return true
     }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "location", 2: "endpoint", 3: "region", 4: "access_key"] }
 }
 
 /// A test restore that verifies the backup.
-package struct BackupDrill: Hashable, Sendable, ProtoMessage {
-    package var startedAt: Timestamp
+public struct BackupDrill: Hashable, Sendable, ProtoMessage {
+    public var startedAt: Timestamp
     /// The time at which the test restore finished, or 0 while it runs.
-    package var finishedAt: Timestamp
+    public var finishedAt: Timestamp
     /// The number of shards that are restored and verified.
-    package var shards: UInt32
+    public var shards: UInt32
     /// The number of cases whose audit chain is intact.
-    package var cases: UInt64
+    public var cases: UInt64
     /// The reason why the test restore failed. Empty unless it failed.
-    package var problem: String
+    public var problem: String
     /// True if the backup itself is damaged, rather than out of reach.
-    package var foundDamage: Bool
+    public var foundDamage: Bool
 
-    package init(
+    public init(
         startedAt: Timestamp = .zero,
         finishedAt: Timestamp = .zero,
         shards: UInt32 = 0,
@@ -79,7 +81,7 @@ package struct BackupDrill: Hashable, Sendable, ProtoMessage {
         self.foundDamage = foundDamage
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
+    public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(6, self.foundDamage)
         writer.plain(5, self.problem)
         writer.plain(4, self.cases)
@@ -88,7 +90,7 @@ package struct BackupDrill: Hashable, Sendable, ProtoMessage {
         writer.plain(1, self.startedAt)
     }
 
-    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+    public init(fields reader: inout ProtoReader) throws(DecodingFault) {
         self.startedAt = try reader.plain(1)
         self.finishedAt = try reader.plain(2)
         self.shards = try reader.plain(3)
@@ -97,7 +99,7 @@ package struct BackupDrill: Hashable, Sendable, ProtoMessage {
         self.foundDamage = try reader.plain(6)
     }
 
-    package static func == (left: Self, right: Self) -> Bool {
+    public static func == (left: Self, right: Self) -> Bool {
         guard left.startedAt == right.startedAt else { return false }
         guard left.finishedAt == right.finishedAt else { return false }
         guard left.shards == right.shards else { return false }
@@ -106,14 +108,16 @@ package struct BackupDrill: Hashable, Sendable, ProtoMessage {
         guard left.foundDamage == right.foundDamage else { return false }
         return true
     }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "started_at", 2: "finished_at", 3: "shards", 4: "cases", 5: "problem", 6: "found_damage"] }
 }
 
 /// The reason why a node can't write to the backup.
-package struct BackupProblem: Hashable, Sendable, ProtoMessage {
-    package var node: NodeID
-    package var reason: String
+public struct BackupProblem: Hashable, Sendable, ProtoMessage {
+    public var node: NodeID
+    public var reason: String
 
-    package init(
+    public init(
         node: NodeID,
         reason: String = ""
     ) {
@@ -121,26 +125,28 @@ package struct BackupProblem: Hashable, Sendable, ProtoMessage {
         self.reason = reason
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
+    public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(2, self.reason)
         writer.plain(1, self.node)
     }
 
-    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+    public init(fields reader: inout ProtoReader) throws(DecodingFault) {
         self.node = try reader.plain(1)
         self.reason = try reader.plain(2)
     }
 
-    package static func == (left: Self, right: Self) -> Bool {
+    public static func == (left: Self, right: Self) -> Bool {
         guard left.node == right.node else { return false }
         guard left.reason.hasSameBytes(as: right.reason) else { return false }
         return true
     }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node", 2: "reason"] }
 }
 
 /// The purpose of a token.
-package enum TokenKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
-    package typealias RawValue = UInt8
+public enum TokenKind: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
 
     /// An access token of a person or program.
     case access = 1
@@ -150,6 +156,15 @@ package enum TokenKind: UInt8, CaseIterable, Sendable, ProtoWrapper {
     case signIn = 3
     /// The session token of a signed-in browser.
     case session = 4
+
+    public var label: String {
+        switch self {
+        case .access: "access"
+        case .node: "node"
+        case .signIn: "sign-in"
+        case .session: "session"
+        }
+    }
 }
 
 /// One decoded row.
@@ -966,13 +981,20 @@ package struct AccessToken: Hashable, Sendable, ProtoMessage {
 /// A `back` notice is deleted once all shards have received it. A `gone` notice is kept, so that the
 /// shards are notified if the owner is added again later.
 package struct OwnerNotice: Hashable, Sendable, ProtoMessage {
-    package enum Kind: UInt8, CaseIterable, Sendable, ProtoWrapper {
+    package enum Kind: UInt8, ProtoEnumeration {
         package typealias RawValue = UInt8
 
         /// The principal was removed. Each shard must release the cases that this principal owns.
         case gone = 1
         /// The principal is in the directory again.
         case back = 2
+
+        package var label: String {
+            switch self {
+            case .gone: "gone"
+            case .back: "back"
+            }
+        }
     }
 
     package var principal: PrincipalID
@@ -1082,7 +1104,7 @@ package struct NightRecord: Hashable, Sendable, ProtoMessage {
 /// data can be erased.
 package struct DirectoryChange: Hashable, Sendable, ProtoMessage {
     /// The kind of entry that was changed. The raw values are those of `RecordKind`.
-    package enum Subject: UInt8, CaseIterable, Sendable, ProtoWrapper {
+    package enum Subject: UInt8, ProtoEnumeration {
         package typealias RawValue = UInt8
 
         case member = 3
@@ -1096,6 +1118,22 @@ package struct DirectoryChange: Hashable, Sendable, ProtoMessage {
         case provider = 18
         case backup = 19
         case restoration = 20
+
+        package var label: String {
+            switch self {
+            case .member: "member"
+            case .settings: "settings"
+            case .team: "team"
+            case .queue: "queue"
+            case .principal: "principal"
+            case .token: "token"
+            case .reply: "reply"
+            case .mailbox: "mailbox"
+            case .provider: "provider"
+            case .backup: "backup"
+            case .restoration: "restoration"
+            }
+        }
 
         package var versionNeeded: ClusterVersion {
             switch self {

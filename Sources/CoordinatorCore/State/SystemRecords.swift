@@ -108,7 +108,7 @@ extension SystemState {
         in records: [(SystemRecordKey, [UInt8])]
     ) throws(DecodingFault) -> ClusterVersion {
         guard let row = records.first(where: { $0.0.kind == RecordKind.cluster.rawValue }),
-            case .cluster(let identity) = try SystemRecord(decoding: row.1, unknownFields: .skip)
+            case .cluster(let identity) = try SystemRecord(decoding: row.1, from: .response)
         else { return .first }
         return identity.version
     }

@@ -1,10 +1,10 @@
 import CaseProtocol
+import ClusterPrimitives
 import NIOCore
 import NIOPosix
-import SwiftProtobuf
 
 /// Answers a unary call with a protobuf message. Use it once, from any thread.
-package struct MessageReply<Response: Message>: Sendable {
+package struct MessageReply<Response: CallMessage>: Sendable {
     private enum Receiver {
         case client
         case handler(CheckedContinuation<Response, any Error>)
@@ -17,11 +17,7 @@ package struct MessageReply<Response: Message>: Sendable {
 
     package func complete(_ response: Response, metadata: RPCMetadata = [:]) {
         if case .handler(let waiter) = receiver { return waiter.resume(returning: response) }
-        do {
-            call.complete(try MessageCoding.encode(response), metadata: metadata)
-        } catch {
-            call.fail(error)
-        }
+        call.complete(response.encodedBytes, metadata: metadata)
     }
 
     package func fail(_ status: RPCStatus) {
@@ -44,26 +40,27 @@ extension MessageReply {
     init(call: UnaryCall) { self.init(call: call, receiver: .client) }
 }
 
-/// Encodes and decodes protobuf messages, and reports failures as `RPCStatus`.
-package enum MessageCoding {
-    /// - Throws: INTERNAL if the message cannot be encoded, which indicates a bug.
-    package static func encode(_ message: some Message) throws(RPCStatus) -> [UInt8] {
+extension CallMessage {
+    /// Decodes a request. An unknown field is refused, because a newer client would assume that it
+    /// had taken effect.
+    /// - Throws: INVALID_ARGUMENT, with the name of the field.
+    package init(request bytes: [UInt8]) throws(RPCStatus) {
         do {
-            return try message.serializedBytes()
+            try self.init(decoding: bytes, from: .request)
         } catch {
-            throw RPCStatus(.internalError, "a message can't be encoded: \(error)")
+            let advice = error.isUnknown ? ": correct it, or upgrade the cluster" : ""
+            let field = error.path.isEmpty ? "request" : error.path
+            throw RPCStatus(.invalid(field, error.problem + advice))
         }
     }
 
-    /// - Throws: INVALID_ARGUMENT if the bytes are not a valid message of this type.
-    package static func decode<Decoded: Message>(
-        _ type: Decoded.Type,
-        _ bytes: [UInt8]
-    ) throws(RPCStatus) -> Decoded {
+    /// Decodes a response, and skips unknown fields.
+    /// - Throws: INTERNAL if the bytes are malformed.
+    package init(response bytes: [UInt8]) throws(RPCStatus) {
         do {
-            return try Decoded(serializedBytes: bytes)
+            try self.init(decoding: bytes, from: .response)
         } catch {
-            throw RPCStatus(.invalidArgument, "not a \(Decoded.protoMessageName)")
+            throw RPCStatus(.internalError, "the response is malformed at \(error)")
         }
     }
 }
@@ -74,7 +71,7 @@ extension RPCRouter {
     private static let loopDecodingBytesMax = 16_384
 
     /// Registers a callback handler for a unary `ProtocolMethod`.
-    package mutating func unary<Request: Message, Response: Message>(
+    package mutating func unary<Request: CallMessage, Response: CallMessage>(
         _ method: ProtocolMethod<Request, Response>,
         calling handler: @escaping @Sendable (Request, MessageReply<Response>) -> Void
     ) {
@@ -82,7 +79,7 @@ extension RPCRouter {
     }
 
     /// Registers an async handler for a unary `ProtocolMethod`.
-    package mutating func unary<Request: Message, Response: Message>(
+    package mutating func unary<Request: CallMessage, Response: CallMessage>(
         _ method: ProtocolMethod<Request, Response>,
         waiting handler: @escaping @Sendable (Request, RPCContext) async throws -> Response
     ) {
@@ -91,7 +88,7 @@ extension RPCRouter {
 
     /// Registers a unary protobuf method that runs without a Task. `handler` runs on the event
     /// loop, or on a pool thread for a large request. It must never block.
-    package mutating func unary<Request: Message, Response: Message>(
+    package mutating func unary<Request: CallMessage, Response: CallMessage>(
         _ path: String,
         _ request: Request.Type,
         _ response: Response.Type,
@@ -99,8 +96,7 @@ extension RPCRouter {
     ) {
         let answer: @Sendable (UnaryCall) -> Void = { call in
             do throws(RPCStatus) {
-                let request = try MessageCoding.request(Request.self, call.message)
-                handler(request, MessageReply(call: call))
+                handler(try Request(request: call.message), MessageReply(call: call))
             } catch {
                 call.fail(error)
             }
@@ -113,7 +109,7 @@ extension RPCRouter {
 
     /// Registers a unary protobuf method that runs in one Task per call. Cancelling the call
     /// cancels the Task.
-    package mutating func unary<Request: Message, Response: Message>(
+    package mutating func unary<Request: CallMessage, Response: CallMessage>(
         _ path: String,
         _ request: Request.Type,
         _ response: Response.Type,
@@ -133,6 +129,13 @@ extension RPCRouter {
 }
 
 extension RPCStatus {
+    /// Converts a protocol error to an RPC status, with the error detail in a trailer.
+    package init(_ error: WireError) {
+        var metadata = RPCMetadata()
+        metadata.add(WireError.trailer, bytes: error.detail.encodedBytes)
+        self.init(RPCStatusCode(rawValue: error.code), error.message, metadata: metadata)
+    }
+
     /// Converts a handler's error to the status for the caller. Unexpected errors become INTERNAL
     /// without details, because they may contain data that the caller must not see.
     package init(outcomeOf error: any Error) {
@@ -148,7 +151,7 @@ extension RPCStatus {
 
 extension RPCClient {
     /// Calls a unary method with protobuf messages. Cancelling the Task cancels the call.
-    package func unary<Request: Message, Response: Message>(
+    package func unary<Request: CallMessage, Response: CallMessage>(
         _ path: String,
         _ request: Request,
         _ response: Response.Type,
@@ -157,14 +160,10 @@ extension RPCClient {
     ) async throws(RPCStatus) -> Response {
         let reply = try await unary(
             path,
-            try MessageCoding.encode(request),
+            request.encodedBytes,
             metadata: metadata,
             deadline: deadline
         )
-        do {
-            return try Response(serializedBytes: reply.message)
-        } catch {
-            throw RPCStatus(.internalError, "the response is not a \(Response.protoMessageName)")
-        }
+        return try Response(response: reply.message)
     }
 }

@@ -10,7 +10,7 @@ package final class HealthService: Sendable {
     /// The maximum number of concurrent watchers. Each can hold a stream open indefinitely.
     package static let watchersMax = 1_000
 
-    private typealias Status = Grpc_Health_V1_HealthCheckResponse.ServingStatus
+    private typealias Status = PBHealthCheckResponse.ServingStatus
 
     private struct Watcher {
         let service: String
@@ -58,17 +58,12 @@ package final class HealthService: Sendable {
     }
 
     private static func encode(_ status: Status) -> [UInt8] {
-        // The message has one enum field, encoded as a varint with field number 1. Zero is omitted.
-        status.rawValue == 0 ? [] : [0x08, UInt8(truncatingIfNeeded: status.rawValue)]
-    }
-
-    private static func serviceName(_ message: [UInt8]) throws(RPCStatus) -> String {
-        try MessageCoding.decode(Grpc_Health_V1_HealthCheckRequest.self, message).service
+        PBHealthCheckResponse.with { $0.status = status }.encodedBytes
     }
 
     private func check(_ call: UnaryCall) {
         do throws(RPCStatus) {
-            let service = try Self.serviceName(call.message)
+            let service = try PBHealthCheckRequest(request: call.message).service
             guard let isServing = state.withLock({ $0.statuses[service] }) else {
                 throw RPCStatus(.notFound, "no such service")
             }
@@ -81,7 +76,7 @@ package final class HealthService: Sendable {
     private func watch(_ call: ServerStreamCall) {
         let service: String
         do throws(RPCStatus) {
-            service = try Self.serviceName(call.message)
+            service = try PBHealthCheckRequest(request: call.message).service
         } catch {
             return call.writer.finish(error)
         }

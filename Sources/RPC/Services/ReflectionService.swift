@@ -1,38 +1,29 @@
 import CaseProtocol
+import ClusterPrimitives
 
 /// Implements `grpc.reflection.v1` and its older alias `v1alpha`. It describes the server's
 /// services, so that generic tools can call them.
-package struct ReflectionService: Sendable {
-    private typealias Request = Grpc_Reflection_V1_ServerReflectionRequest
-    private typealias Response = Grpc_Reflection_V1_ServerReflectionResponse
-
-    private let index: DescriptorIndex
-    private let services: [String]
-
-    /// - Parameters:
-    ///   - fileDescriptorSet: The output of `protoc --include_imports --descriptor_set_out`.
-    ///   - services: The full names of the services to list, or nil for all services in the set.
-    /// - Throws: INVALID_ARGUMENT if the bytes are not a valid `FileDescriptorSet`.
-    package init(fileDescriptorSet: [UInt8], services: [String]? = nil) throws(RPCStatus) {
-        index = try DescriptorIndex(fileDescriptorSet: fileDescriptorSet)
-        self.services = services?.sorted() ?? index.services
-    }
+package enum ReflectionService {
+    private typealias Answer = PBServerReflectionResponse.MessageResponse
 
     /// Adds both versions of `ServerReflectionInfo`.
-    package func register(in router: inout RPCRouter) {
+    package static func register(in router: inout RPCRouter) {
         for version in ["v1", "v1alpha"] {
             router.stream("/grpc.reflection.\(version).ServerReflection/ServerReflectionInfo") {
                 call in
-                Task { await answer(call) }
+                Task { await serve(call) }
             }
         }
     }
 
-    private func answer(_ call: StreamCall) async {
+    private static func serve(_ call: StreamCall) async {
         do throws(RPCStatus) {
             for try await bytes in call.messages {
-                let request = try MessageCoding.decode(Request.self, bytes)
-                try await call.writer.send(try MessageCoding.encode(response(request)))
+                var response = PBServerReflectionResponse()
+                response.originalRequest = try PBServerReflectionRequest(request: bytes)
+                response.validHost = response.originalRequest.host
+                response.messageResponse = answer(response.originalRequest.messageRequest)
+                try await call.writer.send(response.encodedBytes)
             }
             call.writer.finish()
         } catch {
@@ -40,64 +31,58 @@ package struct ReflectionService: Sendable {
         }
     }
 
-    private func response(_ request: Request) -> Response {
-        var response = Response()
-        response.validHost = request.host
-        response.originalRequest = request
-        switch request.messageRequest {
+    private static func answer(_ question: PBServerReflectionRequest.MessageRequest?) -> Answer {
+        switch question {
         case .listServices:
-            var list = Grpc_Reflection_V1_ListServiceResponse()
-            list.service = services.map { name in
-                var service = Grpc_Reflection_V1_ServiceResponse()
-                service.name = name
-                return service
-            }
-            response.listServicesResponse = list
+            let names = ProtocolFile.all.flatMap(\.services).sorted()
+            let services = names.map { name in PBServiceResponse.with { $0.name = name } }
+            return .listServicesResponse(.with { $0.service = services })
         case .fileByFilename(let name):
-            answer(&response, files: index.withImports(name), name)
+            return files(name) { $0.name == name }
         case .fileContainingSymbol(let symbol):
-            let file = index.file(declaring: symbol)
-            answer(&response, files: file.flatMap { index.withImports($0) }, symbol)
+            return files(symbol) { $0.declares(symbol) }
         case .fileContainingExtension(let wanted):
-            let file = index.file(
-                extending: wanted.containingType,
-                number: wanted.extensionNumber
-            )
-            answer(
-                &response,
-                files: file.flatMap { index.withImports($0) },
-                wanted.containingType
-            )
-        case .allExtensionNumbersOfType(let type):
-            guard let numbers = index.extensionNumbers(of: type) else {
-                return refuse(response, .notFound, "\(type) is not known")
+            return files(wanted.containingType) { file in
+                file.extensions.contains { $0 == (wanted.containingType, wanted.extensionNumber) }
             }
-            var answer = Grpc_Reflection_V1_ExtensionNumberResponse()
-            answer.baseTypeName = type
-            answer.extensionNumber = numbers
-            response.allExtensionNumbersResponse = answer
+        case .allExtensionNumbersOfType(let type):
+            guard ProtocolFile.all.contains(where: { $0.declares(type) }) else {
+                return refusal(.notFound, "\(type) is not known")
+            }
+            var numbers = PBExtensionNumberResponse.with { $0.baseTypeName = type }
+            let extensions = ProtocolFile.all.flatMap(\.extensions).filter { $0.type == type }
+            numbers.extensionNumber = extensions.map(\.number).sorted()
+            return .allExtensionNumbersResponse(numbers)
         case nil:
-            return refuse(response, .invalidArgument, "no question")
+            return refusal(.invalidArgument, "no question")
         }
-        return response
     }
 
-    private func answer(_ response: inout Response, files: [[UInt8]]?, _ name: String) {
-        guard let files else {
-            response = refuse(response, .notFound, "\(name) is not known")
-            return
+    /// Returns the first file that matches, followed by its transitive imports.
+    private static func files(_ asked: String, where matches: (ProtocolFile) -> Bool) -> Answer {
+        guard let first = ProtocolFile.all.first(where: matches) else {
+            return refusal(.notFound, "\(asked) is not known")
         }
-        var answer = Grpc_Reflection_V1_FileDescriptorResponse()
-        answer.fileDescriptorProto = files.map { .init($0) }
-        response.fileDescriptorResponse = answer
+        var (files, done) = ([first], 0)
+        while done < files.count {
+            let missing = Set(files[done].imports).subtracting(files.map(\.name))
+            files += ProtocolFile.all.filter { missing.contains($0.name) }
+            done += 1
+        }
+        let descriptors = files.compactMap { Hex.decode($0.hex) }
+        return .fileDescriptorResponse(.with { $0.fileDescriptorProto = descriptors })
     }
 
-    private func refuse(_ base: Response, _ code: RPCStatusCode, _ message: String) -> Response {
-        var response = base
-        var error = Grpc_Reflection_V1_ErrorResponse()
-        error.errorCode = Int32(code.rawValue)
-        error.errorMessage = message
-        response.errorResponse = error
-        return response
+    private static func refusal(_ code: RPCStatusCode, _ message: String) -> Answer {
+        var error = PBErrorResponse()
+        (error.errorCode, error.errorMessage) = (Int32(code.rawValue), message)
+        return .errorResponse(error)
+    }
+}
+
+extension ProtocolFile {
+    /// True if the symbol is a top-level declaration of this file, or lies inside one.
+    fileprivate func declares(_ symbol: String) -> Bool {
+        (symbols + services).contains { symbol == $0 || symbol.hasPrefix($0 + ".") }
     }
 }

@@ -5,7 +5,6 @@ import NIOCore
 import RPC
 import RaftCore
 import ReplicaDriver
-import SwiftProtobuf
 import Synchronization
 
 /// Handles other nodes' requests for one group.

@@ -50,7 +50,7 @@ package struct PeerHandshake: Sendable {
     /// Returns the hello message that introduces this node to `peer`.
     func hello(to peer: NodeID) -> PBPeerHello {
         PBPeerHello.with {
-            $0.clusterID = Data(cluster)
+            $0.clusterID = cluster
             $0.from = node.rawValue
             $0.to = peer.rawValue
             $0.versionNewest = PeerLimits.versionNewest

@@ -4,7 +4,6 @@ import HTTP2Transport
 import Logging
 import NIOCore
 import RPC
-import SwiftProtobuf
 import Synchronization
 
 /// This node's link to one peer. A long-lived streaming call carries Raft messages and is reopened
@@ -151,12 +150,7 @@ package final class PeerLink: Sendable {
             metadata: handshake.metadata
         )
         state.value.phase = .greeting(stream)
-        do {
-            let hello = PBPeerFrame.with { $0.hello = handshake.hello(to: peer) }
-            stream.writer.write(try hello.serializedBytes())
-        } catch {
-            preconditionFailure("a hello always serializes: \(error)")
-        }
+        stream.writer.write(PBPeerFrame.with { $0.hello = handshake.hello(to: peer) }.encodedBytes)
         stream.messages.receive { [weak self] inbound in self?.hear(inbound, attempt) }
         eventLoop.scheduleTask(in: .milliseconds(PeerLimits.helloMillisecondsMax)) {
             [weak self] in
@@ -187,7 +181,7 @@ package final class PeerLink: Sendable {
             return
         }
         do {
-            let frame = try PBPeerFrame(serializedBytes: bytes)
+            let frame = try PBPeerFrame(decoding: bytes, from: .response)
             try handshake.check(answer: frame.hello, of: peer)
         } catch {
             return fail("\(error)", attempt)

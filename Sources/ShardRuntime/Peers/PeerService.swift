@@ -5,7 +5,6 @@ import NIOCore
 import NIOPosix
 import RPC
 import RaftCore
-import SwiftProtobuf
 import Synchronization
 
 /// The server side of peer links (`casecluster.v1.Peer`). It authenticates the caller and delivers
@@ -123,16 +122,16 @@ package final class PeerService: Sendable {
     }
 
     private func greet(_ bytes: [UInt8], _ call: StreamCall) throws(RPCStatus) -> NodeID {
-        let hello = try MessageCoding.request(PBPeerFrame.self, bytes).hello
+        let hello = try PBPeerFrame(request: bytes).hello
         let from = try check(hello, call.context)
         let answer = PBPeerFrame.with { $0.hello = handshake.hello(to: from) }
-        call.writer.write(try MessageCoding.encode(answer))
+        call.writer.write(answer.encodedBytes)
         return from
     }
 
     private func deliver(_ bytes: [UInt8], from: NodeID) throws(RPCStatus) {
         try requireMember(from)
-        let frame = try MessageCoding.request(PBPeerFrame.self, bytes)
+        let frame = try PBPeerFrame(request: bytes)
         let items: [PeerBatch.Item]
         do {
             items = try PeerBatch.decode([UInt8](frame.messages))

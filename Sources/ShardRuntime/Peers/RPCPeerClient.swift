@@ -3,7 +3,6 @@ import ClusterPrimitives
 import NIOCore
 import RPC
 import ReplicaDriver
-import SwiftProtobuf
 
 /// A `PeerClient` that makes gRPC calls over `PeerLinks`.
 package struct RPCPeerClient: PeerClient {
@@ -24,18 +23,19 @@ package struct RPCPeerClient: PeerClient {
         let request = PBProposeRequest.with {
             $0.hello = links.handshake.hello(to: node)
             $0.group = group.rawValue
-            $0.command = .init(command)
+            $0.command = command
             $0.withinMs = UInt32(clamping: time.nanoseconds / 1_000_000)
         }
         ask(node, PeerMethods.propose, request, within: time) { result in
             switch result {
             case .failure(.notSent): reply(.failure(.notLeader(leader: nil)))
             case .failure(.answered(let status)): reply(.failure(Self.outcome(status)))
-            case .success(let response) where response.hasFailure:
-                reply(.failure(ReplicaFailure(response.failure)))
             case .success(let response):
+                if let failure = response.failure {
+                    return reply(.failure(ReplicaFailure(failure)))
+                }
                 let applied = LogIndex(response.appliedIndex)
-                reply(.success(RemoteAnswer(bytes: [UInt8](response.answer), applied: applied)))
+                reply(.success(RemoteAnswer(bytes: response.answer, applied: applied)))
             }
         }
     }
@@ -54,9 +54,11 @@ package struct RPCPeerClient: PeerClient {
             switch result {
             // The request has no side effects, so every failure is safe to retry.
             case .failure: reply(.failure(.notLeader(leader: nil)))
-            case .success(let response) where response.hasFailure:
-                reply(.failure(ReplicaFailure(response.failure)))
-            case .success(let response): reply(.success(LogIndex(response.index)))
+            case .success(let response):
+                if let failure = response.failure {
+                    return reply(.failure(ReplicaFailure(failure)))
+                }
+                reply(.success(LogIndex(response.index)))
             }
         }
     }
@@ -71,16 +73,18 @@ package struct RPCPeerClient: PeerClient {
         let request = PBReadRequest.with {
             $0.hello = links.handshake.hello(to: node)
             $0.group = group.rawValue
-            $0.question = .init(question)
+            $0.question = question
         }
         ask(node, PeerMethods.read, request, within: time) { result in
             switch result {
             // Report any RPC failure as `notLeader`, so that the caller retries. This is safe,
             // because a query changes nothing.
             case .failure: reply(.failure(.notLeader(leader: nil)))
-            case .success(let response) where response.hasFailure:
-                reply(.failure(ReplicaFailure(response.failure)))
-            case .success(let response): reply(.success([UInt8](response.answer)))
+            case .success(let response):
+                if let failure = response.failure {
+                    return reply(.failure(ReplicaFailure(failure)))
+                }
+                reply(.success(response.answer))
             }
         }
     }
@@ -136,30 +140,20 @@ package struct RPCPeerClient: PeerClient {
         }
     }
 
-    private func ask<Request: Message, Response: Message>(
+    private func ask<Request: CallMessage, Response: CallMessage>(
         _ node: NodeID,
         _ method: ProtocolMethod<Request, Response>,
         _ request: Request,
         within time: TimeAmount,
         reply: @escaping @Sendable (Result<Response, PeerCallFailure>) -> Void
     ) {
-        let bytes: [UInt8]
-        do {
-            bytes = try MessageCoding.encode(request)
-        } catch {
-            return reply(.failure(.notSent))
-        }
-        links.call(node, method.path, bytes, within: time) { result in
-            do throws(PeerCallFailure) {
-                let bytes = try result.get()
-                do throws(RPCStatus) {
-                    reply(.success(try MessageCoding.decode(Response.self, bytes)))
-                } catch {
-                    throw .answered(RPCStatus(.internalError, error.message))
+        links.call(node, method.path, request.encodedBytes, within: time) { result in
+            reply(
+                result.flatMap { bytes in
+                    Result { () throws(RPCStatus) in try Response(response: bytes) }
+                        .mapError { .answered($0) }
                 }
-            } catch {
-                reply(.failure(error))
-            }
+            )
         }
     }
 
@@ -184,7 +178,7 @@ extension ReplicaFailure {
         case .tooLarge: self = .tooLarge(bytes: found, limit: limit)
         case .diskFull: self = .diskFull
         case .stopping: self = .stopping
-        case .outcomeUnknown, .unspecified, .UNRECOGNIZED: self = .outcomeUnknown
+        case .outcomeUnknown, nil: self = .outcomeUnknown
         }
     }
 

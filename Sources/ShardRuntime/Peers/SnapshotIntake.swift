@@ -3,7 +3,6 @@ import ClusterPrimitives
 import NIOPosix
 import RPC
 import RaftCore
-import SwiftProtobuf
 import Synchronization
 
 /// Receives snapshots from other nodes, a few at a time. Each is written to a file chosen by the
@@ -34,7 +33,7 @@ package final class SnapshotIntake: Sendable {
         let task = Task { [self] in
             do {
                 try await receive(call, check)
-                try await call.writer.send(try PBSnapshotReceipt().serializedBytes())
+                try await call.writer.send(PBSnapshotReceipt().encodedBytes)
                 call.writer.finish()
             } catch let status as RPCStatus {
                 call.writer.finish(status)
@@ -51,7 +50,7 @@ package final class SnapshotIntake: Sendable {
         guard let first = try await frames.next() else {
             throw RPCStatus(.invalidArgument, "head: is missing")
         }
-        let head = try MessageCoding.request(PBSnapshotFrame.self, first).head
+        let head = try PBSnapshotFrame(request: first).head
         let group = GroupID(rawValue: head.group)
         let from = try check(head.hello, group)
         let message: ReplicaMessage
@@ -103,10 +102,10 @@ package final class SnapshotIntake: Sendable {
         var offset: UInt64 = 0
         var checksum: UInt32 = 0
         while let bytes = try await frames.next() {
-            let chunk = try MessageCoding.request(PBSnapshotFrame.self, bytes)
-            let data = [UInt8](chunk.data)
+            let chunk = try PBSnapshotFrame(request: bytes)
+            let data = chunk.data
             checksum = CRC32C.checksum(data, seed: checksum)
-            guard chunk.offset == offset, chunk.checksum == checksum,
+            guard chunk.offset == offset, chunk.checksum.value == checksum,
                 data.count <= PeerLimits.chunkBytes
             else { throw RPCStatus(.dataLoss, "byte \(offset): the snapshot is damaged") }
             offset += UInt64(data.count)

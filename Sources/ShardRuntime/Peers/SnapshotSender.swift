@@ -7,7 +7,6 @@ import NIOCore
 import NIOPosix
 import RPC
 import RaftCore
-import SwiftProtobuf
 import Synchronization
 
 /// Sends snapshots, each on a connection of its own, a few at a time.
@@ -138,11 +137,11 @@ package final class SnapshotSender: Sendable {
         let head = PBSnapshotFrame.with {
             $0.head.hello = handshake.hello(to: message.to)
             $0.head.group = id.rawValue
-            $0.head.message = Data(message.encodedBytes)
+            $0.head.message = message.encodedBytes
             $0.head.size = file.size
         }
         do {
-            try await call.writer.send(try head.serializedBytes())
+            try await call.writer.send(head.encodedBytes)
             var offset: UInt64 = 0
             var checksum: UInt32 = 0
             var saidAt = SystemClock.monotonicMilliseconds() - Self.progressMilliseconds
@@ -156,13 +155,13 @@ package final class SnapshotSender: Sendable {
                 checksum = CRC32C.checksum(bytes, seed: checksum)
                 let chunk = PBSnapshotFrame.with {
                     $0.offset = offset
-                    $0.data = Data(bytes)
-                    $0.checksum = checksum
+                    $0.data = bytes
+                    $0.checksum = Fixed32(checksum)
                 }
                 offset += UInt64(bytes.count)
                 // `send` waits while the receiver is not reading, so each iteration implies real
                 // progress.
-                try await call.writer.send(try chunk.serializedBytes())
+                try await call.writer.send(chunk.encodedBytes)
                 let now = SystemClock.monotonicMilliseconds()
                 let isLast = offset == file.size
                 guard isLast || now - saidAt >= Self.progressMilliseconds else { continue }

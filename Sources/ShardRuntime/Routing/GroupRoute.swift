@@ -229,7 +229,7 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
 
     private func arrive(_ answer: RemoteAnswer, _ reply: @escaping @Sendable (Outcome) -> Void) {
         do {
-            let decoded = try Machine.Answer(decoding: answer.bytes, unknownFields: .skip)
+            let decoded = try Machine.Answer(decoding: answer.bytes, from: .response)
             guard group == .system else { return reply(.success(decoded)) }
             // Apply the directory change locally before replying, so that the caller's next call to
             // this node sees it.

@@ -90,19 +90,18 @@ extension Board {
     }
 }
 
-extension BoardObstacle {
+extension BoardObstacle? {
     /// The reason why the waiting cases are not being assigned. Empty if nothing prevents
     /// assignment.
     fileprivate var words: String {
         switch self {
-        case .unspecified: ""
+        case nil: ""
         case .nobody: "nobody is there for them"
         case .skills: "nobody has the skills"
         case .absent: "nobody is there who takes cases"
         case .full: "all have their maximum"
         case .offers: "a call or chat rings at each of them"
         case .declined: "just offered to all who are free"
-        case .UNRECOGNIZED(let number): "reason \(number)"
         }
     }
 }

@@ -30,17 +30,17 @@ extension Session {
         lines.add("tags", record.tags.joined(separator: ", "))
         for field in record.fields { lines.add("field \(field.name)", field.value) }
         for link in record.links { lines.add(link.kind.words, link.caseID) }
-        if record.hasEscalation {
-            lines.add("escalated by", record.escalation.by)
-            lines.add("escalated to", record.escalation.target.text)
-            lines.add("escalated for", record.escalation.reason)
+        if let escalation = record.escalation {
+            lines.add("escalated by", escalation.by.rawValue)
+            lines.add("escalated to", escalation.target.text)
+            lines.add("escalated for", escalation.reason)
         }
         for call in record.helpCalls {
             lines.add("needs help", "\(call.reason.label) since \(Times.text(call.since))")
         }
         lines.add("parked for", record.parkedReason)
-        if record.hasExternalWait {
-            lines.add("waits for", "\(record.externalWait.party): \(record.externalWait.reason)")
+        if let externalWait = record.externalWait {
+            lines.add("waits for", "\(externalWait.party): \(externalWait.reason)")
         }
         lines.add("created", Times.text(record.createdAt))
         lines.add("updated", Times.text(record.updatedAt))
@@ -52,22 +52,22 @@ extension Session {
         lines.add("closed", Times.text(record.closedAt))
         lines.add("archived", Times.text(record.archivedAt))
         for delivery in record.deliveries { lines.add("on its way", delivery.text) }
-        if record.hasDraft { lines.add("draft by \(record.draft.by)", record.draft.text) }
+        if let draft = record.draft { lines.add("draft by \(draft.by)", draft.text) }
         if record.reopenCount > 0 { lines.add("reopened", "\(record.reopenCount) times") }
         for sender in record.senders {
             lines.add("sender", "\(sender.address): \(sender.kind.label)")
         }
-        if record.hasReview {
-            lines.add("review", "\(record.review.mark) \(record.review.remarks)")
+        if let review = record.review {
+            lines.add("review", "\(review.mark) \(review.remarks)")
         }
-        if record.hasSurvey { lines.add("survey", "\(record.survey.rating) \(record.survey.text)") }
+        if let survey = record.survey { lines.add("survey", "\(survey.rating) \(survey.text)") }
         if record.unread { lines.add("unread", "the customer's last words") }
         lines.add("entries", "\(record.entryCount)")
         return lines.text
     }
 
     static func people(_ requester: CaseRequester) -> String {
-        [requester.name, requester.address, requester.phone, requester.principal]
+        [requester.name, requester.address, requester.phone, requester.principal.rawValue]
             .filter { !$0.isEmpty }
             .joined(separator: ", ")
     }
@@ -94,11 +94,10 @@ struct FieldLines {
 extension CaseEscalationTarget {
     /// The escalation target as text, such as `queue support`, `team second-line` or `supervisor`.
     var text: String {
-        switch target {
+        switch self {
         case .queue(let name): "queue \(name)"
         case .team(let name): "team \(name)"
         case .supervisor: "supervisor"
-        case nil: ""
         }
     }
 }
@@ -188,10 +187,10 @@ extension CaseDetails {
             .init("tags", .array(tags.map { .string($0) })),
             .init("fields", NamedValues.json(fields)),
             .init("links", .array(links.map(\.json))),
-            .init("escalation", hasEscalation ? escalationJSON : .null),
+            .init("escalation", escalationJSON),
             .init("help_calls", .array(helpCalls.map(\.json))),
             .init("parked_reason", .optional(parkedReason)),
-            .init("external_wait", hasExternalWait ? externalWaitJSON : .null),
+            .init("external_wait", externalWaitJSON),
             .init("resolved_at", Times.json(resolvedAt)),
             .init("due_at", Times.json(dueAt)),
             .init("silence_solves", .bool(silenceSolves)),
@@ -201,28 +200,30 @@ extension CaseDetails {
             .init("closed_at", Times.json(closedAt)),
             .init("archived_at", Times.json(archivedAt)),
             .init("reopen_count", .unsigned(UInt64(reopenCount))),
-            .init("survey", hasSurvey ? survey.json : .null),
+            .init("survey", survey?.json ?? .null),
             .init("review", reviewJSON),
             .init("senders", sendersJSON),
             .init("unread", .bool(unread)),
             .init("entry_count", .unsigned(entryCount)),
             .init("first_response_at", Times.json(firstResponseAt)),
             .init("deliveries", .array(deliveries.map(\.json))),
-            .init("draft", hasDraft ? draft.json : .null),
+            .init("draft", draft?.json ?? .null),
             .init("actions", .array(actions.map { .string($0) })),
         ])
     }
 
     private var escalationJSON: JSONValue {
-        .object([
-            .init("by", .string(escalation.by)),
+        guard let escalation else { return .null }
+        return .object([
+            .init("by", .string(escalation.by.rawValue)),
             .init("reason", .string(escalation.reason)),
             .init("target", .optional(escalation.target.text)),
         ])
     }
 
     private var externalWaitJSON: JSONValue {
-        .object([
+        guard let externalWait else { return .null }
+        return .object([
             .init("party", .string(externalWait.party)),
             .init("reason", .string(externalWait.reason)),
         ])
@@ -238,7 +239,7 @@ extension CaseHelpCall {
 extension CaseRequester {
     var json: JSONValue {
         .object([
-            .init("principal", .optional(principal)),
+            .init("principal", .optional(principal.rawValue)),
             .init("name", .optional(name)),
             .init("address", .optional(address)),
             .init("phone", .optional(phone)),
@@ -248,7 +249,7 @@ extension CaseRequester {
 
 extension CaseDetails {
     fileprivate var reviewJSON: JSONValue {
-        guard hasReview else { return .null }
+        guard let review else { return .null }
         return .object([
             .init("mark", .unsigned(UInt64(review.mark))),
             .init("remarks", .string(review.remarks)),

@@ -32,7 +32,7 @@ struct CreateCommand: AsyncParsableCommand {
     var requesterPhone: String = ""
 
     @Option(help: "How it came in: email, chat, call or api.", transform: CaseChannel.parse)
-    var channel: CaseChannel = .unspecified
+    var channel: CaseChannel?
 
     @Option(help: "A channel detail, such as number=+468123456. Repeatable.")
     var channelInfo: [String] = []
@@ -41,7 +41,7 @@ struct CreateCommand: AsyncParsableCommand {
     var queue: String = ""
 
     @Option(help: "low, normal, high or urgent.", transform: CasePriority.parse)
-    var priority: CasePriority = .unspecified
+    var priority: CasePriority?
 
     @Option(help: "A tag. Repeatable.")
     var tag: [String] = []
@@ -76,12 +76,12 @@ struct CreateCommand: AsyncParsableCommand {
             new.fields = fields
             new.links = links
             new.asOwner = asOwner
-            let who = CaseRequester.with {
-                $0.principal = requester
-                $0.name = requesterName
-                $0.address = requesterAddress
-                $0.phone = requesterPhone
-            }
+            let who = CaseRequester(
+                principal: .init(requester),
+                name: requesterName,
+                address: requesterAddress,
+                phone: requesterPhone
+            )
             if who != CaseRequester() { new.requester = who }
             let options = CaseCallOptions(idempotencyKey: session.key ?? session.client.makeKey())
             new.files = try await session.upload(attached.file, for: nil, options)
@@ -105,9 +105,6 @@ struct CreateCommand: AsyncParsableCommand {
 enum NamedValues {
     static func read(_ text: String, option: String) throws -> CaseNamedValue {
         let pair = try Texts.pair(text, option: option)
-        return CaseNamedValue.with {
-            $0.name = pair.name
-            $0.value = pair.value
-        }
+        return CaseNamedValue(pair.name, pair.value)
     }
 }

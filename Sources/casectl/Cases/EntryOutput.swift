@@ -21,7 +21,7 @@ extension CaseEntry {
             .init("to", .optional(to)),
             .init("attachments", .array(attachments.map(\.json))),
             .init("interaction", NamedValues.pairs(interaction)),
-            .init("has_raw", .bool(hasRaw_p)),
+            .init("has_raw", .bool(hasRaw)),
         ])
     }
 
@@ -86,7 +86,7 @@ extension CaseAttachment {
             .init("file_name", .string(fileName)),
             .init("media_type", .string(mediaType)),
             .init("bytes", .unsigned(byteCount)),
-            .init("sha256", .string(Hex.encode(sha256))),
+            .init("sha256", .string(sha256.description)),
         ])
     }
 }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CaseClient
+import Foundation
 
 struct FileOptions: ParsableArguments {
     @Option(help: "A file to attach. Repeatable; 25 MiB in all.", completion: .file()) var file:
@@ -49,7 +50,7 @@ struct FileCommand: SessionCommand {
                 index: position - 1,
                 chunk: number
             )
-            try Terminal.write(chunk.content)
+            try Terminal.write(Data(chunk.content))
             guard chunk.more else { return }
         }
     }

@@ -150,7 +150,7 @@ struct ListCommand: SessionCommand {
         query.pageSize = all ? 500 : UInt32(min(limit, 500))
         query.order =
             switch order {
-            case nil: .unspecified
+            case nil: nil
             case .newest: .createdDescending
             case .oldest: .created
             case .queue: .queue
@@ -183,7 +183,7 @@ struct ListCommand: SessionCommand {
             // Stop if the page token did not advance, to avoid an endless loop.
             if page.nextPageToken == query.pageToken { break }
             query.pageToken = page.nextPageToken
-            reach = page.hasReach ? page.reach : nil
+            reach = page.reach
         } while left > 0 && !query.pageToken.isEmpty
         if session.format == .table { try Terminal.write(table.text) }
         if let reach, session.format == .table { Terminal.note("casectl: \(reach.text)") }

@@ -67,26 +67,6 @@ struct StatsCommand: SessionCommand {
     }
 }
 
-extension FigurePart: Labelled {
-    init?(label: String) {
-        guard let found = Self.allCases.first(where: { $0.label == label }), !label.isEmpty else {
-            return nil
-        }
-        self = found
-    }
-
-    /// The name on the command line. Empty for values that the user can't select.
-    var label: String {
-        switch self {
-        case .queue: "queue"
-        case .team: "team"
-        case .agent: "agent"
-        case .channel: "channel"
-        case .unspecified, .UNRECOGNIZED: ""
-        }
-    }
-}
-
 extension Figures {
     fileprivate var backlog: UInt64 { waiting + open + pending }
 
@@ -96,7 +76,6 @@ extension Figures {
         case .team: team
         case .agent: agent
         case .channel: channel.label
-        case .unspecified, .UNRECOGNIZED: ""
         }
     }
 

@@ -168,23 +168,25 @@ extension Session {
             try await Task.sleep(for: Self.pollInterval)
             status = try await client.backupStatus()
         }
-        guard status.hasTarget else { throw Failure(.conflict, "the backup was stopped meanwhile") }
+        guard status.target != nil else {
+            throw Failure(.conflict, "the backup was stopped meanwhile")
+        }
         return status
     }
 }
 
 extension BackupStatus {
     fileprivate var drillText: String {
-        if drillRequestedAt > drill.startedAt { return "waiting for the coordinator" }
+        if drillRequestedAt > drill.startedAt.rawValue { return "waiting for the coordinator" }
         if isDrilling { return "\(drill.shards) of \(groups - 1) shards are verified" }
-        if drill.finishedAt == 0 { return "none yet: run casectl backup verify" }
+        if drill.finishedAt == .zero { return "none yet: run casectl backup verify" }
         return drill.problem.isEmpty
-            ? "passed at \(Times.text(drill.finishedAt)): \(drill.cases) cases restored, every audit chain intact"
-            : "FAILED at \(Times.text(drill.finishedAt)): \(drill.problem)"
+            ? "passed at \(Times.text(drill.finishedAt.rawValue)): \(drill.cases) cases restored, every audit chain intact"
+            : "FAILED at \(Times.text(drill.finishedAt.rawValue)): \(drill.problem)"
     }
 
     fileprivate var text: String {
-        guard hasTarget else { return "there is no backup: run casectl backup create TARGET\n" }
+        guard let target else { return "there is no backup: run casectl backup create TARGET\n" }
         var lines = FieldLines()
         lines.add(
             "target",
@@ -202,14 +204,17 @@ extension BackupStatus {
             lines.add("DAMAGED", "some times before \(Times.text(damagedBefore))")
         }
         lines.add("drill", drillText)
-        if verifiedAt != drill.finishedAt { lines.add("last passed", Times.text(verifiedAt)) }
+        if verifiedAt != drill.finishedAt.rawValue {
+            lines.add("last passed", Times.text(verifiedAt))
+        }
         for problem in problems { lines.add("PROBLEM", "node \(problem.node): \(problem.reason)") }
         return lines.text
     }
 
     fileprivate var json: JSONValue {
         .object([
-            .init("target", .optional(target.location)), .init("encrypted", .bool(encrypted)),
+            .init("target", .optional(target?.location ?? "")),
+            .init("encrypted", .bool(encrypted)),
             .init("keep_ms", .number(keep)),
             .init("restorable_from", Times.json(restorableFrom)),
             .init("restorable_until", Times.json(restorableUntil)),
@@ -218,7 +223,7 @@ extension BackupStatus {
                 .array(
                     problems.map {
                         .object([
-                            .init("node_id", .unsigned($0.node)),
+                            .init("node_id", .unsigned($0.node.rawValue)),
                             .init("reason", .string($0.reason)),
                         ])
                     }

@@ -54,13 +54,13 @@ struct ClockCommand: AsyncParsableCommand {
     private static func judge(isRight: Bool, _ global: GlobalOptions) async throws {
         try await Session.run(global) { session in
             let status = try await session.client.clusterStatus()
-            guard status.hasClockStep else {
+            guard let step = status.clockStep else {
                 throw Failure(
                     .refused,
                     "node \(status.nodeID) has no clock jump to accept or refuse"
                 )
             }
-            let time = try await session.client.judgeClock(isRight: isRight, status.clockStep)
+            let time = try await session.client.judgeClock(isRight: isRight, step)
             try session.show(
                 .object([
                     .init("accepted", .bool(isRight)),

@@ -137,7 +137,7 @@ extension ClusterStatus {
         lines.add("directory", "version \(directoryVersion)")
         lines.add("log", "\(logBytes) bytes")
         lines.add("RESTORED", restoreStage.advice)
-        if hasClockStep { lines.add("TIME", clockStep.text) }
+        if let clockStep { lines.add("TIME", clockStep.text) }
         var members = Table("NODE", "ADDRESS", "PEER ADDRESS", "ALIVE", "LEADS")
         for node in nodes {
             let leads = groups.count { $0.leader == node.nodeID }
@@ -193,9 +193,9 @@ extension ClusterStatus {
             .init("incarnation", .unsigned(incarnation)),
             .init("shard_count", .unsigned(UInt64(shardCount))),
             .init("directory_version", .unsigned(directoryVersion)),
-            .init("stage", .string(restoreStage.label)),
+            .init("stage", .string(restoreStage.name)),
             .init("log_bytes", .unsigned(logBytes)),
-            .init("clock_step", hasClockStep ? clockStep.json : .null),
+            .init("clock_step", clockStep?.json ?? .null),
             .init("nodes", .array(nodes.map(\.json))),
             .init("groups", .array(groups.map(Self.json))),
         ])

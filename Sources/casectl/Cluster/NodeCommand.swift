@@ -270,32 +270,21 @@ extension NodeGroupProgress {
 
     fileprivate var text: String {
         switch role {
-        case .none: "\(name) nothing yet"
+        case .nothing: "\(name) nothing yet"
         case .learner where caughtUp: "\(name) learner, caught up"
         case .learner: "\(name) learner, \(lag) entries behind"
         case .voter: "\(name) voter"
-        case .unspecified, .UNRECOGNIZED: "\(name) unknown"
+        case nil: "\(name) unknown"
         }
     }
 
     fileprivate var json: JSONValue {
         .object([
             .init("group", .unsigned(UInt64(group))),
-            .init("role", .string(role.name)),
-            .init("wanted", .string(wanted.name)),
+            .init("role", .string(role.label)),
+            .init("wanted", .string(wanted.label)),
             .init("lag", .unsigned(lag)),
             .init("caught_up", .bool(caughtUp)),
         ])
-    }
-}
-
-extension NodeReplicaRole {
-    fileprivate var name: String {
-        switch self {
-        case .none: "none"
-        case .learner: "learner"
-        case .voter: "voter"
-        case .unspecified, .UNRECOGNIZED: "unknown"
-        }
     }
 }

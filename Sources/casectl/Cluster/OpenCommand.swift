@@ -43,15 +43,15 @@ struct OpenCommand: AsyncParsableCommand {
             }
             try session.show(
                 .object([
-                    .init("stage", .string(now.stage.label)),
+                    .init("stage", .string(now.stage.name)),
                     .init("restored_to", Times.json(before.restoredTo)),
                     .init("waiting_mails", .unsigned(before.waitingMails)),
                     .init("new_mails", .unsigned(before.newMails)),
                     .init("held_timers", .unsigned(before.heldTimers)),
                     .init("mailboxes_to_read", .array(now.mailboxes.map { .string($0) })),
                 ]),
-                "the cluster is \(now.stage.label)\n"
-                    + (now.stage == .unspecified ? unread.joined() : "")
+                "the cluster is \(now.stage.name)\n"
+                    + (now.stage == nil ? unread.joined() : "")
             )
         }
     }
@@ -84,14 +84,8 @@ struct OpenCommand: AsyncParsableCommand {
     }
 }
 
-extension PBRestoreStage {
-    var label: String {
-        switch self {
-        case .unspecified: "open"
-        case .readOnly: "read-only"
-        default: "\(self)"
-        }
-    }
+extension PBRestoreStage? {
+    var name: String { self?.label ?? "open" }
 
     var advice: String {
         switch self {

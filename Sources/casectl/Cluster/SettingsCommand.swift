@@ -72,7 +72,7 @@ extension ClusterSetting: ListRow {
             .init("name", .string(name)),
             .init("value", .string(value)),
             .init("default", .string(defaultValue)),
-            .init("description", .string(description_p)),
+            .init("description", .string(description)),
         ])
     }
 }

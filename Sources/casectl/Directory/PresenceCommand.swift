@@ -44,21 +44,3 @@ struct PresenceCommand: AsyncParsableCommand {
         }
     }
 }
-
-extension PrincipalPresence: Labelled {
-    init?(label: String) {
-        let found = Self.allCases.first { $0.label == label }
-        guard let found, !label.isEmpty else { return nil }
-        self = found
-    }
-
-    /// The name on the command line. Empty for values that can't be set.
-    var label: String {
-        switch self {
-        case .available: "available"
-        case .away: "away"
-        case .offline: "offline"
-        case .unspecified, .UNRECOGNIZED: ""
-        }
-    }
-}

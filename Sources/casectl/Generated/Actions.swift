@@ -2,7 +2,7 @@
 
 import ArgumentParser
 import CaseClient
-import CaseProtocol
+import CaseModel
 
 extension CaseCommand {
     static let verbs = [
@@ -112,7 +112,7 @@ struct SubmitSurveyVerb: CaseVerb {
         aliases: ["submit-survey"]
     )
     @Option(name: .customLong("rating"), help: .init("The rating, from 1 to 5.", valueName: "rating"))
-    var rating: UInt32
+    var rating: UInt8
     @Option(name: .customLong("text"), help: .init("An optional comment. Use - for standard input.", valueName: "text"))
     var text: String = ""
     @OptionGroup var target: VerbOptions
@@ -476,8 +476,8 @@ struct MarkSenderVerb: CaseVerb {
     )
     @Option(name: .customLong("address"), help: .init("The address, without a display name.", valueName: "address"))
     var address: String
-    @Option(name: .customLong("as"), help: .init("The sender's role in the case. One of: \(PBSenderKind.choices).", valueName: "kind"), transform: PBSenderKind.parse)
-    var kind: PBSenderKind
+    @Option(name: .customLong("as"), help: .init("The sender's role in the case. One of: \(SenderKind.choices).", valueName: "kind"), transform: SenderKind.parse)
+    var kind: SenderKind
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
         .markSender(address, as: kind)

@@ -26,7 +26,7 @@ struct IntakeTally {
             case .attached: attached += 1
             case .followUp: followUps += 1
             case .refused: refused += 1
-            case .unspecified, .UNRECOGNIZED: attached += 1
+            case nil: attached += 1
             }
         }
         if session.format == .json { try Terminal.write(receipt.json(name).text + "\n") }

@@ -1,42 +1,18 @@
 import ArgumentParser
-import CaseClient
-
-// Labels in the requested language. JSON output always uses the English labels, because programs
-// compare them.
+import CaseModel
+import ClusterPrimitives
 
 extension Session {
-    func label(_ status: CaseState) -> String {
-        language == .sv ? status.swedish : status.label
-    }
-
-    func label(_ priority: CasePriority) -> String {
-        language == .sv ? priority.swedish : priority.label
-    }
-
-    func label(_ channel: CaseChannel) -> String {
-        language == .sv ? channel.swedish : channel.label
-    }
-
-    func label(_ role: PrincipalRole) -> String {
-        language == .sv ? role.swedish : role.label
+    /// A value's name in the requested language. JSON output always uses the English labels, because
+    /// programs compare them.
+    func label(_ value: (some SwedishNamed)?) -> String {
+        language == .sv ? value.swedish : value.label
     }
 }
 
-/// A protocol enum whose labels can be used as the values of a command-line option.
-protocol Labelled: CaseIterable {
-    init?(label: String)
-    var label: String { get }
-}
-
-extension CaseState: Labelled {}
-extension CasePriority: Labelled {}
-extension CaseChannel: Labelled {}
-extension PrincipalRole: Labelled {}
-extension CaseLinkKind: Labelled {}
-extension CaseSenderKind: Labelled {}
-
-extension Labelled {
-    static var labels: [String] { allCases.map(\.label).filter { !$0.isEmpty } }
+// The labels of an enumeration are the values of its command-line option.
+extension ProtoEnumeration {
+    static var labels: [String] { allCases.map(\.label) }
 
     static var choices: String { labels.joined(separator: ", ") }
 

@@ -65,8 +65,10 @@ struct EscalateVerb: CaseVerb {
     }
 
     func action() throws -> CaseOperation {
-        let whom: CaseOperation.EscalationTarget =
-            if let toQueue { .queue(toQueue) } else if let toTeam { .team(toTeam) } else {
+        let whom: CaseEscalationTarget =
+            if let toQueue { .queue(.init(toQueue)) } else if let toTeam {
+                .team(.init(toTeam))
+            } else {
                 .supervisor
             }
         return .escalate(
@@ -125,7 +127,7 @@ struct UpdateVerb: CaseVerb {
     var requesterPhone: String?
 
     @Option(help: "low, normal, high or urgent; staff only.", transform: CasePriority.parse)
-    var priority: CasePriority = .unspecified
+    var priority: CasePriority?
 
     @Option(
         help: "A custom field, as name=value; an empty value removes it. Repeatable; staff only."
@@ -136,16 +138,16 @@ struct UpdateVerb: CaseVerb {
 
     func validate() throws {
         let texts = [title, requesterName, requesterAddress, requesterPhone]
-        guard texts.contains(where: { $0 != nil }) || priority != .unspecified || !field.isEmpty
+        guard texts.contains(where: { $0 != nil }) || priority != nil || !field.isEmpty
         else { throw ValidationError("say what to change: --title, --priority, --field …") }
     }
 
     func action() throws -> CaseOperation {
         var update = CaseUpdate()
-        if let title { update.title = title }
-        if let requesterName { update.requesterName = requesterName }
-        if let requesterAddress { update.requesterAddress = requesterAddress }
-        if let requesterPhone { update.requesterPhone = requesterPhone }
+        update.title = title
+        update.requesterName = requesterName
+        update.requesterAddress = requesterAddress
+        update.requesterPhone = requesterPhone
         update.priority = priority
         update.fields = try field.map { try NamedValues.read($0, option: "--field") }
         return .update(update)

@@ -8,4 +8,3 @@ typealias ClientAction = CaseOperation
 typealias ClientEntry = CaseEntry
 typealias ClientReceipt = CommandReceipt
 typealias ClientRecord = CaseDetails
-typealias ClientStatus = CaseState

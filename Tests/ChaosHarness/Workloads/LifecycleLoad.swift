@@ -84,11 +84,9 @@ final class LifecycleLoad: Workload {
         )
     }
 
-    private static func status(_ wire: ClientStatus) throws -> CaseStatus {
-        guard let raw = UInt8(exactly: wire.rawValue),
-            let status = CaseStatus(rawValue: raw)
-        else { throw ChaosError.noService("a status that the model does not know: \(wire)") }
-        return status
+    private static func status(_ wire: CaseStatus?) throws -> CaseStatus {
+        guard let wire else { throw ChaosError.noService("a response without a status") }
+        return wire
     }
 
     func run(_ stage: Stage) async throws {
@@ -196,8 +194,8 @@ final class LifecycleLoad: Workload {
             if let id = book.withLock({ $0.current })?.description {
                 let found = await stage.read { try await client.get(id) }
                 let page = await stage.read { try await client.history(id, pageSize: 500) }
-                var texts = try (page?.entries ?? []).map { try $0.jsonString() }
-                if let found { texts.append(try found.jsonString()) }
+                var texts = (page?.entries ?? []).map { String(describing: $0) }
+                if let found { texts.append(String(describing: found)) }
                 judge(stage, id, texts)
             }
             await stage.rest()

@@ -1,0 +1,106 @@
+// Written by Protocol/generate from casecluster/node. Do not edit.
+
+import CaseModel
+import CoordinatorCore
+
+extension PBCase {
+    init(_ value: CaseRecord) {
+        self.init()
+        self.id = value.id.description
+        self.version = value.version
+        self.status = value.status
+        self.title = value.title
+        self.requester = value.requester
+        self.channel = value.channel
+        self.channelInfo = value.channelInfo
+        self.createdAt = value.createdAt.rawValue
+        self.updatedAt = value.updatedAt.rawValue
+        if let item = value.owner { self.owner = item.rawValue }
+        self.queue = value.queue.rawValue
+        self.team = value.team.rawValue
+        self.priority = value.priority
+        self.tags = value.tags
+        self.fields = value.fields
+        for item in value.links { self.links.append(.init(item)) }
+        self.escalation = value.escalation
+        self.queuedAt = value.queuedAt.rawValue
+        if let item = value.parkedReason { self.parkedReason = item }
+        if let item = value.resolvedAt { self.resolvedAt = item.rawValue }
+        if let item = value.lastMessage { self.lastMessage = .init(item) }
+        if let item = value.dueAt { self.dueAt = item.rawValue }
+        if let item = value.closedAt { self.closedAt = item.rawValue }
+        if let item = value.archivedAt { self.archivedAt = item.rawValue }
+        self.reopenCount = value.reopenCount
+        if let item = value.firstResponseAt { self.firstResponseAt = item.rawValue }
+        self.entryCount = value.entryCount
+        self.survey = value.survey
+        self.copies = value.copies
+        for item in value.helpCalls { self.helpCalls.append(.init(item)) }
+        self.senders = value.senders
+        self.review = value.review
+    }
+}
+
+extension PBLastMessage {
+    package init(_ value: LastMessage) {
+        self.init()
+        self.text = value.text
+        self.from = value.from.rawValue
+        self.at = value.at.rawValue
+    }
+}
+
+extension PBHelpCall {
+    package init(_ value: HelpCall) {
+        self.init()
+        self.reason = value.reason
+        self.since = value.since.rawValue
+    }
+}
+
+extension PBReceipt {
+    package init(_ value: CaseReceipt) {
+        self.init()
+        self.version = value.version
+        self.status = value.status
+        if let item = value.owner { self.owner = item.rawValue }
+        self.at = value.at.rawValue
+    }
+}
+
+extension PBMailbox {
+    package init(_ value: Mailbox) {
+        self.init()
+        self.address = value.address
+        self.imap = value.imap
+        self.smtp = value.smtp
+        self.user = value.user
+        self.provider = value.provider
+        self.connectedAt = value.connectedAt.rawValue
+        self.problem = value.problem
+        self.takesTags = value.takesTags
+    }
+}
+
+extension PBMailProvider {
+    package init(_ value: MailProvider) {
+        self.init()
+        self.name = value.name
+        self.authorizeURL = value.authorizeURL
+        self.tokenURL = value.tokenURL
+        self.scopes = value.scopes
+        self.imap = value.imap
+        self.smtp = value.smtp
+        self.clientID = value.clientID
+    }
+}
+
+extension PBBackupStatus {
+    package init(_ value: BackupRecord) {
+        self.init()
+        self.problems = value.problems
+        self.drillRequestedAt = value.drillRequestedAt.rawValue
+        self.drill = value.drill
+        self.verifiedAt = value.verifiedAt.rawValue
+    }
+}
