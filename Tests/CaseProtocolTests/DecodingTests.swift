@@ -34,7 +34,7 @@ import Testing
 
     @Test(arguments: [
         ("f20102 2809", "update.priority", "has a value that is unknown to this program"),
-        ("f20102 288102", "update", "ends within a number"),
+        ("f20102 2881", "update", "ends within a number"),
         ("8a0303 0a0161", "mark_sender.kind", "is required"),
         ("920203 088502", "submit_survey.rating", "is out of range"),
         ("820104 1202 1800", "escalate.target.supervisor", "must be true"),

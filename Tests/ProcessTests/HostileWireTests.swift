@@ -248,7 +248,13 @@ struct HostileWireTests {
                 try await scene.expect(lost, .unimplemented, words: path)
             }
             garbled.message = [0xFF, 0xFF, 0xFF, 0xFF]
-            try await scene.expect(garbled, .invalidArgument, words: "GetRequest")
+            try await scene.expect(
+                garbled,
+                .invalidArgument,
+                "invalid-request",
+                field: "request",
+                words: "GetRequest"
+            )
             long.metadata["x-long"] = String(repeating: "h", count: 17_000)
             try await scene.expect(long, .resourceExhausted, words: "header")
         }

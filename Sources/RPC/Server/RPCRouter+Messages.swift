@@ -49,8 +49,11 @@ extension CallMessage {
             try self.init(decoding: bytes, from: .request)
         } catch {
             let advice = error.isUnknown ? ": correct it, or upgrade the cluster" : ""
-            let field = error.path.isEmpty ? "request" : error.path
-            throw RPCStatus(.invalid(field, error.problem + advice))
+            guard error.path.isEmpty else {
+                throw RPCStatus(.invalid(error.path, error.problem + advice))
+            }
+            let type = "\(Self.self)".trimmingPrefix("PB")
+            throw RPCStatus(.invalid("request", "is not a \(type): \(error.problem)\(advice)"))
         }
     }
 
