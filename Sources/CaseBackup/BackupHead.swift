@@ -52,7 +52,15 @@ extension BackupHead {
     }
 }
 
+/// The highest log index that a backup may name. Anyone who can write to an unencrypted backup can
+/// forge its numbers, and sums of them must not overflow.
+private let indexMax = LogIndex(1 << 62)
+
 extension GroupProgress {
+    package var brokenInvariant: String? {
+        max(copied, shipped) > indexMax ? "an index is too high" : nil
+    }
+
     /// True if the backup has a snapshot of the group, and no log entries are missing between that
     /// snapshot and the uploaded log.
     var isWhole: Bool { base > .zero && copied >= base }
@@ -83,10 +91,16 @@ extension GroupProgress {
 }
 
 extension EntryRun {
+    package var brokenInvariant: String? { after > indexMax ? "its index is too high" : nil }
+
     var last: LogIndex { LogIndex(after.rawValue + UInt64(entries.count)) }
 }
 
 extension BackupManifest {
+    package var brokenInvariant: String? {
+        shardCount > ShardID.countMax ? "has too many shards" : nil
+    }
+
     /// The IDs of all Raft groups: first the system group, then the shards.
     var groups: [GroupID] { (0...shardCount).map(GroupID.init) }
 }

@@ -37,7 +37,13 @@ struct DirectoryStore: ObjectStore {
 
     func get(_ name: String) throws -> [UInt8]? {
         let path = "\(root)/\(name)"
-        return try isThere(path) ? Array(try Data(contentsOf: URL(filePath: path))) : nil
+        guard try isThere(path) else { return nil }
+        var file = stat()
+        guard stat(path, &file) == 0 else { throw failure(path) }
+        guard file.st_mode & S_IFMT == S_IFREG, file.st_size <= BackupLimits.objectBytesMax else {
+            throw Damage("\(path) is too large, or is not a file")
+        }
+        return Array(try Data(contentsOf: URL(filePath: path)))
     }
 
     func list(_ folder: String) throws -> [String] {

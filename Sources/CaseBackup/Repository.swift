@@ -195,7 +195,7 @@ package struct Repository: Sendable {
 package struct Damage: Error, CustomStringConvertible {
     package let description: String
 
-    init(_ description: String) { self.description = description }
+    package init(_ description: String) { self.description = description }
 }
 
 extension Collection where Element: Sendable {

@@ -79,10 +79,12 @@ extension Shipper {
     }
 
     /// Returns the store copies to keep: all copies within the retention period, and the last copy
-    /// before that period.
+    /// before that period. The period ends at the latest restorable time, so that one node's long
+    /// failure cannot leave the backup without a time that all groups have.
     private func keptCopies(of group: GroupID) throws -> ArraySlice<Repository.Dated> {
-        let (copies, now) = (try repository.copies(of: group), clock.now())
-        return copies[(copies.lastIndex { $0.time + plan.keep <= now } ?? 0)...]
+        let copies = try repository.copies(of: group)
+        let end = min(clock.now(), progress.withLock { $0.groups.map(\.mark.time).min() } ?? .zero)
+        return copies[(copies.lastIndex { $0.time + plan.keep <= end } ?? 0)...]
     }
 
     package var isExpiryDue: Bool { unexpired.withLock { !$0.isEmpty } }

@@ -59,7 +59,7 @@ package final class Shipper: Sendable {
         }
     }
 
-    /// Runs one backup round. Reads the other nodes' progress, uploads new log entries and the IDs
+    /// Runs one backup round. Reads all nodes' progress, uploads new log entries and the IDs
     /// of erased cases, then saves this node's progress. This is a blocking call.
     package func ship(_ replicas: [any BackupSource], members: [NodeID]) throws {
         try round.withLock { _ in
@@ -69,11 +69,10 @@ package final class Shipper: Sendable {
             guard manifest.begunAt == plan.begunAt else {
                 throw BackupError("\(repository.location) holds another backup by now")
             }
-            let others = try repository.head(
-                of: manifest,
-                nodes: head == nil ? nil : members.filter { $0 != node }
-            )
-            progress.withLock { $0.merge(others) }
+            // Read this node's own record too. It is ahead if a virtual machine was reverted
+            // together with its memory.
+            let stored = try repository.head(of: manifest, nodes: head == nil ? nil : members)
+            progress.withLock { $0.merge(stored) }
 
             let time = clock.now()
             let leaders = replicas.confirmedLeaders().map {

@@ -51,6 +51,8 @@ struct RestoreCommand: AsyncParsableCommand {
         help:
             "Serve the backup for looking things up, until you press Ctrl-C. Uses port \(readOnlyPort) and a temporary directory unless flags name others, and ignores the node's environment and file."
     ) var readOnly = false
+    @Flag(help: "Start empty shards for those whose copies in the backup are damaged.")
+    var acceptMissingShards = false
     @Option(help: "json prints the report as one object.") var output = OutputFormat.text
     @OptionGroup(visibility: .hidden) var options: NodeFlags
 
@@ -113,9 +115,13 @@ struct RestoreCommand: AsyncParsableCommand {
             at: time,
             secretKeys: secretKeys,
             replaces: replace,
-            isReadOnly: readOnly
+            isReadOnly: readOnly,
+            acceptsMissingShards: acceptMissingShards
         )
         var lines = ["Restored \(report.cases) cases as they were at \(report.restoredTo)."]
+        lines += report.shards.filter { $0.lastEntryAt == nil }.map {
+            "Shard \($0.shard) is LOST with all its cases."
+        }
         if report.erasedAgain > 0 {
             lines.append("\(report.erasedAgain) of them were erased later, and stay erased.")
         }

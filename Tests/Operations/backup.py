@@ -93,7 +93,10 @@ with Cluster() as cluster:
         content = path.read_bytes()
         path.write_bytes(content[:-1] + bytes([content[-1] ^ 1]))
         cluster.refuses(f"{path.name} is damaged", "admin", "backup", "verify")
-    assert f"{block.name} is damaged" in restored(*KEY)
+    assert f"{block.name} is damaged" in restored(*KEY) and "--accept-missing-shards" in restored(*KEY)
+    shards = cluster.offline(9, "restore", "backup", "--replace", "--accept-missing-shards", *KEY)["shards"]
+    kept = [shard["cases"] for shard in shards if shard.get("last_entry_at")]
+    assert kept == [sum(cluster.ctl("admin", "cluster", "status")[0]["groups"][3 - int(block.parent.name)]["cases_by_status"])], shards
     backup("create", "backup", *KEY, "--keep", "10s")
     assert backup("verify")["drill_cases"] == 5
 
@@ -106,6 +109,13 @@ with Cluster() as cluster:
     (cluster.work / "data-2/admin.token").unlink()
 
     until("old copies and blocks expire", lambda: not first & (objects("copies/*/*") | objects("blocks/*/*")))
+    # The folder is older than 10 s. A cluster that has forgotten its --keep must not apply another one to it.
+    backup("create", "other", "--keep", "10s")
+    cluster.refuses("keep: is required", "admin", "backup", "create", "backup", *KEY)
+    with open(cluster.work / "other/manifest", "wb") as manifest:
+        manifest.truncate(1 << 40)
+    until("a huge object is refused", lambda: "is too large" in str(backup("status")["problems"]))
+    backup("create", "backup", *KEY, "--keep", "10s")
     create()
     cluster.stop(1)
     try:

@@ -83,6 +83,13 @@ struct BackupService: Sendable {
             }
         } catch { throw WireError.invalid("target", "\(error)") }
 
+        guard request.keep > 0 || old?.plan.begunAt == begunAt || now < begunAt + keep else {
+            throw WireError.invalid(
+                "keep",
+                "is required to resume this backup, which began at \(begunAt): with \(keep), its older data would be removed"
+            )
+        }
+
         func seal(_ text: String) throws -> [UInt8] {
             text.isEmpty ? [] : try context.secretKeys.seal(text)
         }

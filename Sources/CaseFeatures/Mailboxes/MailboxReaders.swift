@@ -123,6 +123,7 @@ final class MailboxReaders: Sendable {
         var failures = 0
         var leftovers = Leftovers()
         while let mailbox = assigned(address), await pause(min(Self.interval, .seconds(failures))) {
+            let rereadBefore = leftovers.reread.uid
             do {
                 let account = try await accounts.account(of: mailbox)
                 let connection = try await blocking { [self] in
@@ -148,7 +149,9 @@ final class MailboxReaders: Sendable {
                 return
             } catch {
                 accounts.forget(address)
-                failures += 1
+                // A reported failure ends the hold on a restored cluster, so count anew while
+                // reading again makes progress.
+                failures = leftovers.reread.uid > rereadBefore ? 1 : failures + 1
                 // Mail servers drop idle connections, so report only repeated failures.
                 if failures > 1 {
                     await report((error as? WireError)?.message ?? "\(error)", of: address)

@@ -50,7 +50,8 @@ package struct Restore: Sendable {
         at time: Timestamp?,
         secretKeys: String?,
         replaces: Bool,
-        isReadOnly: Bool
+        isReadOnly: Bool,
+        acceptsMissingShards: Bool
     ) throws -> RestoreReport {
         guard configuration.join.isEmpty else {
             throw ConfigurationError(
@@ -80,37 +81,44 @@ package struct Restore: Sendable {
             }
             let restorer: Restorer
             do {
-                restorer = try rebuild(from: repository, at: time, skipsLastCopy: false, scratch)
+                restorer = try rebuild(from: repository, at: time, .newestCopies, scratch)
             } catch let damage as Damage {
                 progress("\(damage); trying older copies")
-                // If the older copies are damaged too, throw `damage` from the newest copy, because
-                // that error tells the operator what to do.
                 do {
-                    restorer = try rebuild(from: repository, at: time, skipsLastCopy: true, scratch)
-                } catch is Damage { throw damage }
+                    restorer = try rebuild(from: repository, at: time, .olderCopies, scratch)
+                } catch is Damage {
+                    // Report the newest copy's damage, because that error tells the operator what
+                    // to do.
+                    guard acceptsMissingShards else { throw damage }
+                    restorer = try rebuild(from: repository, at: time, .intactShards, scratch)
+                }
             }
             return try install(
                 Outcome(
                     cut: restorer.time,
                     members: configuration.initialMembers,
                     erasures: restorer.laterErasures(),
-                    isReadOnly: isReadOnly
+                    isReadOnly: isReadOnly,
+                    acceptsMissingShards: acceptsMissingShards
                 )
             )
         }
     }
 
+    /// The parts of a backup that a restore uses, in the order in which it tries them.
+    private enum Attempt { case newestCopies, olderCopies, intactShards }
+
     private func rebuild(
         from repository: Repository,
         at time: Timestamp?,
-        skipsLastCopy: Bool,
+        _ attempt: Attempt,
         _ scratch: Scratch
     ) throws -> Restorer {
         for path in [storePath, scratch.path] { try Scratch.empty(path) }
         let restorer = try Restorer(
             repository,
             at: time,
-            skipsLastCopy: skipsLastCopy,
+            skipsLastCopy: attempt == .olderCopies,
             scratch: scratch,
             progress: progress
         )
@@ -122,8 +130,19 @@ package struct Restore: Sendable {
             )
         }
         _ = try restorer.groups.map(threads: BackupLimits.fetchesMax) { group in
-            try restorer.rebuild(group, at: directory.location(of: group, in: storePath))
-            progress("\(group) is restored")
+            let location = directory.location(of: group, in: storePath)
+            do {
+                try restorer.rebuild(group, at: location)
+                progress("\(group) is restored")
+            } catch let damage as Damage {
+                guard let shard = group.shard else { throw damage }
+                guard attempt == .intactShards else {
+                    throw Damage(
+                        "\(damage): try an earlier --at, or give up the cases of shard \(shard) with --accept-missing-shards"
+                    )
+                }
+                try SnapshotInstaller(location: location, kind: .shard(shard)).removeStore()
+            }
         }
         return restorer
     }
