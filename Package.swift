@@ -197,6 +197,11 @@ let tests: [Target] = [
         path: "Tests/ProcessSupport"
     ),
     .target(
+        name: "NaiveShard",
+        dependencies: ["CaseModel", "ClusterPrimitives", "CoordinatorCore"],
+        path: "Tests/NaiveShard"
+    ),
+    .target(
         name: "HistoryChecker",
         dependencies: ["CaseModel", "ClusterPrimitives"],
         path: "Tests/HistoryChecker"
@@ -263,7 +268,7 @@ let tests: [Target] = [
     .testTarget(name: "RaftCoreTests", dependencies: ["RaftCore", "ClusterPrimitives"]),
     .testTarget(
         name: "CoordinatorCoreTests",
-        dependencies: ["CoordinatorCore", "CaseModel", "ClusterPrimitives"]
+        dependencies: ["CoordinatorCore", "CaseModel", "ClusterPrimitives", "NaiveShard"]
     ),
     .testTarget(
         name: "HTTP2TransportTests",
@@ -287,8 +292,7 @@ let tests: [Target] = [
         name: "CaseStoreTests",
         dependencies: [
             "CaseStore", "CaseModel", "CoordinatorCore", "ClusterPrimitives", "RaftCore", grdb,
-            "TestSupport",
-            grdbSQLite,
+            "NaiveShard", "TestSupport", grdbSQLite,
         ]
     ),
     .testTarget(

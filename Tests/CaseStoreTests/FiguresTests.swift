@@ -4,6 +4,7 @@ import TestSupport
 import Testing
 
 @testable import CaseStore
+@testable import NaiveShard
 
 /// Goal: the statistics agree with the case histories.
 /// Method: apply a random log and count its events independently.

@@ -5,6 +5,7 @@ import TestSupport
 import Testing
 
 @testable import CaseStore
+@testable import NaiveShard
 
 /// Compares lists with a naive filter, and paged results with the complete result.
 @Suite struct ListTests {
@@ -187,19 +188,23 @@ import Testing
     }
 
     /// The dispatcher's queries return exactly the new, escalated, assigned and open cases. This
-    /// holds both for a full scan and for a read of the change feed.
+    /// holds both for a full scan and for a read of the change feed. Each page equals the page of
+    /// `NaiveShard`, against which the dispatcher is tested.
     @Test func dispatcherFindsExactlyTheLiveCases() throws {
         let log = RandomLog(seed: 9, count: 2_000)
         let (directory, store) = try store(log)
         defer { withExtendedLifetime(directory) {} }
         let live: [CaseStatus] = [.new, .escalated, .assigned, .open]
         let expected = log.naive.cases.filter { live.contains($0.status) }
+        var view = log.naive.dispatch
+        view.floor = Int(store.state.feedFloor)
         for start in [DispatchPlace.start, .feed(through: 0)] {
             var (found, place) = ([CaseID: DispatchCase](), start)
             while true {
                 let page = try store.read { reader throws(StoreError) in
                     try reader.dispatch(from: place)
                 }
+                #expect(page == view.page(from: place, limit: 500))
                 for item in page.cases { found[item.id] = item }
                 place = page.next
                 if page.isLast { break }

@@ -3,6 +3,7 @@ import ClusterPrimitives
 import RaftCore
 
 @testable import CaseStore
+@testable import NaiveShard
 
 /// A seeded random log, with the result that `NaiveShard` gives for each entry.
 struct RandomLog {
@@ -16,7 +17,15 @@ struct RandomLog {
 
     init(seed: UInt64, count: Int, retention: StoreRetention = StoreRetention()) {
         random = SeededGenerator(seed: seed)
-        naive = NaiveShard(shard: shardUnderTest, retention: retention)
+        let limits = NaiveShard.Limits(
+            keyLifetime: retention.keyLifetime,
+            keySlack: retention.keySlack,
+            keyPageMax: retention.keyPageMax,
+            timerPause: StoreLimits.timerPause,
+            copyDelay: StoreLimits.copyDelay,
+            deliveryPatience: StoreLimits.deliveryPatience
+        )
+        naive = NaiveShard(shard: shardUnderTest, limits: limits)
         for _ in 0..<count { addOne() }
     }
 

@@ -5,6 +5,7 @@ import TestSupport
 import Testing
 
 @testable import CaseStore
+@testable import NaiveShard
 
 /// Uses random logs to compare the store with `NaiveShard`, and replicas with each other.
 @Suite struct ReplicaTests {
@@ -87,7 +88,7 @@ import Testing
             }
             for record in naive.cases {
                 let found = try reader.deliveries(of: record.id)
-                let expected = naive.deliveries.filter { $0.caseID == record.id }
+                let expected = naive.deliveries.filter { $0.caseID == record.id }.map(Delivery.init)
                 #expect(found == expected, "SIM_SEED=\(seed) \(record.id)")
             }
             let nextDueAt = try reader.nextDueAt()

@@ -1,7 +1,9 @@
 import CaseModel
 import ClusterPrimitives
+import Testing
 
 @testable import CoordinatorCore
+@testable import NaiveShard
 
 /// Simulates a system group, its shards and its coordinators with one clock and one seed.
 ///
@@ -21,10 +23,11 @@ struct CoordinatorSimulation {
 
     var random: SeededGenerator
     var cluster: TestCluster
-    var shards: [SimulatedShard]
+    var shards: [NaiveShard]
     var zone = ZoneRules.utc
     var isFaulty = false
-    var pageMax = 500
+    /// Replaces the limit of each sweep and of each page of the nightly job.
+    var pageMax: UInt32 = 500
     var presence = PresenceTimes()
     /// The milliseconds elapsed since the start, without clock error.
     var trueTime: Int64 = 0
@@ -34,6 +37,11 @@ struct CoordinatorSimulation {
     private(set) var coordinators: [(term: Term, value: Coordinator)] = []
     private(set) var isLeaderless = true
     private var deliveries: [(atTime: Int64, term: Term, delivery: Delivery)] = []
+    private var index: UInt64 = 0
+    /// The time at which each case from `addCase` is due to close.
+    private(set) var dueTimes: [CaseID: Timestamp] = [:]
+    /// The number of timers that each sweep fired, by shard.
+    private(set) var sweeps: [ShardID: [UInt32]] = [:]
     private(set) var outMax = 0
     private(set) var stopped = 0
     /// The number of cases that agents claimed themselves.
@@ -45,7 +53,7 @@ struct CoordinatorSimulation {
         random = SeededGenerator(seed: seed)
         cluster = TestCluster.founded(shards: UInt32(shardCount))
         cluster.must(.setSettings([NamedValue("night", schedule)]))
-        shards = [SimulatedShard](repeating: SimulatedShard(), count: shardCount)
+        shards = (0..<shardCount).map { NaiveShard(shard: ShardID(UInt16($0))) }
         self.zone = zone
     }
 
@@ -80,22 +88,72 @@ struct CoordinatorSimulation {
 
     // MARK: Shards
 
+    /// Applies a case command and returns the case's ID. The shard must accept the command.
+    @discardableResult
+    mutating func must(_ command: CaseCommand, in shard: ShardID) -> CaseID {
+        let result = apply(command, in: shard)
+        guard case .accepted(let receipt) = result else {
+            preconditionFailure("\(command.action.name): \(result)")
+        }
+        return receipt.id
+    }
+
     /// Adds a resolved case. Notifies the coordinator if the case is due earlier than all other
     /// cases in the shard.
-    mutating func addCase(to position: Int, dueAt: Timestamp) {
-        let known = shards[position].firstDue
-        shards[position].cases.append(SimulatedShard.Case(dueAt: dueAt))
-        guard known.map({ dueAt < $0 }) ?? true, let present = coordinators.last else { return }
+    mutating func addCase(to position: Int, dueAt: Timestamp, notifies: Bool = true) {
+        let (shard, known) = (shards[position].shard, shards[position].firstDue)
+        let owner = Actor.agent(TestCluster.admin)
+        let id = must(CaseCommand(actor: owner, action: .new(asOwner: true)), in: shard)
+        let window = max(.seconds(0), dueAt - shards[position].now)
+        let solve = CaseAction.proposeSolution(note: "Done", message: "Done")
+        must(CaseCommand(actor: owner, target: id, action: solve, reopenWindow: window), in: shard)
+        let dueAt = shards[position].now + window
+        dueTimes[id] = dueAt
+        guard notifies, known.map({ dueAt < $0 }) ?? true, let present = coordinators.last else {
+            return
+        }
         if isFaulty, chance(10) { return }
-        deliver(.event(.dueAt(ShardID(UInt16(position)), dueAt)), to: present.term)
+        deliver(.event(.dueAt(shard, dueAt)), to: present.term)
+    }
+
+    private mutating func apply(_ command: CaseCommand, in shard: ShardID) -> ShardResult {
+        var command = command
+        command.salt = [UInt8](repeating: 0, count: CaseLimits.saltBytes)
+        let scope = IdempotencyScope(
+            principal: command.actor.id,
+            method: "",
+            key: "\(index)",
+            requestHash: TestCluster.hash("")
+        )
+        return apply(.onCase(command, scope), in: shard)
+    }
+
+    private mutating func apply(_ command: ShardCommand, in shard: ShardID) -> ShardResult {
+        let position = Int(shard.rawValue)
+        var command = command
+        switch command {
+        case .sweep(let epoch, let asOf, _):
+            command = .sweep(epoch: epoch, asOf: asOf, limit: pageMax)
+        case .archivePage(let epoch, let night, let boundary, _):
+            command = .archivePage(epoch: epoch, night: night, boundary: boundary, limit: pageMax)
+        case .beginNight(_, let night, let boundary) where night > shards[position].night:
+            #expect(boundary > shards[position].boundary, "the boundary fell")
+        default: break
+        }
+        index += 1
+        let result = shards[position].apply(command, at: now, index: index)
+        if case .sweep = command, case .swept(let count, _, _) = result {
+            sweeps[shard, default: []].append(count)
+        }
+        return result
     }
 
     // MARK: People
 
     /// Notifies the coordinator that a shard's cases changed. The notification may be lost.
-    mutating func announce(_ position: Int) {
+    mutating func announce(_ shard: ShardID) {
         guard let present = coordinators.last, !(isFaulty && chance(10)) else { return }
-        deliver(.event(.shardChanged(ShardID(UInt16(position)))), to: present.term)
+        deliver(.event(.shardChanged(shard)), to: present.term)
     }
 
     /// Makes an agent claim a case if a randomly chosen coordinator grants a reservation. That
@@ -201,32 +259,19 @@ struct CoordinatorSimulation {
             step(event, at: term)
         case .tell(let shard, let command, let attemptID):
             var answer = ShardAnswer.failed
-            if !(isFaulty && chance(5)) {
-                let result = shards[Int(shard.rawValue)].apply(
-                    command,
-                    now: now,
-                    trueTime: trueTime,
-                    pageMax: pageMax
-                )
-                answer = ShardAnswer(result)
-            }
+            if !(isFaulty && chance(5)) { answer = ShardAnswer(apply(command, in: shard)) }
             if !(isFaulty && chance(10)) {
                 deliver(.event(.shardAnswered(attemptID, answer)), to: term)
             }
         case .read(let shard, let place, let attemptID):
-            let page = shards[Int(shard.rawValue)].desk.page(from: place)
+            let page = shards[Int(shard.rawValue)].dispatch.page(from: place, limit: 20)
             if !(isFaulty && chance(10)) { deliver(.event(.shardRead(attemptID, page)), to: term) }
         case .take(let id, let agent, let reservation):
-            let position = Int(id.shard.rawValue)
-            guard reservation.epoch == shards[position].epoch else { return }
-            let isTheirs = shards[position].desk.give(
-                id,
-                to: agent,
-                as: .open,
-                reservation: reservation.number
-            )
+            var command = CaseCommand(actor: .agent(agent), target: id, action: .assignToMe)
+            command.assignment = AssignmentFacts(room: .reserved(reservation))
+            let isTheirs = if case .accepted = apply(command, in: id.shard) { true } else { false }
             if isTheirs { taken += 1 }
-            announce(position)
+            announce(id.shard)
             guard !(isFaulty && chance(20)) else { return }
             deliver(.event(.reservationUsed(reservation, wasAccepted: isTheirs)), to: term)
         case .propose(let command, let attemptID):
@@ -238,5 +283,35 @@ struct CoordinatorSimulation {
                 deliver(.event(.proposalAnswered(attemptID, answer)), to: term)
             }
         }
+    }
+}
+
+extension NaiveShard {
+    var firstDue: Timestamp? { timers.map(\.at).min() }
+}
+
+extension Actor {
+    static func agent(_ id: PrincipalID) -> Actor {
+        Actor(id: id, role: .agent, teams: [TeamID("default")])
+    }
+}
+
+extension CaseAction {
+    static func new(
+        _ priority: Priority = .normal,
+        queue: String = "default",
+        channel: Channel = .api,
+        asOwner: Bool = false
+    ) -> CaseAction {
+        .create(
+            NewCase(
+                requester: Requester(principal: PrincipalID("kim"), name: "Kim"),
+                channel: channel,
+                firstMessage: CaseMessage(text: "No light"),
+                queue: QueueFacts(id: QueueID(queue), team: TeamID("default")),
+                priority: priority,
+                asOwner: asOwner
+            )
+        )
     }
 }

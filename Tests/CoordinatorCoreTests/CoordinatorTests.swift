@@ -3,6 +3,7 @@ import ClusterPrimitives
 import Testing
 
 @testable import CoordinatorCore
+@testable import NaiveShard
 
 @Suite struct SweepTests {
     /// Goal: the coordinator tells a shard to fire its timers (a "sweep") within 1 s of their due
@@ -30,16 +31,16 @@ import Testing
         }
         world.run(milliseconds: 25_000)
         for shard in world.shards {
-            #expect(shard.faults == [], "SIM_SEED=\(seed)")
             for known in shard.cases {
-                let closedAt = try #require(known.closedAtTrueTime, "SIM_SEED=\(seed)")
-                let late = TestCluster.start.rawValue + closedAt - known.dueAt.rawValue
+                let closedAt = try #require(known.closedAt, "SIM_SEED=\(seed)")
+                let late = try (closedAt - #require(world.dueTimes[known.id])).milliseconds
                 #expect((0...1_000).contains(late), "SIM_SEED=\(seed) late by \(late) ms")
             }
             // A sweep (a request to fire due timers) should rarely find nothing to do. Allow one
             // such sweep at startup, one per minute, and a few for due-time notifications that race
             // with a sweep's response.
-            #expect(shard.emptySweeps <= 1 + 2 + 3, "SIM_SEED=\(seed)")
+            let empty = world.sweeps[shard.shard, default: []].count { $0 == 0 }
+            #expect(empty <= 1 + 2 + 3, "SIM_SEED=\(seed)")
         }
     }
 
@@ -53,7 +54,7 @@ import Testing
         }
         world.elect()
         world.run(milliseconds: 1_000)
-        #expect(world.shards.allSatisfy { $0.sweeps >= 1 })
+        #expect(world.sweeps.count == 64)
         world.run(milliseconds: 60_000)
         #expect(world.shards.allSatisfy { $0.firstDue == nil })
         #expect(world.outMax <= PlannerLimits.sweepsInFlightMax)
@@ -80,7 +81,7 @@ import Testing
         var world = CoordinatorSimulation(seed: 1, shardCount: 2)
         world.elect()
         world.run(milliseconds: 1_000)
-        world.shards[1].cases.append(SimulatedShard.Case(dueAt: world.now + .seconds(1)))
+        world.addCase(to: 1, dueAt: world.now + .seconds(1), notifies: false)
         world.run(milliseconds: 62_000)
         #expect(world.shards[1].firstDue == nil)
     }
@@ -145,14 +146,13 @@ import Testing
         let state = world.cluster.state
         #expect(world.coordinators.count == 1, "SIM_SEED=\(seed)")
         for shard in world.shards {
-            #expect(shard.faults == [], "SIM_SEED=\(seed)")
             #expect(shard.firstDue == nil, "SIM_SEED=\(seed)")
-            let last = try #require(shard.night)
-            #expect(last.number >= state.nextNightNumber - 2, "SIM_SEED=\(seed)")
+            #expect(shard.night >= state.nextNightNumber - 2, "SIM_SEED=\(seed)")
             for known in shard.cases {
                 let closedAt = try #require(known.closedAt)
-                let boundary = try #require(known.archivedBefore, "SIM_SEED=\(seed)")
-                #expect(known.dueAt <= closedAt && closedAt < boundary, "SIM_SEED=\(seed)")
+                let dueAt = try #require(world.dueTimes[known.id])
+                #expect(known.status == .archived, "SIM_SEED=\(seed)")
+                #expect(dueAt <= closedAt && closedAt < shard.boundary, "SIM_SEED=\(seed)")
             }
         }
         checkNights(state, calmSince: calm, seed: seed)
@@ -160,7 +160,7 @@ import Testing
         for name in ["anna", "bo"] {
             let isGone = state.principal(PrincipalID(name)) == nil
             #expect(
-                world.shards.allSatisfy { $0.gone[PrincipalID(name)] == (isGone ? true : nil) },
+                world.shards.allSatisfy { $0.gone.contains(PrincipalID(name)) == isGone },
                 "SIM_SEED=\(seed)"
             )
         }
@@ -390,7 +390,8 @@ import Testing
         #expect(night.number == 1 && night.finishedAt != nil)
         let daily = NightSchedule.daily(minute: 120)
         #expect(daily.next(after: night.boundary, in: zone) > world.now)
-        #expect(world.shards[0].cases[0].archivedBefore == night.boundary)
+        #expect(world.shards[0].cases[0].status == .archived)
+        #expect(world.shards[0].boundary == night.boundary)
         world.run(milliseconds: 60_000)
         #expect(world.cluster.state.lastNight?.number == 1)
     }
@@ -414,7 +415,6 @@ import Testing
         world.run(milliseconds: 20_000)
         let same = try #require(world.cluster.state.nights.first { $0.number == night.number })
         #expect(same.boundary == night.boundary && same.finishedAt != nil)
-        #expect(world.shards.allSatisfy { $0.faults == [] })
     }
 
     /// Goal: after a schedule change, the nightly job continues from its last cutoff time, so no

@@ -3,6 +3,7 @@ import ClusterPrimitives
 import Testing
 
 @testable import CoordinatorCore
+@testable import NaiveShard
 
 /// Goal: no agent exceeds their case limit, and free agents get waiting cases in order.
 /// Method: simulate a coordinator, shards and agents on one clock. Messages get lost, deposed
@@ -13,8 +14,6 @@ import Testing
 
     private struct Centre {
         var world: CoordinatorSimulation
-        var made = 0
-        var lastID: CaseID?
 
         init(seed: UInt64) {
             world = CoordinatorSimulation(seed: seed, shardCount: 4)
@@ -25,29 +24,26 @@ import Testing
             }
         }
 
+        /// The cases that are waiting, offered or open.
+        var cases: [DispatchCase] { world.shards.flatMap(\.dispatch.cases.values) }
+
+        subscript(id: CaseID) -> CaseRecord? { world.shards[Int(id.shard.rawValue)][id] }
+
         @discardableResult
-        mutating func make(_ priority: Priority = .normal, queue: String = "default") -> CaseID {
-            let position = Int.random(in: 0..<4, using: &world.random)
-            let id = CaseID.next(
-                after: lastID,
-                at: world.now,
-                in: ShardID(UInt16(position))
-            )
-            lastID = id
-            made += 1
-            world.shards[position].desk.put(
-                DispatchCase(
-                    id: id,
-                    status: .new,
-                    owner: nil,
-                    queue: QueueID(queue),
-                    team: TeamID("default"),
-                    priority: priority,
-                    queuedAt: world.now
-                )
-            )
-            world.announce(position)
-            return id
+        mutating func make(
+            _ action: CaseAction = .new(),
+            by actor: Actor = .agent(TestCluster.admin)
+        ) -> CaseID {
+            let shard = ShardID(UInt16.random(in: 0..<4, using: &world.random))
+            defer { world.announce(shard) }
+            return world.must(CaseCommand(actor: actor, action: action), in: shard)
+        }
+
+        /// Performs an action on a case, by default as its owner.
+        mutating func act(_ action: CaseAction, on id: CaseID, by actor: Actor? = nil) {
+            let actor = actor ?? self[id]?.owner.map(Actor.agent) ?? NaiveShard.system
+            world.must(CaseCommand(actor: actor, target: id, action: action), in: id.shard)
+            world.announce(id.shard)
         }
 
         /// Advances time, while the agents accept every case offered to them. An agent gets no
@@ -58,35 +54,26 @@ import Testing
 
         mutating func tick() {
             world.tick()
-            for position in world.shards.indices {
-                let offers = world.shards[position].desk.cases.values
-                    .filter { $0.status == .assigned }.sorted { $0.id < $1.id }
-                for var item in offers {
-                    item.status = .open
-                    world.shards[position].desk.put(item)
-                    world.announce(position)
-                }
-            }
+            for id in ids(where: { $0.status == .assigned }) { act(.accept, on: id) }
         }
 
-        /// Resolves a random case that an agent is working on.
+        /// Closes a random case that an agent is working on.
         mutating func finishOne() {
-            let held = world.shards.flatMap(\.desk.cases.values).filter(\.isInHand)
-                .sorted { $0.id < $1.id }
-            guard var item = held.randomElement(using: &world.random) else { return }
-            let position = Int(item.id.shard.rawValue)
-            item.status = .resolved
-            world.shards[position].desk.put(item)
-            world.announce(position)
+            guard let id = ids(where: \.isInHand).randomElement(using: &world.random) else {
+                return
+            }
+            act(.close(notes: "Done"), on: id)
+        }
+
+        func ids(where matches: (DispatchCase) -> Bool) -> [CaseID] {
+            cases.filter(matches).map(\.id).sorted()
         }
 
         func inHand(_ agent: PrincipalID) -> Int {
-            world.shards.reduce(0) { $0 + $1.desk.inHand(of: agent) }
+            cases.count { $0.isInHand && $0.owner == agent }
         }
 
-        var waiting: Int {
-            world.shards.reduce(0) { $0 + $1.desk.cases.values.count(where: \.waits) }
-        }
+        var waiting: Int { cases.count(where: \.waits) }
     }
 
     @Test(arguments: UInt64(1)...60)
@@ -102,16 +89,14 @@ import Testing
             if Int.random(in: 0..<3, using: &centre.world.random) == 0 { centre.make() }
             if Int.random(in: 0..<4, using: &centre.world.random) == 0 { centre.finishOne() }
             if Int.random(in: 0..<2, using: &centre.world.random) == 0 {
-                let cases = centre.world.shards.flatMap(\.desk.cases.values).filter(\.waits)
-                    .sorted { $0.id < $1.id }
-                if let item = cases.randomElement(using: &centre.world.random) {
+                if let id = centre.ids(where: \.waits).randomElement(using: &centre.world.random) {
                     let agent = Self.agents[tick % Self.agents.count]
-                    centre.world.take(item.id, by: agent)
+                    centre.world.take(id, by: agent)
                 }
             }
             if Int.random(in: 0..<100, using: &centre.world.random) == 0 { centre.world.elect() }
             if Int.random(in: 0..<100, using: &centre.world.random) == 0 {
-                centre.world.shards[tick % 4].desk.trim()
+                centre.world.shards[tick % 4].dispatch.trim()
             }
             centre.tick()
             for agent in Self.agents {
@@ -132,13 +117,13 @@ import Testing
     /// cases.
     @Test func casesAreOfferedByPriorityThenWaitingTime() {
         var centre = Centre(seed: 3)
-        let early = [centre.make(.low), centre.make(), centre.make(), centre.make(.urgent)]
+        let early = [
+            centre.make(.new(.low)), centre.make(), centre.make(), centre.make(.new(.urgent)),
+        ]
         centre.run(milliseconds: 1_000)
-        let late = [centre.make(.high), centre.make()]
+        let late = [centre.make(.new(.high)), centre.make()]
         centre.world.elect()
         centre.run(milliseconds: 3_000)
-        let order = centre.world.shards.flatMap(\.desk.offered)
-        #expect(order.count == 6)
         #expect(Self.agents.map { centre.inHand($0) } == [2, 2, 2])
         let orders = centre.world.offers.map(\.id)
         #expect(orders == [early[3], late[0], early[1], early[2], late[1], early[0]])
@@ -158,17 +143,15 @@ import Testing
 
     /// A case is not offered again for a minute to an agent who declined it. The supervisors'
     /// dashboard shows why the case is waiting.
-    @Test func caseDeclinedByAllAgentsShowsWhyItWaits() throws {
+    @Test func caseDeclinedByAllAgentsShowsWhyItWaits() {
         var centre = Centre(seed: 6)
         for agent in Self.agents.dropFirst() {
             centre.world.cluster.must(.setPresence(agent, .away))
         }
         centre.world.elect()
         let id = centre.make()
-        let position = Int(id.shard.rawValue)
-        var item = try #require(centre.world.shards[position].desk.cases[id])
-        item.declinedBy = Self.agents[0]
-        centre.world.shards[position].desk.put(item)
+        centre.world.run(milliseconds: 2_000)
+        centre.act(.decline(reason: "Busy"), on: id)
         centre.run(milliseconds: 2_000)
         #expect(centre.waiting == 1 && centre.world.board?.lanes.first?.obstacle == .declined)
         centre.run(milliseconds: 60_000)
@@ -184,7 +167,7 @@ import Testing
             .putQueue(WorkQueue(id: QueueID("finnish"), team: team, requiredSkills: ["suomi"]))
         )
         centre.world.elect()
-        centre.make(.urgent, queue: "finnish")
+        centre.make(.new(.urgent, queue: "finnish"))
         centre.make()
         centre.run(milliseconds: 2_000)
         #expect(centre.waiting == 1)
@@ -223,27 +206,19 @@ import Testing
 
     /// While a phone call is being offered to an agent, no other case is offered to them. Other
     /// kinds of cases can be offered several at a time, up to the agent's case limit.
-    @Test func oneCallRingsAtATime() throws {
+    @Test func oneCallRingsAtATime() {
         var centre = Centre(seed: 9)
         for agent in Self.agents.dropFirst() {
             centre.world.cluster.must(.setPresence(agent, .away))
         }
         centre.world.elect()
-        let call = centre.make()
+        let call = centre.make(.new(channel: .call))
         centre.world.run(milliseconds: 2_000)
-        let position = Int(call.shard.rawValue)
-        var item = try #require(centre.world.shards[position].desk.cases[call])
-        #expect(item.status == .assigned)
-        item.isRinging = true
-        centre.world.shards[position].desk.put(item)
-        centre.world.announce(position)
-        centre.world.run(milliseconds: 1_000)
+        #expect(centre[call]?.isRinging == true)
         centre.make()
         centre.world.run(milliseconds: 2_000)
         #expect(centre.waiting == 1 && centre.world.board?.lanes.first?.obstacle == .offers)
-        (item.status, item.isRinging) = (.open, false)
-        centre.world.shards[position].desk.put(item)
-        centre.world.announce(position)
+        centre.act(.accept, on: call)
         centre.make()
         centre.world.run(milliseconds: 2_000)
         // The agent holds three offers without having accepted any.
@@ -252,14 +227,13 @@ import Testing
 
     /// A case that returns to its queue because its owner is absent is offered before other cases
     /// of the same priority. A case returned by an AI agent goes to a human.
-    @Test func releasedCaseIsOfferedFirst() throws {
+    @Test func releasedCaseIsOfferedFirst() {
         var centre = Centre(seed: 10)
         let early = centre.make()
-        let back = centre.make()
-        let position = Int(back.shard.rawValue)
-        var item = try #require(centre.world.shards[position].desk.cases[back])
-        item.returnedFrom = .aiAgent
-        centre.world.shards[position].desk.put(item)
+        let queues = [QueueID("default")]
+        let robot = Actor(id: PrincipalID("robot"), role: .aiAgent, queues: queues, sendsIn: queues)
+        let back = centre.make(.new(asOwner: true), by: robot)
+        centre.act(.release(note: "Absent"), on: back, by: NaiveShard.system)
         centre.world.elect()
         centre.run(milliseconds: 2_000)
         #expect(centre.world.offers.map(\.id) == [back, early])
@@ -274,36 +248,23 @@ import Testing
         }
         centre.world.elect()
         let id = centre.make()
-        centre.run(milliseconds: 2_000)
-        let position = Int(id.shard.rawValue)
-        guard var item = centre.world.shards[position].desk.cases[id] else { return }
-        (item.status, item.missedBy, item.owner) = (.new, item.owner, nil)
-        centre.world.shards[position].desk.put(item)
-        centre.world.announce(position)
+        centre.world.run(milliseconds: 2_000)
+        centre.act(.decline(reason: ""), on: id, by: NaiveShard.system)
         centre.run(milliseconds: 2_000)
         #expect(centre.waiting == 1 && centre.world.offers.map(\.id) == [id])
     }
 
     /// When an offer expires, another agent gets the case and the first agent is marked as away.
-    @Test func missedOfferMarksTheAgentAway() {
+    @Test func missedOfferMarksTheAgentAway() throws {
         var centre = Centre(seed: 6)
         centre.world.elect()
         let id = centre.make()
-        centre.run(milliseconds: 2_000)
-        let position = Int(id.shard.rawValue)
-        guard var item = centre.world.shards[position].desk.cases[id], let first = item.owner else {
-            Issue.record("nobody was offered the case")
-            return
-        }
-        item.status = .new
-        item.owner = nil
-        item.declinedBy = first
-        item.missedBy = first
-        centre.world.shards[position].desk.put(item)
-        centre.world.announce(position)
+        centre.world.run(milliseconds: 2_000)
+        let first = try #require(centre[id]?.owner)
+        centre.act(.decline(reason: ""), on: id, by: NaiveShard.system)
         centre.run(milliseconds: 2_000)
         #expect(centre.world.cluster.state.presence(of: first) == .away)
-        let second = centre.world.shards[position].desk.cases[id]?.owner
+        let second = centre[id]?.owner
         #expect(second != nil && second != first)
     }
 }

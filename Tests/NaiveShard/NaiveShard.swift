@@ -1,12 +1,25 @@
 import CaseModel
 import ClusterPrimitives
 
-@testable import CaseStore
-
-/// A reference model of a shard, built from arrays and dictionaries without SQL, paging or caches.
-/// The store must match its results and contents. Both use `CaseMachine`, which is tested
-/// separately.
+/// A reference model of a shard, built from arrays and dictionaries without SQL or caches.
+/// The store must match its results and contents, and the coordinator's simulations run against it.
+/// The model and the store both use `CaseMachine`, which is tested separately.
 struct NaiveShard {
+    /// The store's limits of the same names. By default, keys expire at once and mails do not wait.
+    struct Limits {
+        var keyLifetime = TimeSpan.seconds(0)
+        var keySlack = TimeSpan.seconds(0)
+        var keyPageMax = Int.max
+        var timerPause = TimeSpan.seconds(0)
+        var copyDelay = TimeSpan.seconds(0)
+        var deliveryPatience = TimeSpan.seconds(0)
+    }
+
+    typealias Delivery = (
+        caseID: CaseID, entry: UInt64, copy: UInt32, nextAt: Timestamp, since: Timestamp,
+        tries: UInt32, isAwaited: Bool, problem: String
+    )
+
     struct Key {
         var scope: IdempotencyScope
         var at: Timestamp
@@ -21,8 +34,10 @@ struct NaiveShard {
         var caseID: CaseID?
     }
 
+    static let system = Actor(id: PrincipalID("system"), role: .system)
+
     let shard: ShardID
-    let retention: StoreRetention
+    var limits = Limits()
     var now = Timestamp.zero
     var lastID: CaseID?
     var epoch = Epoch(incarnation: 0, term: .zero)
@@ -31,6 +46,9 @@ struct NaiveShard {
     var boundary = Timestamp.zero
     /// The cases, sorted by ID.
     var cases: [CaseRecord] = []
+    /// The index of each case in `cases`.
+    var places: [CaseID: Int] = [:]
+    var dispatch = DispatchView()
     var events: [CaseID: [CaseEvent]] = [:]
     /// The events of erased cases, which still count in the statistics.
     var erasedEvents: [CaseEvent] = []
@@ -46,13 +64,15 @@ struct NaiveShard {
     var refused: Set<String> = []
     var version = ClusterVersion.first
 
+    subscript(id: CaseID) -> CaseRecord? { places[id].map { cases[$0] } }
+
     mutating func apply(_ command: ShardCommand, at: Timestamp, index: UInt64) -> ShardResult {
         now = max(now, at)
         expire()
         version = max(version, command.clusterVersion ?? .first)
         switch command {
         case .putChunk, .sweepBeforeMail, .erasePage, .sweepAfterRestore:
-            preconditionFailure("the random log has none")
+            preconditionFailure("neither the random log nor a simulation sends this")
         case .raiseVersion: return swept(0, false)
         case .onCase(let command, let scope): return once(command, scope)
         case .claim(let key, let channel, let hash): return claim(key, channel, hash)
@@ -100,8 +120,9 @@ struct NaiveShard {
             return swept(0, false)
         case .offer(let epoch, let id, let agent, let reservation, let time):
             guard admit(epoch) else { return .refused(.staleEpoch) }
-            guard reservation > reservationsEnded, let record = cases.first(where: { $0.id == id })
-            else { return swept(0, false) }
+            guard reservation > reservationsEnded, let record = self[id] else {
+                return swept(0, false)
+            }
             let facts = AssignmentFacts(offerTime: time)
             let count = work([record], 1, index, assignment: facts) { _ in .assign(agent) }
             return swept(count, false)
@@ -176,7 +197,7 @@ struct NaiveShard {
             if [.answer, .solution, .remind, .silence].contains(timer.kind) {
                 renewTimes(of: timer.id)
             }
-            guard let record = cases.first(where: { $0.id == timer.id }) else { continue }
+            guard let record = self[timer.id] else { continue }
             if timer.kind == .settle { amend(timer.id) { [now] in $0.settled(at: now) } }
             if timer.kind == .forget || timer.kind == .settle {
                 count += 1
@@ -198,7 +219,7 @@ struct NaiveShard {
                 count += 1
                 callForHelp(timer.id, action, index)
             } else if closed[record.queue].map({ $0 > now }) ?? false {
-                timers.append((now + StoreLimits.timerPause, timer.id, timer.kind))
+                timers.append((now + limits.timerPause, timer.id, timer.kind))
             }
         }
         return count
@@ -210,7 +231,7 @@ struct NaiveShard {
     }
 
     private mutating func amend(_ id: CaseID, _ change: (CaseRecord) -> CaseRecord) {
-        guard let place = cases.firstIndex(where: { $0.id == id }) else { return }
+        guard let place = places[id] else { return }
         let old = cases[place]
         cases[place] = change(old)
         retime(cases[place], after: old)
@@ -218,7 +239,7 @@ struct NaiveShard {
 
     private mutating func callForHelp(_ id: CaseID, _ action: CaseAction, _ index: UInt64) {
         guard case .serviceLevel(let goal) = action,
-            let record = cases.first(where: { $0.id == id }), record.clock(goal)?.stage == .late,
+            let record = self[id], record.clock(goal)?.stage == .late,
             service.queues[record.queue]?.callsForHelp == true
         else { return }
         _ = work([record], 1, index) { _ in .callForHelp(HelpReason(late: goal)) }
@@ -242,7 +263,7 @@ struct NaiveShard {
             guard known.tries == result.attempt else { return false }
             switch result.outcome {
             case .postponed(let problem, let pause)
-            where now + pause < known.since + StoreLimits.deliveryPatience:
+            where now + pause < known.since + limits.deliveryPatience:
                 deliveries[place].nextAt = now + pause
                 deliveries[place].problem = problem
                 return true
@@ -254,7 +275,7 @@ struct NaiveShard {
         deliveries.remove(at: place)
         if known.copy > 0, result.outcome == .arrived { return true }
         let command = CaseCommand(
-            actor: People.system,
+            actor: Self.system,
             target: result.caseID,
             action: action,
             salt: result.salt
@@ -303,7 +324,7 @@ struct NaiveShard {
             let salt = Array(SHA256Digest(hashing: writer.bytes).bytes.prefix(16))
             let action = action(record)
             var command = CaseCommand(
-                actor: People.system,
+                actor: Self.system,
                 target: record.id,
                 action: action,
                 salt: salt,
@@ -338,7 +359,7 @@ struct NaiveShard {
                     caseID: id,
                     entry: (old?.entryCount ?? 0) + UInt64(place) + 1,
                     copy: UInt32(copy),
-                    nextAt: copy == 0 ? now : now + StoreLimits.copyDelay,
+                    nextAt: copy == 0 ? now : now + limits.copyDelay,
                     since: now,
                     tries: 0,
                     isAwaited: copy == 0
@@ -352,10 +373,10 @@ struct NaiveShard {
 
     private mutating func expire() {
         guard let oldest = keys.first(where: { !$0.isContact }),
-            oldest.at + retention.keyLifetime + retention.keySlack <= now
+            oldest.at + limits.keyLifetime + limits.keySlack <= now
         else { return }
-        var left = retention.keyPageMax
-        let limit = now.rawValue - retention.keyLifetime.milliseconds
+        var left = limits.keyPageMax
+        let limit = now.rawValue - limits.keyLifetime.milliseconds
         keys.removeAll { key in
             guard !key.isContact, left > 0, key.at.rawValue <= limit else { return false }
             left -= 1
@@ -398,7 +419,7 @@ struct NaiveShard {
     }
 
     private mutating func carryOut(_ command: CaseCommand) -> ShardResult {
-        let place = cases.firstIndex { $0.id == command.target }
+        let place = command.target.flatMap { places[$0] }
         let old = place.map { cases[$0] }
         let newID = CaseID.next(after: lastID, at: now, in: shard)
         let facts = ShardFacts(
@@ -417,6 +438,7 @@ struct NaiveShard {
             if let place {
                 cases[place] = step.record
             } else {
+                places[newID] = cases.count
                 cases.append(step.record)
                 lastID = newID
             }
@@ -427,6 +449,7 @@ struct NaiveShard {
                 deliveries.removeAll { $0.caseID == step.record.id }
             }
             note(step, after: old, command)
+            dispatch.note(step)
             events[step.record.id, default: []] += step.events
             return .accepted(step.receipt)
         }
