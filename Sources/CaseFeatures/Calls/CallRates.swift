@@ -88,7 +88,7 @@ extension ServiceContext {
         guard actor.role != .intake || call.path == IntakeMethods.submit.path else {
             throw .forbidden(actor.role, needs: "a token that does not belong to an intake channel")
         }
-        let settings = system.machine.state.settings
+        let settings = system.machine.version.state.settings
         let wait = rates.take(
             actor.id,
             cost: Self.dearMethods.contains(call.path) ? CallRates.dearCost : 1,

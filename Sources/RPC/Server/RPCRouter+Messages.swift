@@ -5,23 +5,19 @@ import NIOPosix
 
 /// Answers a unary call with a protobuf message. Use it once, from any thread.
 package struct MessageReply<Response: CallMessage>: Sendable {
-    private enum Receiver {
-        case client
-        case handler(CheckedContinuation<Response, any Error>)
-    }
-
     package let call: UnaryCall
-    private let receiver: Receiver
+    /// Takes the outcome in place of the client, if this call is a part of another.
+    fileprivate var receiver: (@Sendable (Result<Response, RPCStatus>) -> Void)?
 
     package var context: RPCContext { call.context }
 
     package func complete(_ response: Response, metadata: RPCMetadata = [:]) {
-        if case .handler(let waiter) = receiver { return waiter.resume(returning: response) }
+        if let receiver { return receiver(.success(response)) }
         call.complete(response.encodedBytes, metadata: metadata)
     }
 
     package func fail(_ status: RPCStatus) {
-        if case .handler(let waiter) = receiver { return waiter.resume(throwing: status) }
+        if let receiver { return receiver(.failure(status)) }
         call.fail(status)
     }
 
@@ -30,14 +26,10 @@ package struct MessageReply<Response: CallMessage>: Sendable {
         _ handler: (Request, MessageReply<Part>) -> Void,
         _ request: Request
     ) async throws -> Part {
-        try await withCheckedThrowingContinuation {
-            handler(request, MessageReply<Part>(call: call, receiver: .handler($0)))
+        try await withCheckedThrowingContinuation { waiter in
+            handler(request, MessageReply<Part>(call: call) { waiter.resume(with: $0) })
         }
     }
-}
-
-extension MessageReply {
-    init(call: UnaryCall) { self.init(call: call, receiver: .client) }
 }
 
 extension CallMessage {
