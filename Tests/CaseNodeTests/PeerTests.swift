@@ -2,6 +2,7 @@ import CaseProtocol
 import ClusterPrimitives
 import Foundation
 import NIOCore
+import ProcessSupport
 import RPC
 import RaftCore
 import TestSupport
@@ -124,7 +125,7 @@ import Testing
 
     @Test func messagesGoBothWaysAndAgainAfterARestart() async throws {
         let one = try await PeerRig.start(Identity(node: 1))
-        var two = try await PeerRig.start(Identity(node: 2))
+        var two = try await PeerRig.start(Identity(node: 2), port: freePort())
         one.links.update([NodeID(1): one.address, NodeID(2): two.address])
         two.links.update([NodeID(1): one.address])
         #expect(await deliver(one, to: two, commit: 1)?.from == NodeID(1))
