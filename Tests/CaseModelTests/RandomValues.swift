@@ -296,13 +296,9 @@ struct RandomValues {
         case .draft: .draft(text())
         case .answerWithoutTaking: .answerWithoutTaking(text())
         case .assign: .assign(agentFacts())
-        case .accept: .accept
         case .decline: .decline(reason: text())
-        case .assignToMe: .assignToMe
         case .escalate: .escalate(reason: text(), target: target(), summary: text())
         case .callForHelp: .callForHelp(pick(HelpReason.allCases))
-        case .helped: .helped
-        case .takeBack: .takeBack
         case .markSender: .markSender(Sender(address: text(), kind: pick(SenderKind.allCases)))
         case .forward: .forward(to: text(), text: text(), entry: number())
         case .split: .split(entry: number(), defaultQueue: Fixture.queue)
@@ -311,7 +307,6 @@ struct RandomValues {
         case .park: .park(reason: text(), until: maybe { $0.time() })
         case .requestInfo: .requestInfo(question: text(), keepsOpen: flag())
         case .waitForExternal: .waitForExternal(party: text(), reason: text())
-        case .resume: .resume
         case .proposeSolution: .proposeSolution(note: text(), message: text())
         case .acceptSolution: .acceptSolution(words: text())
         case .rejectSolution: .rejectSolution(reason: text())
@@ -322,13 +317,7 @@ struct RandomValues {
         case .reassign: .reassign(agentFacts(), reason: text())
         case .release: .release(note: text())
         case .delete: .delete(reason: text())
-        case .restore: .restore
         case .erase: .erase(reason: text())
-        case .withdraw: .withdraw
-        case .thanks: .thanks
-        case .remind: .remind
-        case .noAnswer: .noAnswer
-        case .markRead: .markRead
         case .update: .update(update())
         case .addTag: .addTag(text())
         case .removeTag: .removeTag(text())
@@ -340,6 +329,7 @@ struct RandomValues {
         case .delivered: .delivered(report())
         case .deliveryFailed: .deliveryFailed(report())
         case .serviceLevel: .serviceLevel(pick(ServiceGoal.allCases))
+        case let name: Fixture.action(name, by: .owner)
         }
     }
 
