@@ -188,9 +188,8 @@ package struct ClockJudge: Sendable {
     /// Returns the sorted offsets of the voters' steady clocks. A clock is steady if it has not
     /// jumped for `TimeKeeper.jumpConfirmMilliseconds`.
     ///
-    /// The result is empty until each clock is steady or has been observed for
-    /// `jumpingMaxMilliseconds`. Clocks that still jump by then are used only if no clock is
-    /// steady.
+    /// While a clock still jumps, the result is empty, for at most `jumpingMaxMilliseconds`. After
+    /// that, the jumping clock is left out. If all clocks jump, all are returned.
     private func steadyClocks(
         of voters: [NodeID],
         own id: NodeID,

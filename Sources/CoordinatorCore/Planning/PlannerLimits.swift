@@ -16,8 +16,8 @@ package enum PlannerLimits {
     /// The maximum retry backoff in ticks. The backoff starts at one tick and doubles with each
     /// failure. A shard that regains a leader is retried within half a second.
     package static let restTicksMax: UInt64 = 5
-    /// The maximum number of sweeps (commands that fire a shard's due timers) in flight. It keeps a
-    /// few nodes busy but leaves log capacity for clients.
+    /// The maximum number of sweeps (commands that fire a shard's due timers) in flight. This many
+    /// use a small cluster fully, and still leave room in the log for clients' commands.
     package static let sweepsInFlightMax = 32
     /// The maximum number of shards that archive concurrently. The nightly run is not urgent.
     package static let nightShardsInFlightMax = 8

@@ -10,8 +10,8 @@ import RaftCore
 extension World {
     /// The interval between health checks, in microseconds.
     private static var lookTime: Int64 { 100_000 }
-    /// The timeout for reading all cases at the end of a simulation, in microseconds. It allows for
-    /// requests to dead nodes to time out, and for a declined case to be offered to the same agent
+    /// The timeout for a simulation's final checks, in microseconds. They wait for requests to dead
+    /// nodes to time out, and for the dispatcher to finish, which includes offering a declined case
     /// again.
     private static var readTime: Int64 {
         60_000_000 + Int64(PlannerLimits.declineTicks) * PlannerLimits.tickMillisecondsMax * 1_000
