@@ -72,6 +72,7 @@ package struct Repository: Sendable {
         }
         guard let body = open(bytes, name) else { throw Damage("\(location)/\(name) is damaged") }
         do { return try Message(decoding: body) } catch {
+            guard error.isUnknown else { throw Damage("\(location)/\(name) is damaged: \(error)") }
             throw BackupError("\(location)/\(name) needs a newer casenode: \(error)")
         }
     }
@@ -194,8 +195,18 @@ package struct Repository: Sendable {
 /// An object of a backup is missing or was changed.
 package struct Damage: Error, CustomStringConvertible {
     package let description: String
+    /// The group whose copy the object belongs to. Nil for other objects.
+    package private(set) var group: GroupID?
 
-    package init(_ description: String) { self.description = description }
+    init(_ description: String) { self.description = description }
+
+    /// Runs `body`, which reads a copy of `group`, and adds the group to any damage that it finds.
+    static func inCopy<Value>(of group: GroupID, _ body: () throws -> Value) throws -> Value {
+        do { return try body() } catch var damage as Damage {
+            damage.group = group
+            throw damage
+        }
+    }
 }
 
 extension Collection where Element: Sendable {

@@ -8,6 +8,14 @@ import ShardRuntime
 /// time, and replays the log up to that time. It never modifies the backup. Every method blocks its
 /// thread.
 package struct Restorer: Sendable {
+    /// A way around a group's damaged copy.
+    package enum Fallback: Sendable {
+        /// Starts from the previous copy, and replays more entries to reach the same state.
+        case olderCopy
+        /// Leaves the group out. It must not be rebuilt.
+        case noCopy
+    }
+
     /// The inputs of one group's restore.
     private struct Plan: Sendable {
         let copy: BackupCopy
@@ -39,14 +47,13 @@ package struct Restorer: Sendable {
     package var groups: [GroupID] { manifest.groups }
 
     /// Downloads the log entries needed to restore to `time` into `scratch`. A nil `time` means the
-    /// latest restorable time. If `skipsLastCopy` is true, the restore starts from each store's
-    /// previous full copy and replays more entries to reach the same state.
+    /// latest restorable time.
     /// - Throws: if the backup does not cover `time`. The error names the nearest times that can be
     ///   restored.
     package init(
         _ repository: Repository,
         at time: Timestamp?,
-        skipsLastCopy: Bool = false,
+        fallbacks: [GroupID: Fallback] = [:],
         scratch: Scratch,
         progress: (String) throws -> Void
     ) throws {
@@ -68,7 +75,7 @@ package struct Restorer: Sendable {
                     at: time,
                     head[group].mark,
                     repository,
-                    skipsLastCopy: skipsLastCopy
+                    fallbacks[group]
                 )
             else {
                 throw BackupError("the backup has no copy of \(group) from before \(time)\(extent)")
@@ -97,10 +104,15 @@ package struct Restorer: Sendable {
         at time: Timestamp,
         _ mark: BackupMark,
         _ repository: Repository,
-        skipsLastCopy: Bool
+        _ fallback: Fallback?
     ) throws -> Plan? {
+        guard fallback != .noCopy else {
+            let end = BackupMark(time: .distantFuture)
+            let empty = BackupCopy(index: .zero, startedAt: time, previous: end, dump: StoreDump())
+            return Plan(copy: empty, marks: [], nextCopyAt: nil, reached: end)
+        }
         let copies = try repository.copies(of: group)
-        guard let start = copies.filter({ $0.time <= time }).suffix(skipsLastCopy ? 2 : 1).first
+        guard let start = copies.filter({ $0.time <= time }).suffix(fallback == nil ? 1 : 2).first
         else { return nil }
         let next = copies.first { $0.time > time }
         var marks = [mark]
@@ -110,7 +122,7 @@ package struct Restorer: Sendable {
             marks.append(copy.previous)
         }
         var plan = Plan(
-            copy: try repository.get(start.path),
+            copy: try Damage.inCopy(of: group) { try repository.get(start.path) },
             marks: marks,
             nextCopyAt: next?.time,
             reached: BackupMark()
@@ -185,9 +197,11 @@ package struct Restorer: Sendable {
         try plans[Int(group.rawValue)].copy.dump.load(
             as: group.shard.map(StoreKind.shard) ?? .system,
             at: location
-        ) {
+        ) { name in
             try scratch.requireRoom()
-            return try repository.get("blocks/\(group.rawValue)/\($0)")
+            return try Damage.inCopy(of: group) {
+                try repository.get("blocks/\(group.rawValue)/\(name)")
+            }
         }
         let file = try spool(of: group)
         try Self.replay(group, at: location) { _ in

@@ -33,6 +33,10 @@ def restored(*options):
         return str(error)
 
 
+def cases_in(group):
+    return sum(cluster.ctl("admin", "cluster", "status")[0]["groups"][group]["cases_by_status"])
+
+
 def objects(pattern="**/[!.]*"):
     return {path for path in place.glob(pattern) if path.is_file()}
 
@@ -71,6 +75,12 @@ with Cluster() as cluster:
     newest.write_bytes(content[:-1])
     assert restored(*KEY) == 4, "the copy before a damaged one was not used"
     newest.write_bytes(content)
+    copies = {path: path.read_bytes() for path in objects("copies/1/*")}
+    for path, content in copies.items():
+        path.write_bytes(content[:-1])
+    assert restored(*KEY, "--accept-missing-shards") == cases_in(group=2)
+    for path, content in copies.items():
+        path.write_bytes(content)
 
     # Log entries that are compacted while the backup is stopped leave a gap in the backup. Restoring to a time in the
     # gap fails, but `backup verify` passes.
@@ -94,9 +104,7 @@ with Cluster() as cluster:
         path.write_bytes(content[:-1] + bytes([content[-1] ^ 1]))
         cluster.refuses(f"{path.name} is damaged", "admin", "backup", "verify")
     assert f"{block.name} is damaged" in restored(*KEY) and "--accept-missing-shards" in restored(*KEY)
-    shards = cluster.offline(9, "restore", "backup", "--replace", "--accept-missing-shards", *KEY)["shards"]
-    kept = [shard["cases"] for shard in shards if shard.get("last_entry_at")]
-    assert kept == [sum(cluster.ctl("admin", "cluster", "status")[0]["groups"][3 - int(block.parent.name)]["cases_by_status"])], shards
+    assert restored(*KEY, "--accept-missing-shards") == 5 - cases_in(group=int(block.parent.name)) < 5
     backup("create", "backup", *KEY, "--keep", "10s")
     assert backup("verify")["drill_cases"] == 5
 

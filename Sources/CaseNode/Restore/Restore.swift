@@ -79,20 +79,7 @@ package struct Restore: Sendable {
                     )
                 }
             }
-            let restorer: Restorer
-            do {
-                restorer = try rebuild(from: repository, at: time, .newestCopies, scratch)
-            } catch let damage as Damage {
-                progress("\(damage); trying older copies")
-                do {
-                    restorer = try rebuild(from: repository, at: time, .olderCopies, scratch)
-                } catch is Damage {
-                    // Report the newest copy's damage, because that error tells the operator what
-                    // to do.
-                    guard acceptsMissingShards else { throw damage }
-                    restorer = try rebuild(from: repository, at: time, .intactShards, scratch)
-                }
-            }
+            let restorer = try rebuild(from: repository, at: time, acceptsMissingShards, scratch)
             return try install(
                 Outcome(
                     cut: restorer.time,
@@ -105,20 +92,47 @@ package struct Restore: Sendable {
         }
     }
 
-    /// The parts of a backup that a restore uses, in the order in which it tries them.
-    private enum Attempt { case newestCopies, olderCopies, intactShards }
+    /// Rebuilds all stores. If a group's copy is damaged, starts again with the copy before it. If
+    /// that is damaged too, gives the shard up, provided that the operator has accepted this.
+    private func rebuild(
+        from repository: Repository,
+        at time: Timestamp?,
+        _ acceptsMissingShards: Bool,
+        _ scratch: Scratch
+    ) throws -> Restorer {
+        var (fallbacks, first): ([GroupID: Restorer.Fallback], [GroupID: Damage]) = ([:], [:])
+        while true {
+            do { return try rebuild(from: repository, at: time, fallbacks, scratch) } catch let
+                damage as Damage
+            {
+                guard let group = damage.group else { throw damage }
+                guard let newest = first[group] else {
+                    progress("\(damage); trying an older copy")
+                    (fallbacks[group], first[group]) = (.olderCopy, damage)
+                    continue
+                }
+                guard let shard = group.shard else { throw newest }
+                guard acceptsMissingShards else {
+                    throw BackupError(
+                        "\(newest): try an earlier --at, or give up the cases of shard \(shard) with --accept-missing-shards"
+                    )
+                }
+                fallbacks[group] = .noCopy
+            }
+        }
+    }
 
     private func rebuild(
         from repository: Repository,
         at time: Timestamp?,
-        _ attempt: Attempt,
+        _ fallbacks: [GroupID: Restorer.Fallback],
         _ scratch: Scratch
     ) throws -> Restorer {
         for path in [storePath, scratch.path] { try Scratch.empty(path) }
         let restorer = try Restorer(
             repository,
             at: time,
-            skipsLastCopy: attempt == .olderCopies,
+            fallbacks: fallbacks,
             scratch: scratch,
             progress: progress
         )
@@ -129,20 +143,10 @@ package struct Restore: Sendable {
                 reason: "the backup has \(shards), which is fixed"
             )
         }
-        _ = try restorer.groups.map(threads: BackupLimits.fetchesMax) { group in
-            let location = directory.location(of: group, in: storePath)
-            do {
-                try restorer.rebuild(group, at: location)
-                progress("\(group) is restored")
-            } catch let damage as Damage {
-                guard let shard = group.shard else { throw damage }
-                guard attempt == .intactShards else {
-                    throw Damage(
-                        "\(damage): try an earlier --at, or give up the cases of shard \(shard) with --accept-missing-shards"
-                    )
-                }
-                try SnapshotInstaller(location: location, kind: .shard(shard)).removeStore()
-            }
+        let groups = restorer.groups.filter { fallbacks[$0] != .noCopy }
+        _ = try groups.map(threads: BackupLimits.fetchesMax) { group in
+            try restorer.rebuild(group, at: directory.location(of: group, in: storePath))
+            progress("\(group) is restored")
         }
         return restorer
     }
