@@ -42,6 +42,8 @@ import Testing
         ("f20107 3200 3203 980601", "update.fields[1]", "field 99 is unknown to this program"),
         ("980601", "", "field 99 is unknown to this program"),
         ("120163 5200 120164", "case_id", "is given twice"),
+        ("f20104 2801 2802", "update.priority", "is given twice"),
+        ("f20103 288102", "update.priority", "has a value that is unknown to this program"),
         ("5200 5a00", "note", "is given beside another member of its oneof"),
         ("2201ff", "copy_to[0]", "is not UTF-8"),
         ("1001", "case_id", "has the wrong wire type"),
@@ -55,6 +57,8 @@ import Testing
         let hex = String(repeating: "0a00", count: 100_000)
         let fault = #expect(throws: DecodingFault.self) { try decode(hex) as PBCountRequest }
         #expect(fault?.problem == "has more than 65536 fields and items")
+        let packed = "0aa08d06" + String(repeating: "04", count: 100_000)
+        #expect(throws: DecodingFault.self) { try decode(packed) as PBListRequest }
     }
 
     /// The case has status 99, an escalation to a new kind of target, two senders of which the

@@ -31,7 +31,8 @@ def check_drain():
     assert node not in [group["leader"] for group in status["groups"]], status
     assert [one["node_id"] for one in status["nodes"] if one["drained"]] == [node]
     assert not rig.probe(node, "readyz") and rig.probe(node, "livez")
-    assert "drained" in str(rig.ctl("admin", "audit", "list")[0])
+    changes = rig.ctl("admin", "audit", "list")
+    assert "drained" in str(changes[0]) and "'after': 'supervisor'" in str(changes), changes
     rig.refuses(f"node {node} is drained", "admin", "node", "drain", str(other))
     rig.ctl("admin", "node", "undrain", str(node))
     rig.await_ready()

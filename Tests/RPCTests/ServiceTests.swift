@@ -44,6 +44,9 @@ struct ServiceTests {
                 try await client.unary(check, unknown, HealthResponse.self)
             }
             #expect(missing?.code == .notFound)
+            #expect(
+                try await client.unary(check, [0x12, 0x01, 0x78]).message == stopped.encodedBytes
+            )
             let nonsense = await status { try await client.unary(check, [0xff, 0xff]) }
             #expect(nonsense?.code == .invalidArgument)
         }

@@ -111,6 +111,13 @@ public struct ProtoReader: ~Copyable {
         _ number: UInt64
     ) throws(DecodingFault) -> Value? {
         guard try reaches(number) else { return nil }
+        let value: Value? = try takeIfKnown()
+        guard field != number else { throw fault(number, "is given twice") }
+        return value
+    }
+
+    @inlinable mutating func takeIfKnown<Value: ProtoValue>() throws(DecodingFault) -> Value? {
+        let number = field
         let start = (position, end, wireType)
         let isZero = wireType == WireType.varint.rawValue && position < end && bytes[position] == 0
         do throws(DecodingFault) {
@@ -138,7 +145,7 @@ public struct ProtoReader: ~Copyable {
     ) throws(DecodingFault) -> [Value] {
         var values: [Value] = []
         while try reaches(number) {
-            if let value: Value = try known(number) { values.append(value) }
+            if let value: Value = try takeIfKnown() { values.append(value) }
         }
         return values
     }
@@ -159,6 +166,7 @@ public struct ProtoReader: ~Copyable {
                 try expect(.delimited)
                 let outer = try narrow()
                 while position < end || values.isEmpty && origin != .request {
+                    if origin == .request { try countField() }
                     values.append(try Value(from: &self))
                 }
                 end = outer.end
@@ -242,10 +250,7 @@ public struct ProtoReader: ~Copyable {
         let start = position
         var (last, isSorted): (UInt64, Bool) = (0, true)
         while position < end {
-            requestFields += 1
-            guard requestFields <= Self.requestFieldsMax else {
-                throw fault("has more than \(Self.requestFieldsMax) fields and items")
-            }
+            try countField()
             let number = try passField()
             (last, isSorted) = (number, isSorted && number >= last)
         }
@@ -266,6 +271,13 @@ public struct ProtoReader: ~Copyable {
         if copy == nil { _ = own.initialize(fromContentsOf: bytes) }
         _ = own[start..<end].update(fromContentsOf: sorted)
         (copy, bytes) = (own, UnsafeBufferPointer(own))
+    }
+
+    @usableFromInline mutating func countField() throws(DecodingFault) {
+        requestFields += 1
+        guard requestFields <= Self.requestFieldsMax else {
+            throw fault("has more than \(Self.requestFieldsMax) fields and items")
+        }
     }
 
     /// Moves past a tag and its value. Returns the field's number.

@@ -57,12 +57,22 @@ extension CallMessage {
 }
 
 /// An enumeration of a `.proto` file, without its zero value.
-public protocol ProtoEnumeration: ProtoWrapper, CaseIterable, Hashable, Sendable {
+public protocol ProtoEnumeration: ProtoWrapper, CaseIterable, Hashable, Sendable
+where RawValue == UInt8 {
     /// The value's English name in kebab case, such as `ai-agent`.
     var label: String { get }
 }
 
 extension ProtoEnumeration {
+    @inlinable public init(from reader: inout ProtoReader) throws(DecodingFault) {
+        guard let number = UInt8(exactly: try reader.varint()), let value = Self(rawValue: number)
+        else {
+            let problem = "has a value that is unknown to this program"
+            throw reader.fault(reader.field, problem, isUnknown: true)
+        }
+        self = value
+    }
+
     /// Parses a label. Returns nil if it is unknown.
     public init?(label: String) {
         guard let found = Self.allCases.first(where: { $0.label == label }) else { return nil }
@@ -148,8 +158,7 @@ extension ProtoWrapper {
 
     @inlinable public init(from reader: inout ProtoReader) throws(DecodingFault) {
         guard let value = Self(rawValue: try RawValue(from: &reader)) else {
-            let problem = "has a value that is unknown to this program"
-            throw reader.fault(reader.field, problem, isUnknown: true)
+            throw reader.fault(reader.field, "is not valid")
         }
         self = value
     }
@@ -167,7 +176,7 @@ extension ProtoValue where Self: FixedWidthInteger {
         let bits = try reader.varint()
         self.init(truncatingIfNeeded: bits)
         guard UInt64(truncatingIfNeeded: self) == bits else {
-            throw reader.fault(reader.field, "is out of range", isUnknown: true)
+            throw reader.fault(reader.field, "is out of range")
         }
     }
 }

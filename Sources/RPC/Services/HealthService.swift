@@ -61,9 +61,17 @@ package final class HealthService: Sendable {
         PBHealthCheckResponse.with { $0.status = status }.encodedBytes
     }
 
+    /// Skips unknown fields, because gRPC owns this message, and a newer load balancer must not take
+    /// every node for unhealthy.
+    private static func service(in request: [UInt8]) throws(RPCStatus) -> String {
+        do { return try PBHealthCheckRequest(decoding: request, from: .response).service } catch {
+            throw RPCStatus(.invalidArgument, "not a HealthCheckRequest")
+        }
+    }
+
     private func check(_ call: UnaryCall) {
         do throws(RPCStatus) {
-            let service = try PBHealthCheckRequest(request: call.message).service
+            let service = try Self.service(in: call.message)
             guard let isServing = state.withLock({ $0.statuses[service] }) else {
                 throw RPCStatus(.notFound, "no such service")
             }
@@ -76,7 +84,7 @@ package final class HealthService: Sendable {
     private func watch(_ call: ServerStreamCall) {
         let service: String
         do throws(RPCStatus) {
-            service = try PBHealthCheckRequest(request: call.message).service
+            service = try Self.service(in: call.message)
         } catch {
             return call.writer.finish(error)
         }
