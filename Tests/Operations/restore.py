@@ -28,7 +28,7 @@ parser.add_argument("--cases", type=int, default=100_000)
 parser.add_argument("--rate", type=int, default=500, help="writes a second")
 parser.add_argument("--shards", default="16")
 wish = parser.parse_args()
-WRITERS = 16
+WRITERS = 64
 LAG_SECONDS_MAX = 10
 # The tolerance for comparing times. The cluster's timestamps are whole milliseconds and follow the median of the nodes'
 # clocks.
