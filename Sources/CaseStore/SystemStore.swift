@@ -23,7 +23,8 @@ package struct SystemImage: Sendable {
 }
 
 /// Persists the system group's state as key-value records. The state machine runs in memory and
-/// encodes the records. It is loaded from this file, and its snapshots are copies of this file.
+/// encodes the records. At start, it is loaded from the store's SQLite file. A snapshot is a copy of
+/// that file.
 ///
 /// As in `ShardStore`, a batch and its applied index are written in one transaction, and no entry
 /// is applied twice.

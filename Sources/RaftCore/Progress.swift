@@ -111,8 +111,8 @@ package struct Progress: Hashable, Sendable {
         return true
     }
 
-    /// Records the rejection of an append whose preceding index is `rejected`. Returns false if the
-    /// rejection is stale.
+    /// Records that the follower rejected an append. `rejected` is the index just before the append's
+    /// entries. Returns false if the rejection is stale.
     mutating func rejected(_ rejected: LogIndex, hint: LogIndex) -> Bool {
         if state == .replicate {
             guard rejected > match else { return false }

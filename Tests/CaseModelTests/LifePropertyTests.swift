@@ -327,8 +327,8 @@ private struct Life {
         }
     }
 
-    /// Invariant 10: the audit chain has one entry per command, and verifies both with and without
-    /// its contents.
+    /// Invariant 10: the audit chain has one entry per command, and passes verification, even if
+    /// its contents are erased.
     private mutating func checkChain() {
         guard let record else { return }
         let whole = AuditVerdict.intact(head: record.auditHead, checkedContents: chain.count)

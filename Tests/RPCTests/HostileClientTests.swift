@@ -200,8 +200,8 @@ struct HostileClientTests {
     }
 
     /// The connection must stay open when all of a client's calls time out and are retried.
-    /// Timed-out streams immediately stop counting toward the concurrent stream limit. Streams
-    /// refused because of that limit do not count as an attack.
+    /// This client opens more streams than are allowed, and then resets them. The server must not
+    /// take that for an attack.
     @Test func callTimeoutsDoNotCloseTheConnection() async throws {
         try await run(server: { $0.http2.concurrentStreamsMax = 100 }) { peer, harness in
             peer.send(RawPeer.hello())

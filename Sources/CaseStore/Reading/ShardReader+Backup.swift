@@ -15,8 +15,8 @@ extension ShardReader {
     /// Returns the cases that were erased in `period`. The query scans every case whose last update
     /// is in that period.
     package func erasedCases(in period: ClosedRange<Timestamp>) throws(StoreError) -> [CaseID] {
-        // An empty requester identifies an erased case. The unary `+` disables the indexes on those
-        // columns, so that SQLite uses the index on `updated_at`.
+        // An empty requester identifies an erased case. The unary `+` before `requester` and
+        // `status` disables their indexes, so that SQLite uses the index on `updated_at`.
         try ids(
             where:
                 "updated_at BETWEEN ?1 AND ?2 AND +requester = '' AND +status = \(CaseStatus.deleted.rawValue)",

@@ -3,8 +3,8 @@ import NIOCore
 /// The lifecycle of one HTTP/2 connection. It does no I/O; the caller supplies events and the time.
 ///
 /// Invariants: `running` and `abandoned` are never negative. A stream that is closed on the wire
-/// counts as abandoned until its handler ends. The `closed` phase is final. The second GOAWAY is
-/// sent only after the first.
+/// counts as abandoned until its handler ends. The `closed` phase is final. A graceful shutdown
+/// sends two GOAWAY frames: first a warning, and later the final one.
 struct HTTP2StateMachine: Sendable {
     /// An action that the handler must perform after a tick. Actions run in the order returned.
     enum TickAction: Equatable {

@@ -28,9 +28,8 @@ final class HostLookups: Sendable {
     /// The longest time that a DNS lookup may run before another one is started in parallel. A host
     /// that comes back is therefore found within this time.
     static let freshMillisecondsMax: Int64 = 4_000
-    /// The maximum number of in-flight DNS lookups per host. Each blocks a thread. If lookups hang,
-    /// a new one starts every few seconds, so the oldest times out (after 40 s) before this limit
-    /// is reached.
+    /// The maximum number of in-flight DNS lookups per host. Each blocks a thread. A hanging
+    /// lookup lasts 40 s, and a new one starts every 4 s, so ten can hang at once.
     static let perHostMax = 16
 
     static let shared = HostLookups()
