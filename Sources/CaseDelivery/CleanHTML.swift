@@ -8,8 +8,8 @@
 final class CleanHTML {
     /// The maximum nesting depth. Deeper elements are dropped, but their text is kept.
     private static let depthMax = 60
-    /// The sanitizer takes this many letters from the end of the sender's own text and searches the
-    /// HTML for them. The quoted history starts after the match.
+    /// The sanitizer finds where the quoted history starts by searching the HTML for the end of the
+    /// reply, which is already known as plain text. It searches for this many letters.
     private static let tailLetters = 20
 
     /// Maps each allowed input tag to its output tag. `p` becomes `div`, because a browser may

@@ -3,7 +3,7 @@ import RaftCore
 
 /// Membership changes and leadership transfers.
 extension ReplicaDriver {
-    /// Proposes a membership change immediately. As for any proposal, the caller gets its result
+    /// Proposes a membership change immediately. As with any proposal, the caller gets its result
     /// when the store applies the change. If the change enters a joint configuration, Raft exits
     /// that configuration automatically.
     package mutating func propose(_ change: ConfigurationChange, ticket: Ticket) {

@@ -55,7 +55,7 @@ struct FileTable {
         try release("case_id = ?1") { $0.bind(1, id) }
     }
 
-    /// Removes at most `limit` uploads that no command attached in time.
+    /// Removes at most `limit` uploads that were not attached to a case within `uploadLifetime`.
     func expire(at time: Timestamp, limit: Int64) throws(StoreError) {
         try release("case_id = 0 AND at <= ?1 ORDER BY file LIMIT ?2") {
             $0.bind(1, time.rawValue - Self.uploadLifetime.milliseconds)
@@ -91,7 +91,8 @@ struct FileTable {
 }
 
 extension ShardReader {
-    /// A chunk of a stored file; nil if there is none. The caller has checked that the reader may see the file.
+    /// A chunk of a stored file; nil if there is none. The caller must have checked that the user
+    /// may see the file.
     package func chunk(_ number: UInt64, of file: SHA256Digest) throws(StoreError) -> [UInt8]? {
         guard try translating({ try db.tableExists("chunks") }) else { return nil }
         let select = try PreparedStatement(
