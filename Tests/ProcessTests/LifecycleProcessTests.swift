@@ -150,10 +150,10 @@ struct LifecycleProcessTests {
         #expect(seen.count > 30)
         for text in seen { #expect(!text.contains(Self.mark), "\(text)") }
         // The requester also cannot see the link that staff added between the cases.
-        #expect(!seen.contains { $0.contains("RELATED_TO") })
-        #expect(staff.contains { $0.contains("RELATED_TO") })
+        #expect(!seen.contains { $0.contains("relatedTo") })
+        #expect(staff.contains { $0.contains("relatedTo") })
         // A different requester sees nothing of these cases.
-        #expect(try await everything(cast.lou).allSatisfy { $0.contains("heartbeat") })
+        #expect(try await everything(cast.lou).allSatisfy { $0.contains("heartbeat: true") })
         print("requester: \(seen.count) messages without what staff wrote, of \(staff.count)")
     }
 

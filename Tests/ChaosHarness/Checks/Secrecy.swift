@@ -1,7 +1,7 @@
 /// Checks that responses to requesters contain no staff-only text.
 enum Secrecy {
     /// Returns a violation for each text that contains `mark`. `texts` holds all responses to a
-    /// requester, as JSON.
+    /// requester, as text.
     static func violations(of id: String, _ texts: [String], mark: String) -> [Violation] {
         texts.filter { $0.contains(mark) }.map {
             Violation(
