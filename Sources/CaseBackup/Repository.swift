@@ -195,16 +195,17 @@ package struct Repository: Sendable {
 /// An object of a backup is missing or was changed.
 package struct Damage: Error, CustomStringConvertible {
     package let description: String
-    /// The group whose copy the object belongs to. Nil for other objects.
-    package private(set) var group: GroupID?
+    /// The group whose copy can't be used, or nil if the damage is elsewhere.
+    package let group: GroupID?
 
-    init(_ description: String) { self.description = description }
+    init(_ description: String, group: GroupID? = nil) {
+        (self.description, self.group) = (description, group)
+    }
 
     /// Runs `body`, which reads a copy of `group`, and adds the group to any damage that it finds.
     static func inCopy<Value>(of group: GroupID, _ body: () throws -> Value) throws -> Value {
-        do { return try body() } catch var damage as Damage {
-            damage.group = group
-            throw damage
+        do { return try body() } catch let damage as Damage {
+            throw Damage(damage.description, group: group)
         }
     }
 }

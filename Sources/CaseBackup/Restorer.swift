@@ -95,7 +95,9 @@ package struct Restorer: Sendable {
             "the backup lacks the entries of \(group) up to \(time)"
                 + (damage.map { " (\($0))" } ?? "")
                 + ": a restore can use --at \(plan.reached.time)"
-                + (resumption.map { " or --at \($0)" } ?? "")
+                + (resumption.map { " or --at \($0)" } ?? ""),
+            // An older copy is useless without the entries that follow it.
+            group: fallbacks[group] == nil ? nil : group
         )
     }
 
