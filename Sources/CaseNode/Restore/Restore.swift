@@ -102,9 +102,9 @@ package struct Restore: Sendable {
     ) throws -> Restorer {
         var (fallbacks, first): ([GroupID: Restorer.Fallback], [GroupID: Damage]) = ([:], [:])
         while true {
-            do { return try rebuild(from: repository, at: time, fallbacks, scratch) } catch let
-                damage as Damage
-            {
+            do {
+                return try rebuild(from: repository, at: time, fallbacks, scratch)
+            } catch let damage as Damage {
                 guard let group = damage.group else { throw damage }
                 guard let newest = first[group] else {
                     progress("\(damage); trying an older copy")
