@@ -17,7 +17,7 @@ public struct ClusterVersion: Hashable, Comparable, Sendable, CustomStringConver
     /// The oldest version. Every later program can open data of this version.
     public static var first: ClusterVersion { 1 }
     /// The newest version that this program knows.
-    public static var newest: ClusterVersion { 4 }
+    public static var newest: ClusterVersion { 5 }
 
     /// Orders by number.
     public static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
