@@ -1,0 +1,275 @@
+/// Finds our tokens in text that comes back to us, and blanks them.
+///
+/// A customer's reply quotes our email, and with it the link that signs her in. Mail programs and
+/// link rewriters encode the link and wrap it over lines, so the search reads through
+/// quoted-printable, percent escapes, character references, tags, UTF-16 and line breaks.
+/// The cost is linear: each candidate looks ahead by a bounded number of bytes, or is consumed.
+package enum LinkSecrets {
+    /// Returns `text` with each link secret, API token and session token replaced by `[removed]`.
+    package static func blanked(_ text: String) -> String {
+        let bytes = Array(text.utf8)
+        let secrets = secrets(in: bytes)
+        guard !secrets.isEmpty else { return text }
+        var output: [UInt8] = []
+        var position = 0
+        for secret in secrets {
+            output += bytes[position..<secret.range.lowerBound]
+            output += "[removed]".utf8
+            // Tags and line breaks inside the secret go with it.
+            position = secret.range.upperBound
+        }
+        return String(decoding: output + bytes[position...], as: UTF8.self)
+    }
+
+    /// Overwrites each secret with `ccx_xxx…`, and keeps every length and line break, so that the
+    /// surrounding format stays valid. `blanked` shortens the result. Returns whether any changed.
+    static func overwrite(in bytes: inout [UInt8]) -> Bool {
+        var isChanged = false
+        for index in secrets(in: bytes).lazy.flatMap(\.places) where bytes[index] != mask {
+            bytes[index] = mask
+            isChanged = true
+        }
+        return isChanged
+    }
+
+    private struct Secret {
+        var range: Range<Int>
+        /// The indexes of the bytes that spell the token's kind and its secret.
+        var places: [Int]
+    }
+
+    private static let mask = UInt8(ascii: "x")
+    /// Fewer characters after the prefix are a mention of the format, and open nothing.
+    private static let charactersMin = 12
+    /// A link's secret is never shorter, and the other tokens have exactly 64 characters.
+    private static let linkCharactersMin = 80
+    private static let tokenCharacters = 64
+
+    private static func secrets(in bytes: [UInt8]) -> [Secret] {
+        bytes.withUnsafeBufferPointer { bytes in
+            var found: [Secret] = []
+            var index = 0
+            while index < bytes.count {
+                let byte = bytes[index]
+                index += 1
+                // "c", or the start of an escape: "%", "&" or "=".
+                guard byte == 99 || byte == 37 || byte == 38 || byte == 61,
+                    let secret = secret(at: Cursor(bytes: bytes, position: index - 1))
+                else { continue }
+                found.append(secret)
+                index = secret.range.upperBound
+            }
+            return found
+        }
+    }
+
+    private static func secret(at start: Cursor) -> Secret? {
+        var cursor = start
+        guard cursor.character() == UInt8(ascii: "c") else { return nil }
+        cursor.skipGap()
+        guard cursor.character() == UInt8(ascii: "c") else { return nil }
+        cursor.skipGap()
+        let kindStart = cursor
+        guard let kind = cursor.character(), "ltsx".utf8.contains(kind) else { return nil }
+        var places = kindStart.places(upTo: cursor.position)
+        cursor.skipGap()
+        // Proofpoint writes "-5F" for "_".
+        guard cursor.skip("-5f") || cursor.character() == UInt8(ascii: "_") else { return nil }
+        let isLink = kind == UInt8(ascii: "l") || kind == mask
+        var count = 0
+        var end = cursor.position
+        while isLink || count < tokenCharacters {
+            let isWrapped = cursor.skipGap()
+            let piece = Piece(&cursor)
+            let isShort = count < (isLink ? linkCharactersMin : tokenCharacters)
+            guard piece.count > 0, !isWrapped || piece.continuesSecret(isShort: isShort) else {
+                break
+            }
+            count += piece.count
+            places += piece.places
+            end = cursor.position
+        }
+        return count >= charactersMin ? Secret(range: start.position..<end, places: places) : nil
+    }
+
+    /// An unbroken run of a token's characters.
+    private struct Piece {
+        var places: [Int] = []
+        var count = 0
+        private var innerCapitals = 0
+        private var smallLetters = 0
+        private var masks = 0
+        private var isBeforeWord = false
+
+        init(_ cursor: inout Cursor) {
+            var ahead = cursor
+            while let byte = ahead.character() {
+                guard ASCII.isLetter(byte) || ASCII.isDigit(byte) || byte == 45 || byte == 95 else {
+                    isBeforeWord = byte == 32 && ahead.character().map(ASCII.isLetter) == true
+                    return
+                }
+                if (65...90).contains(byte), count > 0 { innerCapitals += 1 }
+                if byte >= 97 { smallLetters += 1 }
+                if byte == mask { masks += 1 }
+                count += 1
+                places += cursor.places(upTo: ahead.position)
+                cursor = ahead
+            }
+        }
+
+        /// Whether the piece, which begins a line, is more of the secret and not the next sentence.
+        func continuesSecret(isShort: Bool) -> Bool {
+            if masks == count { return true }
+            if isBeforeWord, count < 2 * charactersMin { return false }
+            return isShort || innerCapitals > 0 && smallLetters > 0
+        }
+    }
+
+    /// Reads bytes through their encodings.
+    private struct Cursor {
+        /// The longest run of tags, blanks and quote marks between two pieces of a secret.
+        private static let gapBytesMax = 200
+
+        let bytes: UnsafeBufferPointer<UInt8>
+        var position: Int
+
+        /// Returns the next byte, without quoted-printable and the zeros of UTF-16.
+        private mutating func byte() -> UInt8? {
+            skipSoftBreak()
+            guard position < bytes.count else { return nil }
+            position += 1
+            if bytes[position - 1] == 61, position + 1 < bytes.count,
+                bytes[position] < 97, bytes[position + 1] < 97,
+                let high = Self.digit(bytes[position]), let low = Self.digit(bytes[position + 1])
+            {
+                position += 2
+                return high << 4 | low
+            }
+            return bytes[position - 1]
+        }
+
+        private mutating func skipSoftBreak() {
+            let limit = min(bytes.count, position + 6)
+            while position < limit {
+                if bytes[position] == 0 {
+                    position += 1
+                } else if bytes[position] == 61, position + 2 < bytes.count,
+                    bytes[position + 1] == 10 || bytes[position + 1] == 13
+                {
+                    position += bytes[position + 1] == 13 && bytes[position + 2] == 10 ? 3 : 2
+                } else {
+                    return
+                }
+            }
+        }
+
+        /// Returns the next byte, without percent escapes and character references too.
+        mutating func character() -> UInt8? {
+            guard let first = byte() else { return nil }
+            guard first == 37 || first == 38 else { return first }
+            var ahead = self
+            var value: Int?
+            if first == 37 {
+                // Each rewriter that the link passes escapes the percent sign again.
+                for _ in 0..<4 where value == nil || value == 37 {
+                    value = ahead.number(radix: 16, digitsMax: 2)
+                }
+            } else if ahead.skip("#") {
+                value = ahead.number(radix: ahead.skip("x") ? 16 : 10, digitsMax: 6)
+                _ = ahead.skip(";")
+            } else if ahead.skip("lowbar;") || ahead.skip("underbar;") {
+                value = 95
+            } else if ahead.skip("gt;") {
+                value = 62
+            } else if ahead.skip("nbsp;") || ahead.skip("shy;") {
+                value = 32
+            }
+            guard let value else { return first }
+            self = ahead
+            // Soft hyphens and zero-width spaces count as blanks.
+            return value < 128 ? UInt8(value) : 32
+        }
+
+        private mutating func number(radix: Int, digitsMax: Int) -> Int? {
+            var value: Int?
+            for _ in 0..<digitsMax {
+                var ahead = self
+                guard let digit = ahead.byte().flatMap(Self.digit), digit < radix else { break }
+                value = (value ?? 0) * radix + Int(digit)
+                self = ahead
+            }
+            return value
+        }
+
+        /// Advances past `word`, which is in lower case, if it comes next.
+        mutating func skip(_ word: StaticString) -> Bool {
+            var ahead = self
+            for index in 0..<word.utf8CodeUnitCount
+            where ahead.byte().map(ASCII.lowercased) != word.utf8Start[index] {
+                return false
+            }
+            self = ahead
+            return true
+        }
+
+        /// Advances past what may stand inside a wrapped secret. Returns whether a reader would see
+        /// a break there.
+        @discardableResult
+        mutating func skipGap() -> Bool {
+            let limit = position + Self.gapBytesMax
+            var isBreak = false
+            while position < limit {
+                var ahead = self
+                switch ahead.character() {
+                case 9, 10, 13, 32, 62, 124:
+                    isBreak = true
+                case 60:
+                    let isInvisible = ahead.skip("wbr")
+                    guard
+                        isInvisible || ahead.skip("br") || ahead.skip("span")
+                            || ahead.skip("/span"),
+                        ahead.skip(past: 62, limit: limit)
+                    else { return isBreak }
+                    if !isInvisible { isBreak = true }
+                case 63:
+                    // The joint of two encoded words in a header: "?= =?utf-8?Q?".
+                    guard ahead.skip("="), ahead.skip(past: 63, limit: limit),
+                        ahead.skip(past: 63, limit: limit), ahead.skip("q?")
+                    else { return isBreak }
+                case 0xC2:
+                    guard ahead.byte() == 0xAD else { return isBreak }
+                case 0xE2:
+                    guard ahead.byte() == 0x80, ahead.byte() == 0x8B else { return isBreak }
+                default:
+                    return isBreak
+                }
+                self = ahead
+            }
+            return isBreak
+        }
+
+        private mutating func skip(past mark: UInt8, limit: Int) -> Bool {
+            while position < limit, let byte = byte() {
+                if byte == mark { return true }
+            }
+            return false
+        }
+
+        /// The indexes from here to `end`, without soft line breaks and zeros.
+        func places(upTo end: Int) -> [Int] {
+            var cursor = self
+            var places: [Int] = []
+            while true {
+                cursor.skipSoftBreak()
+                guard cursor.position < end else { return places }
+                places.append(cursor.position)
+                cursor.position += 1
+            }
+        }
+
+        private static func digit(_ byte: UInt8) -> UInt8? {
+            if ASCII.isDigit(byte) { return byte - 48 }
+            return (97...102).contains(byte | 32) ? (byte | 32) - 87 : nil
+        }
+    }
+}
