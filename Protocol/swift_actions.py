@@ -28,7 +28,7 @@ class Argument:
         self.field, self.name, name, row = field, field.name, field.described.name, action.row
         self.path = literal(f"{action.member.described.name}.{name}")
         self.option = dict(pair.split("=") for pair in row.rename).get(name, name).replace("_", "-")
-        self.is_required, self.is_name = name in row.required, name in row.names
+        self.is_required, self.is_name, self.is_hidden = name in row.required, name in row.names, name in row.hidden
         self.is_asked = self.is_required or name in row.asked
         self.is_enumeration = field.described.type == field.described.TYPE_ENUM
         self.type, self.zero = (field.target.swift, "nil") if field.target else (field.element, field.scalar[1])
@@ -46,7 +46,8 @@ class Argument:
             type += "?"
         default = "" if type.endswith("?") else self.default
         wrapper = "Flag" if self.type == "Bool" else "Option"
-        names = f'name: .customLong("{self.option}"), help: .init({text}, valueName: "{self.field.described.name}")'
+        help = ".private" if self.is_hidden else f'.init({text}, valueName: "{self.field.described.name}")'
+        names = f'name: .customLong("{self.option}"), help: {help}'
         return [f"@{wrapper}({names}{transform})", f"var {self.name}: {type}{default}"]
 
     def from_option(self):
@@ -108,8 +109,8 @@ class Action:
         abstract, *rest = paragraphs(self.member.doc)
         examples = "".join(f"\n  casectl case {self.verb} {EXAMPLE_ID} {example}" for example in self.row.example)
         texts = {"commandName": self.verb, "abstract": abstract, "discussion": "\n\n".join(rest + ["EXAMPLES" + examples] * bool(examples)),
-                 "aliases": [self.label] * bool(self.row.verb)}
-        body = listed("static let configuration = CommandConfiguration(", [f"{name}: {literal(text)}" for name, text in texts.items() if text])
+                 "shouldDisplay": False if self.row.withdrawn else None, "aliases": [self.label] * bool(self.row.verb)}
+        body = listed("static let configuration = CommandConfiguration(", [f"{name}: {literal(text)}" for name, text in texts.items() if text or text is False])
         if "verb" in self.row.custom:
             return block(f"extension {self.command} {{", body)
         body += [line for a in self.arguments for line in a.declaration()]

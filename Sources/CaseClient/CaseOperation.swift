@@ -35,6 +35,14 @@ extension CaseOperation {
         wire.without = removed
         return CaseOperation(wire)
     }
+
+    /// Copies a comment, question or solution only to the addresses that `inCopy` added. Use it to
+    /// send to exactly the recipients that a person has seen, whatever arrived meanwhile.
+    public func withoutOtherCopies() -> CaseOperation {
+        var wire = wire
+        wire.onlyCopyTo = true
+        return CaseOperation(wire)
+    }
 }
 
 // The actions not defined here are generated from cases.proto.

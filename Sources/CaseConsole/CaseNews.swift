@@ -10,8 +10,8 @@ struct CaseNews {
     let begun: UInt64
     /// The user has seen all customer messages up to this case version.
     let seen: UInt64
-    /// True if the user typed text for this action. An action without text, such as "Take", runs
-    /// even if the case has new messages.
+    /// True if the user typed text for this action, or judged the last message. Other actions, such
+    /// as "Take", run even if the case has new messages.
     let isWritten: Bool
     /// The principal who submitted the form.
     let writer: String
@@ -20,7 +20,7 @@ struct CaseNews {
     init(_ form: FormValues, for action: String, by writer: String) {
         begun = UInt64(form["version"]) ?? 0
         seen = UInt64(form["seen"]) ?? 0
-        isWritten = Move.named(action)?.fields.isEmpty != true
+        isWritten = action == "thanks" || Move.named(action)?.fields.isEmpty != true
         self.writer = writer
     }
 

@@ -97,10 +97,6 @@ struct ConsoleRoutes: Sendable {
             ) { _ in }
             return .redirect(to: "/board")
         }
-        form(router, "together") { session, _, _, form in
-            try await Desk(client: client, session: session).solve(form.cases, key: form["key"])
-            return .redirect(to: "/desk/\(DeskView.over.address)")
-        }
         page(router, "new") { session, _, _ in
             html(try await NewCasePage(client: client, session: session).html())
         }

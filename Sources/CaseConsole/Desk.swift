@@ -11,9 +11,6 @@ enum DeskView: Hashable, Sendable {
     case allSolved
     /// Cases with a service-level deadline, earliest first.
     case due
-    /// Cases that may be finished: the customer replied to a solution or to an AI agent, or left a
-    /// question unanswered.
-    case over
     /// Cases for which the signed-in supervisor has been alerted to help.
     case help
     /// Deleted cases that can still be restored. For supervisors.
@@ -33,7 +30,6 @@ enum DeskView: Hashable, Sendable {
         case "solved": self = .solved
         case "all-solved": self = .allSolved
         case "due": self = .due
-        case "over": self = .over
         case "help": self = .help
         case "bin": self = .bin
         default:
@@ -57,7 +53,6 @@ enum DeskView: Hashable, Sendable {
         case .solved: "solved"
         case .allSolved: "all-solved"
         case .due: "due"
-        case .over: "over"
         case .help: "help"
         case .bin: "bin"
         case .queue(let name): "queue.\(Self.encoded(name))"
@@ -91,7 +86,7 @@ enum DeskView: Hashable, Sendable {
         case .waiting, .queue: .turn
         case .due: .due
         case .mine, .owner: .stage
-        case .solved, .allSolved, .over, .bin, .help: .latest
+        case .solved, .allSolved, .bin, .help: .latest
         case .find, .customer: .found
         }
     }
@@ -114,8 +109,6 @@ enum DeskView: Hashable, Sendable {
                 $0.statuses = [.new, .escalated]
                 $0.order = .queue
             case .due: $0.order = .due
-            case .over:
-                $0.mayBeOver = true
             case .help:
                 $0.needsHelpFrom = "me"
                 $0.order = .changedDescending
@@ -238,21 +231,13 @@ struct Desk: Sendable {
             }
             // Load the principals only when needed. In a large contact centre, that list is bigger
             // than all other data on the page.
-            $0.principals = caseID != nil || view.isColleagues || view == .over
+            $0.principals = caseID != nil || view.isColleagues
             $0.caseID = caseID ?? ""
             $0.entries = whole ? Self.entriesMax : Self.entriesShown
             $0.customersCases = Self.othersShown + 1
         }
         let page = try await client.desk(query, options: options)
         let list = page.lists.first ?? CaseListPage()
-        var cases = page.lists.flatMap(\.cases)
-        if view == .over, session.me.role == .agent {
-            // Show only the user's own cases, unowned cases and the cases of AI agents. Colleagues
-            // resolve their cases themselves.
-            let machines = page.principals.principals.filter { $0.role == .aiAgent }
-            let owners = Set(machines.map(\.name) + ["", session.me.name])
-            cases.removeAll { !owners.contains($0.owner) }
-        }
         var counts = Dictionary(uniqueKeysWithValues: zip(counted, page.counts))
         for line in page.waiting { counts[.queue(line.queue)] = line.count }
         return Content(
@@ -263,7 +248,7 @@ struct Desk: Sendable {
             queues: page.queues?.queues.filter { counts[.queue($0.name)] != nil } ?? [],
             allQueues: page.queues?.queues ?? [],
             colleagues: page.principals.principals,
-            cases: cases,
+            cases: page.lists.flatMap(\.cases),
             nextPage: list.nextPageToken,
             reach: list.reach,
             opened: page.opened.map { opened($0, in: page) }
@@ -282,33 +267,6 @@ struct Desk: Sendable {
             ($0.statuses, $0.unread, $0.pageSize) = ([.closed, .archived], true, Self.listRows)
         }
         return [list, unread]
-    }
-
-    /// Resolves cases that need no further help, without sending mail. If a customer's reply had
-    /// reopened the case, the earlier solution applies again. Skips cases that have changed since
-    /// they were displayed or now have another owner.
-    func solve(_ cases: [(id: String, version: UInt64)], key: String) async throws {
-        for (id, version) in cases.sorted(by: { $0.id < $1.id }) {
-            for (name, action) in [
-                ("thanks", .thanks),
-                ("solution", .proposeSolution(note: session.phrases.nothingMore)),
-            ] as [(String, CaseOperation)] {
-                do throws(CaseClientError) {
-                    try await client.execute(
-                        action,
-                        on: id,
-                        expecting: version,
-                        options: CaseCallOptions(
-                            idempotencyKey: "\(key) \(id) \(name)",
-                            token: session.token
-                        )
-                    )
-                    break
-                } catch {
-                    guard error.refused else { throw error }
-                }
-            }
-        }
     }
 
     private func opened(_ record: CaseDetails, in page: DeskContents) -> Opened {

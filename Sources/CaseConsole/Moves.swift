@@ -43,14 +43,6 @@ struct FormValues: Sendable {
         set { values[name] = newValue }
     }
 
-    /// The cases selected in the form, with the versions that were displayed.
-    var cases: [(id: String, version: UInt64)] {
-        values.compactMap { name, value in
-            guard name.hasPrefix("case-"), let version = UInt64(value) else { return nil }
-            return (String(name.dropFirst(5)), version)
-        }
-    }
-
     /// Returns the values of all fields whose names start with `prefix`, sorted by name.
     func all(_ prefix: String) -> [String] {
         values.filter { $0.key.hasPrefix(prefix) }.sorted { $0.key < $1.key }.map(\.value)
@@ -85,15 +77,10 @@ extension CaseOperation {
                 to: team.isEmpty ? .supervisor : .team(.init(team)),
                 reason: form["reason"]
             )
-        // An empty `silence-solves` means "unchecked", because browsers do not submit unchecked
-        // checkboxes.
-        case "request-info" where form["silence-solves"].isEmpty:
-            form["keep_open"] = form["may-solve"]
         case "park":
             let hours = Int64(UInt16(form["until"]) ?? 0)
             let end = Int64(now.timeIntervalSince1970 * 1_000) + hours * 3_600_000
             form["until"] = hours > 0 ? "\(end)" : ""
-        case "propose-solution" where form["note"].isEmpty: form["note"] = form["message"]
         case "mark-sender": form["kind"] = form["as"]
         case "close": form["text"] = form["note"]
         case "reject-solution": form["reason"] = form["text"]

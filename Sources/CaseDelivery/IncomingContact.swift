@@ -36,7 +36,7 @@ package struct IncomingContact: Equatable, Sendable {
     /// The destination addresses without duplicates, in order of precedence for choosing a queue.
     package var recipients: [ContactAddress]
     /// For mail only: the To and Cc addresses, except the sender and mailing lists. The help desk's
-    /// own addresses are still included.
+    /// own addresses and groups are still included.
     package var copies: [String] = []
     /// The subject, or the first line of the text if there is no subject. Always a single non-empty
     /// line.

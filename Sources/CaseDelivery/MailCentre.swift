@@ -19,8 +19,13 @@ package struct MailCentre: Equatable, Sendable {
 
     /// Whether `address` sends mail on behalf of another person, who is named in Reply-To.
     func writesForOthers(_ address: String) -> Bool {
+        forms.contains(address) || isOwnDomain(of: address)
+    }
+
+    /// Whether `address` is in one of the help desk's domains, as a colleague's is.
+    package func isOwnDomain(of address: String) -> Bool {
         let domain = MailAddresses.domain(of: address)
-        return forms.contains(address) || domains.contains { MailAddresses.isWithin(domain, $0) }
+        return domains.contains { MailAddresses.isWithin(domain, $0) }
     }
 }
 
@@ -42,6 +47,10 @@ package struct MailOrigin: Equatable, Sendable {
     package var proof: Proof
     /// The Reply-To address if it differs from the sender's address, otherwise empty.
     package var answersTo: String
+    /// True if `from` is an address of the help desk itself. Intake sets it.
+    package var isOwnAddress = false
+    /// The sender of the mail that a colleague forwards in this one. Intake sets it.
+    package var forwarded: ForwardedSender?
 
     package init(from: String, proof: Proof = .unknown, answersTo: String = "") {
         self.from = from

@@ -1,8 +1,7 @@
 /// Finds the To and Cc recipients of an incoming mail who should get copies of the help desk's
 /// replies.
 enum MailCopies {
-    /// Returns the To and Cc addresses in order. Omits the sender, mailing lists, and the help
-    /// desk's own web form and group addresses.
+    /// Returns the To and Cc addresses in order. Omits the sender and mailing lists.
     ///
     /// A mailing list would forward our reply to people who never asked for it. Lists are
     /// recognised by their headers (RFC 2369, RFC 2919).
@@ -12,16 +11,19 @@ enum MailCopies {
         centre: MailCentre
     ) -> [String] {
         let posts = headers.all("list-post") + headers.all("x-mailing-list")
-        let lists = posts.flatMap { MailAddresses.mailboxes(in: $0) }.compactMap { address($0) }
+        let lists = Set(
+            posts.flatMap { MailAddresses.mailboxes(in: $0) }.compactMap { address($0) }
+        )
         let names = headers.all("list-id").compactMap {
             MailThreading.ids(in: $0).last?.lowercased()
         }
-        var seen = Set(lists + [sender] + centre.forms)
+        var seen: Set = [sender]
         return MailAddresses.mailboxes(of: ["to", "cc"], in: headers).compactMap { mailbox in
-            guard let address = address(mailbox), seen.insert(address).inserted,
-                !names.contains(address.replacing("@", with: "."))
-            else { return nil }
-            return address
+            guard let address = address(mailbox), seen.insert(address).inserted else { return nil }
+            // The help desk's own group stays, because it shows that the mail was no blind copy.
+            let isList =
+                lists.contains(address) || names.contains(address.replacing("@", with: "."))
+            return isList && !centre.forms.contains(address) ? nil : address
         }
     }
 

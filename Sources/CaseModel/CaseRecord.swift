@@ -92,7 +92,7 @@ extension CaseRecord {
 
     /// True if a person should check whether the case is finished. That applies when the customer
     /// replied to a solution (perhaps just with thanks), got a reply from an AI agent, or did not
-    /// answer a question.
+    /// answer a question. Used only below cluster version 5.
     package var mayBeOver: Bool {
         let isAnsweredByMachine = ownerRole == .aiAgent && firstResponseAt != nil
         let isFollowUp = firstResponseAt == nil && links.contains { $0.kind == .followUpOf }
@@ -129,9 +129,13 @@ extension CaseRecord {
     /// True if people outside the case's team may read it.
     package var isShared: Bool { !alsoFor.isEmpty || moved != nil }
 
-    /// True for a call or chat that no agent has picked up yet. The assigned agent has a deadline
-    /// to accept it.
-    var waitsForPickUp: Bool { (channel == .call || channel == .chat) && firstWorker == nil }
+    /// Whether an offer of the case rings, so that the agent must accept it before a deadline. Only
+    /// a chat whose visitor is waiting does. Below version 5, every untouched call or chat did.
+    func rings(under version: ClusterVersion) -> Bool {
+        guard firstWorker == nil else { return false }
+        guard version >= 5 else { return channel == .call || channel == .chat }
+        return channel == .chat && !hasChatEnded && !channelInfo.saysEnded
+    }
 
     /// True while the case is offered to an agent who must accept it before a deadline.
     package var isRinging: Bool { status == .assigned && dueAt != nil }

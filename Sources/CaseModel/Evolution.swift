@@ -26,7 +26,11 @@ extension CaseRecord {
     ) -> CaseRecord {
         assert(!events.isEmpty, "an accepted command changes something")
         var next = self
-        for event in events { next.apply(event, by: actor, action: action, at: at) }
+        for event in events {
+            next.apply(event, by: actor, action: action, at: at)
+            if rules >= 5 { next.applySinceVersion5(event, by: actor, at: at) }
+        }
+        if rules >= 5 { next.awaitReplyToAIAgent(at: at) }
         if actor.id == next.owner { next.backSince = nil }
         next.version += 1
         if next.status != status || !action.isMark { next.changeVersion = next.version }
@@ -180,6 +184,43 @@ extension CaseRecord {
             hasSpoken = hasSpoken || contact.isConversation && actor.role.isPerson
         case .noteAdded:
             break
+        }
+    }
+
+    /// Applies the effects that cluster version 5 added to an event.
+    private mutating func applySinceVersion5(_ event: CaseEvent, by actor: Actor, at: Timestamp) {
+        switch event {
+        case .created(let new) where actor.role.isStaff:
+            publicAfter = 1
+            isTitleInternal = title.hasSameBytes(as: LastMessage.firstLine(new.firstMessage.text))
+            // The customer waits for a first response, unless the agent is talking to them.
+            let isTalking = new.channel == .call || new.channel == .chat
+            if actor.role.isPerson, !isTalking { waitsSince = at }
+        case .fieldChanged(FieldName.requester, _, _):
+            // The former customer's words, and the people whom they copied, are not the new one's.
+            publicAfter = entryCount
+            isTitleInternal = true
+            copies = []
+        case .fieldChanged(FieldName.title, _, _): isTitleInternal = false
+        case .resolved: closesNotBefore = nil
+        case .commentAdded, .noteAdded, .interactionAttached:
+            guard channel == .chat, let chat = event.interaction, chat.channel == .chat else {
+                return
+            }
+            hasChatEnded = chat.info.saysEnded
+            if hasChatEnded, status == .assigned { dueAt = nil }
+        default: break
+        }
+    }
+
+    /// Starts the wait for the customer when an AI agent has answered an open case, and ends it
+    /// when the customer writes.
+    private mutating func awaitReplyToAIAgent(at: Timestamp) {
+        guard status == .open else { return }
+        if ownerRole == .aiAgent, waitsSince == nil {
+            silence = silence ?? Silence(since: at)
+        } else {
+            (silence, dueAt) = (nil, nil)
         }
     }
 
@@ -402,7 +443,8 @@ extension CaseRecord {
         assert(draftEntry == 0 || status.isLive, "after the end nobody answers")
         assert(alsoFor.isEmpty || status == .new, "others may take what nobody has begun")
         assert(
-            dueAt == nil || [.resolved, .parked, .pending, .assigned].contains(status),
+            dueAt == nil || silence != nil
+                || [.resolved, .parked, .pending, .assigned].contains(status),
             "nothing else is due"
         )
     }

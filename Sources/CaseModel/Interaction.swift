@@ -21,8 +21,21 @@ extension Interaction {
     /// The `sender` value for an address that is neither verified nor reported as forged.
     package static let notProved = "not-proved"
 
+    /// The `sender` value for an unverified mail that claims to come from one of our own addresses.
+    package static let ownAddress = "own-address"
+
+    /// The `info` keys for the address, name and subject of the mail that a colleague forwards.
+    package static let forwardedFrom = "forwarded-from"
+    package static let forwardedName = "forwarded-name"
+    package static let forwardedSubject = "forwarded-subject"
+
     /// Whether our mail server reports the sender's address as forged.
     package var isForged: Bool {
         info.contains { $0.name == Self.sender && $0.value == Self.forged }
     }
+}
+
+extension [NamedValue] {
+    /// Whether these details of a chat or call give its end.
+    package var saysEnded: Bool { contains { $0.name == "endedAt" } }
 }

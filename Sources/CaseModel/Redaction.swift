@@ -2,6 +2,7 @@
 //
 // Requesters cannot see notes, closing notes, reasons, escalation summaries, tags, custom fields or
 // third-party messages. They also cannot see a call's summary, recording, recording URL or notes.
+// Nor do they see the entries up to `CaseRecord.publicAfter`, which the store leaves out.
 // When in doubt, hide an event: a customer can ask for missing information, but a leak cannot be
 // undone.
 
@@ -87,11 +88,16 @@ extension [NamedValue] {
 }
 
 extension CaseRecord {
+    /// The title as people outside the help desk may read it.
+    package var publicTitle: String { isTitleInternal ? "Case \(id)" : title }
+
     /// The case as its requester may read it.
     package func redactedForRequester() -> CaseRecord {
         var shown = customerFields
         shown.links.removeAll { $0.kind == .relatedTo }
         if channel == .call { shown.channelInfo = channelInfo.ofCallForRequester }
+        if publicAfter > 0 { shown.channelInfo = [] }
+        shown.title = publicTitle
         // Customers see `dueAt` only on a resolved case, where it is the deadline for reopening the
         // case.
         if status != .resolved { shown.dueAt = nil }

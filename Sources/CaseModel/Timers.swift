@@ -76,7 +76,7 @@ extension CaseRecord {
         }
         let kind: CaseTimer.Kind =
             switch status {
-            case .parked, .pending: silence == nil ? .resume : .silence
+            case .open, .parked, .pending: silence == nil ? .resume : .silence
             case .assigned: .decline
             default: .close
             }

@@ -16,7 +16,6 @@ extension PBCase {
         copies = []
         noAnswer = record.isUnanswered
         silenceSolves = record.silence?.solvedFor != nil
-        mayBeOver = record.mayBeOver
         messageIsOptional = record.needsNoMessage
         if record.lastMessage?.isCustomers == true { lastMessage?.customers = true }
         answerDue = record.promisedAt(.answer)?.rawValue ?? 0

@@ -11,6 +11,8 @@ package protocol DirectoryLookup {
     /// Returns the requester identified by this mail address or phone number, or nil if neither
     /// identifies one.
     func requesterPrincipal(address: String, phone: String) -> PrincipalID?
+    /// Whether the directory has a customer of this name.
+    func hasRequester(named name: String) -> Bool
     /// Returns a requester's display name and first mail address from the directory. Unknown values
     /// are empty.
     func details(of requester: PrincipalID) -> (name: String, address: String)
@@ -47,7 +49,8 @@ extension PBCreateRequest {
             tags: try tags.names("tags"),
             fields: try fields.checked("fields"),
             links: links,
-            asOwner: asOwner
+            asOwner: asOwner,
+            sendsMessage: send
         )
     }
 
@@ -56,7 +59,7 @@ extension PBCreateRequest {
         let given: [(field: String, isGiven: Bool)] = [
             ("queue", !queue.isEmpty), ("priority", priority != nil),
             ("tags", !tags.isEmpty), ("fields", !fields.isEmpty), ("links", !links.isEmpty),
-            ("channel", channel != nil), ("channel_info", !channelInfo.isEmpty),
+            ("channel", channel != nil), ("channel_info", !channelInfo.isEmpty), ("send", send),
         ]
         if let first = given.first(where: \.isGiven) {
             throw RequestFault(first.field, "can be set only by staff")
@@ -88,10 +91,11 @@ extension PBCreateRequest {
                 "requester.principal",
                 bytesMax: limit
             )
+            let written = ContactURI.normalized(given).flatMap { ContactURI.address(in: $0) }
             return Requester(
-                principal: PrincipalID(given),
+                principal: try principal(given, directory),
                 name: name,
-                address: address,
+                address: address.isEmpty ? written ?? "" : address,
                 phone: phone
             )
         }
@@ -110,6 +114,26 @@ extension PBCreateRequest {
         // Mark the requester as unverified. It is impossible to sign in as an unverified principal,
         // so no customer can read this case.
         return Requester(principal: .unverified(known), name: name, address: address, phone: phone)
+    }
+
+    /// Returns the identity that a caller names, spelled as intake and sign-in spell it. Otherwise
+    /// the customer would never find the case.
+    private func principal(
+        _ given: String,
+        _ directory: some DirectoryLookup
+    ) throws(RequestFault) -> PrincipalID {
+        if directory.hasRequester(named: given) || given.hasPrefix("unverified:") {
+            return PrincipalID(given)
+        }
+        guard let uri = ContactURI.normalized(given, countryCode: directory.countryCode) else {
+            throw RequestFault(
+                "requester.principal",
+                "is no customer in the directory, email address, phone number or visitor:ID"
+            )
+        }
+        let (address, phone) = (ContactURI.address(in: uri) ?? "", uri.hasPrefix("tel:") ? uri : "")
+        return directory.requesterPrincipal(address: address, phone: String(phone.dropFirst(4)))
+            ?? PrincipalID(uri)
     }
 }
 

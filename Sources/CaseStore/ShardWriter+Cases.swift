@@ -102,6 +102,11 @@ extension ShardWriter {
             && isClosed(step.record.queue):
             return .failure(.queueClosed(step.record.queue))
         case .success(let step):
+            if case .forward(_, _, let entry) = command.action, entry > 0, rules >= 5,
+                try !isForwardable(entry, of: step.record.id)
+            {
+                return .failure(.invalid(field: "entry", reason: "is internal, or no message"))
+            }
             if case .split(let entry, let queue) = command.action {
                 // Create the new case before updating the case being split, so that nothing is
                 // written if the creation is refused.
@@ -126,6 +131,17 @@ extension ShardWriter {
         }
     }
 
+    /// Whether an entry is a message that may leave the help desk. Internal notes never do.
+    private func isForwardable(_ number: UInt64, of id: CaseID) throws(StoreError) -> Bool {
+        let found = try ShardReader(db: db)
+            .entries(of: id, after: number - 1, limit: 1, includeStaff: true).first
+        return switch found?.event {
+        case .created: found?.role.isStaff == false
+        case .commentAdded: true
+        default: false
+        }
+    }
+
     /// Creates a new case from one message of an existing case.
     private func split(
         _ number: UInt64,
@@ -146,6 +162,11 @@ extension ShardWriter {
             byThirdParty ? !message.from.isEmpty : entry.role == .requester
         else {
             return .failure(.invalid(field: "entry", reason: "is no later message from outside"))
+        }
+        // A former customer's message must not become a case of the present one.
+        if !byThirdParty, number <= record.publicAfter {
+            let author = entry.by.rawValue
+            message.from = ContactURI.address(in: author) ?? author
         }
         message.interaction?.raw =
             try reader.raw(of: record.id, entry: number, includeStaff: true) ?? []

@@ -62,10 +62,12 @@ class Worker(Screen):
         return True
 
     def solve(self, text):
+        # A call counts as answered, so the key alone resolves it.
+        is_answered = self.page.locator("[data-at-once]").count()
         self.page.keyboard.press("s")
-        # For a phone case the form has no message field, only a note about the solution.
-        self.page.locator("#do-propose-solution textarea").first.fill(text)
-        self.page.keyboard.press("Control+Enter")
+        if not is_answered:
+            self.page.locator("#do-propose-solution [name=message]").fill(text)
+            self.page.keyboard.press("Control+Enter")
         self.see("Resolved", "#moves .facts")
         # The resolved case is no longer in the work list.
         expect(self.page.locator("#cases li:not(.gone) a[aria-current]")).to_have_count(0)

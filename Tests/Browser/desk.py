@@ -29,9 +29,11 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect, sync_playwright
 
 sys.path.append(f"{sys.path[0]}/../Python")
+import composing
 import day
 import calls
 import looks
+import readme
 import roles
 import search
 import silence
@@ -87,13 +89,14 @@ def whole_case(node, browser, links, pictures):
     eva.see("E27")
     eva.see("Open", "#moves")
     pictures(eva, "desk")
-    eva.page.locator("#moves summary", has_text="Solve").click()
-    eva.page.locator("#moves details[open] [name=message]").fill("A new bulb is on its way.")
+    eva.write("A new bulb is on its way.")
+    eva.page.locator("#moves summary", has_text="Resolve").click()
+    expect(eva.page.locator("#moves details[open] [name=message]")).to_have_value("A new bulb is on its way.")
     eva.page.locator("#moves details[open] [name=note]").fill("Wrong bulb")
     eva.page.locator("#moves details[open] button").click()
     ann.see("A new bulb is on its way.")
     pictures(ann, "customer")
-    ann.page.get_by_role("button", name="Yes, it works").click()
+    ann.page.get_by_role("button", name="Yes, this solved it").click()
     ann.see("How did we do?", "#answer")
     sam.see("Closed", "#moves")
     ann.page.locator("[name=rating]").nth(4).check()
@@ -352,11 +355,12 @@ def whom_an_answer_reaches(node, browser):
     sam.see("ben@kund.example", "#people")
     sam.page.get_by_label("Leave out cia@kund.example").check(force=True)
     sam.write("Press the button.")
-    # The customer's next mail adds a Cc address, which must appear among the reply's recipients. The address that the
-    # agent removed earlier must not come back.
+    # The customer's next mail adds a Cc address, which is offered but not added. The address that the agent removed
+    # earlier must not come back.
     mail = mail.replace("cia@", "dan@kund.example, cia@").replace("<copies@", "<more@").replace("is dead", "is still dead")
     node.ctl("intake", "mail", "-", token=room, given=f"In-Reply-To: <copies@kund.example>\n{mail}")
-    sam.see("dan@kund.example", "#people")
+    expect(sam.page.locator("#composer").get_by_label("Leave out dan@kund.example")).to_be_checked()
+    sam.page.locator("#composer").get_by_label("Leave out dan@kund.example").uncheck(force=True)
     sam.press("Send")
     sam.see("Press the button.")
     expect(sam.page.locator("#people")).not_to_contain_text("cia@kund.example")
@@ -373,7 +377,10 @@ def whom_an_answer_reaches(node, browser):
     expect(sam.page.locator("#as-reply")).to_have_count(0)
     sam.page.locator("#people input[name=address]").fill("lou@kund.example")
     sam.page.get_by_role("button", name="Add an address").click()
-    expect(sam.page.locator("#as-reply")).to_be_visible()
+    sam.write("We will call you.")
+    sam.press("Send")
+    sam.see("We will call you.")
+    composing.steps(node, sam, room)
     # The mail relay has stopped, so clear its setting. Later replies then count as delivered without any mail being
     # sent.
     node.ctl("settings", "set", "mail-relay", "")
@@ -404,12 +411,13 @@ def keyboard_alone(node, browser, link):
     keys.type("It is mended.")
     keys.press("Control+Enter")
     nils.see("It is mended.")
-    keys.press("Escape")
-    keys.press("s")
     keys.type("All is well now.")
     for route, answer in held:
         route.fulfill(response=answer)
-    expect(nils.page.locator("#composer textarea")).to_have_value("")
+    expect(nils.page.locator("#composer textarea")).to_have_value("All is well now.")
+    keys.press("Escape")
+    keys.press("s")
+    expect(nils.page.locator("#do-propose-solution [name=message]")).to_have_value("All is well now.")
     keys.press("Tab")
     keys.type("Cable")
     keys.press("Control+Enter")
@@ -522,6 +530,8 @@ def main():
             calls.steps(floor, step)
             who_can_get_in(node, browser, links[0])
             end("signing in, and out")
+            readme.first_case(browser, pictures)
+            end("the README's first case")
             roles.steps(browser, end, pictures)
             day.work(browser)
             step("a working day")

@@ -83,11 +83,12 @@ def every_button(node, browser, cases):
         mia, siv = (Screen(browser, node.link(name), **size) for name in ("mia", "siv"))
         pressed = []
         mia.page.goto(f"{node.address}/desk/mine/{cases.mail}")
+        mia.write("With a text, Resolve opens its form.")
         open_each(mia.page, ".talk .move:not(.more .move)", pressed)
         if width < 1200:
             mia.page.locator("a[href='#about']").click()
         open_each(mia.page, "#customer .move", pressed)
-        for name in ("Solve", "Park", "Transfer", "Escalate", "Replies", "To a colleague", "End case", "Normal", "Office"):
+        for name in ("Resolve", "Park", "Transfer", "Escalate", "Replies", "To a colleague", "Close", "Normal", "Office"):
             assert any(name in text for text in pressed), f"{name} was not there at {width}: {pressed}"
         pressed = []
         siv.page.goto(f"{node.address}/desk/owner.mia")

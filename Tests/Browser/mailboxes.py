@@ -215,8 +215,8 @@ def hostile_html():
 def few_calls(case):
     eva = screen(node.link("eva"))
     eva.page.goto(f"{node.address}/desk/mine/{case}")
-    eva.page.locator("summary[title=Solve]").click()
-    eva.page.locator("#do-propose-solution [name=message]").fill("It is dry.")
+    eva.page.locator("#composer textarea").fill("It is dry.")
+    eva.page.locator("summary[title=Resolve]").click()
     # Remove the mailboxes so that no mail is sent. A mail delivery would change the case again and add to the calls
     # counted below.
     for address in ("help@example.com", "plain@example.com"):
@@ -231,7 +231,7 @@ def few_calls(case):
         action()
         return until("quiet", is_quiet) - before
     page, solve = calls(lambda: eva.page.request.get(eva.page.url)), calls(eva.page.locator("#do-propose-solution .primary").click)
-    print(f"calls: {page} for a page, {solve} for Solve")
+    print(f"calls: {page} for a page, {solve} for Resolve")
     assert page <= 3 and solve <= 6
 
 

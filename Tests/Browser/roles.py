@@ -92,7 +92,7 @@ def review_and_withdrawal(office, pictures):
     office.case("take", case)
     office.case("propose-solution", case, "--note", "fuse", "--message", "Change the fuse.")
     rita = office.screen("rita")
-    rita.page.get_by_role("link", name="Solved").click()
+    rita.page.get_by_role("link", name="Resolved").click()
     rita.page.locator(f"#cases a[href$='{case}']").click()
     rita.page.locator("#moves summary").click()
     rita.page.get_by_label("Remarks").fill("A little curt.")

@@ -1,52 +1,39 @@
-"""Customers who say thanks, or nothing: one key, one list, and nothing that lies for ever."""
+"""Customers who say thanks, or nothing: a person reads each case, and none waits for ever."""
 
 from playwright.sync_api import expect
 
-from texts import Floor
-
 
 def thanks(floor):
-    """A thank-you puts the case back with one key; without a message."""
+    """One key resolves a thank-you without a message, unless the customer has written more meanwhile."""
     eva, node, token = floor.eva, floor.node, floor.tokens["eva"]
-    solved = []
-    for subject in ("Thanks by key", "Thanks in a list", "And another one"):
-        case, number = floor.open(subject)
-        node.ctl("case", "propose-solution", case, "--note", "fuse", "--message", "Change the fuse.", token=token)
-        assert floor.mail(f"Re: {subject}", answers=number, text="Thank you!")[0] == case
-        solved.append(case)
-    eva.page.goto(f"{node.address}/desk/mine/{solved[0]}")
+    case, number = floor.open("Thanks by key")
+    node.ctl("case", "resolve", case, "--message", "Change the fuse.", token=token)
+    assert floor.mail("Re: Thanks by key", answers=number, text="Thank you!")[0] == case
+    eva.page.route("**/*only=case*", lambda route: route.abort())
+    eva.page.reload()
     eva.see("Thank you!")
+    floor.mail("Re: Thanks by key", answers=number, text="NO, it is dark again.")
+    eva.page.keyboard.press("y")
+    eva.see("NO, it is dark again.", "#notice")
+    expect(eva.page.locator("#moves .facts")).to_contain_text("Open")
+    eva.page.unroute("**/*only=case*")
     eva.page.keyboard.press("y")
     eva.see("Resolved", "#moves .facts")
-    assert len(floor.said(solved[0])) == 2, "nothing was sent"
-    eva.page.goto(f"{node.address}/desk/over")
-    for subject in ("Thanks in a list", "And another one"):
-        eva.see(subject, "#cases")
-    eva.page.get_by_role("button", name="Solve all of them").click()
-    for case in solved[1:]:
-        expect(eva.page.locator(f"#case-{case}")).to_have_count(0)
-        assert node.ctl("case", "show", case, token=token)[0]["status"] == "resolved"
+    assert len(floor.said(case)) == 3, "nothing was sent"
 
 
 def silence(floor):
-    """The queue says that silence solves a case, and so does the button that sends a question."""
+    """A question without an answer brings the case back to its owner."""
     eva, node = floor.eva, floor.node
-    queue = node.ctl("case", "show", floor.open("Which lamp")[0], token=floor.tokens["eva"])[0]["queue"]
-    node.ctl("queue", "set", queue, "--silence-after", "2s", "--silence-solves")
-    for subject, end in (("Asked and solved", "Resolved"), ("Asked and kept open", "Open")):
-        case, _ = floor.open(subject)
-        box = eva.page.get_by_label("Solve it if no answer comes within")
-        expect(box).to_be_checked()
-        eva.write("Which lamp is it?")
-        if end == "Open":
-            box.uncheck()
-            eva.page.reload()
-            expect(box).not_to_be_checked()
-        eva.press("Send and wait")
-        eva.see("Pending", "#moves .facts")
-        eva.see(end, "#moves .facts", seconds=10)
-        eva.see("No answer came")
-    node.ctl("queue", "set", queue, "--silence-after", "7d", "--no-silence-solves")
+    case, _ = floor.open("Which lamp")
+    queue = node.ctl("case", "show", case, token=floor.tokens["eva"])[0]["queue"]
+    node.ctl("queue", "set", queue, "--silence-after", "2s")
+    eva.write("Which lamp is it?")
+    eva.press("Send and wait")
+    eva.see("Pending", "#moves .facts")
+    eva.see("Open", "#moves .facts", seconds=10)
+    eva.see("No answer came")
+    node.ctl("queue", "set", queue, "--silence-after", "7d")
 
 
 def steps(floor, step):

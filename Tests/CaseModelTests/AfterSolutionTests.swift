@@ -7,6 +7,7 @@ import Testing
     private var now = Fixture.now
     private var record: CaseRecord?
     private var figures = CaseFigures()
+    private var facts = ShardFacts()
 
     /// Advances the clock by `seconds`, then performs the action.
     private mutating func act(
@@ -18,7 +19,8 @@ import Testing
         now = now + .seconds(seconds)
         var command = Fixture.command(action, by: actor)
         command.mail = mail
-        let step = try CaseMachine.step(record, command, at: now, newID: Fixture.id).get()
+        let step = try CaseMachine.step(record, command, at: now, facts: facts, newID: Fixture.id)
+            .get()
         for more in step.figures(after: record, by: actor).values { figures.add(more) }
         record = step.record
     }
@@ -48,7 +50,37 @@ import Testing
         Fixture.result(record, action, by: who, at: now).refusal
     }
 
-    @Test mutating func thankYouKeepsTheAutoCloseDeadline() throws {
+    @Test mutating func noReplyNeededRestartsTheReopenWindow() throws {
+        try askAndSolve()
+        try act(says("Thank you!"), by: .requester, after: 6 * 86_400)
+        try act(.thanks, by: .owner)
+        #expect(record?.status == .resolved && record?.dueAt == now + .days(7))
+        #expect(figures.resolved == 1 && figures.reopened == 0 && figures.thanks == 1)
+    }
+
+    @Test(arguments: [false, true])
+    mutating func noReplyNeededNeverClosesAFollowUp(isTaken: Bool) throws {
+        var new = Fixture.newCase()
+        new.links = [CaseLink(kind: .followUpOf, other: Fixture.otherID)]
+        try act(.create(new), by: .requester)
+        if isTaken { try act(.assignToMe, by: .agent) }
+        try act(.thanks, by: .agent)
+        #expect(record?.status == .resolved && record?.dueAt == now + .days(7))
+        #expect(record?.owner == Fixture.Who.agent.actor.id)
+    }
+
+    @Test mutating func answeredCaseIsResolvedWithoutAnyText() throws {
+        try act(.create(Fixture.newCase()), by: .requester)
+        try act(says("Change the fuse."), by: .owner)
+        let bare = CaseAction.proposeSolution(note: "", message: "")
+        let step = try Fixture.result(record, bare, by: .owner, at: now).get()
+        #expect(step.record.status == .resolved && step.events.count == 2)
+        facts.version = 4
+        #expect(throws: CaseRefusal.missing(field: "note")) { try act(bare, by: .owner) }
+    }
+
+    @Test mutating func belowVersion5AThankYouKeepsTheAutoCloseDeadline() throws {
+        facts.version = 4
         try askAndSolve()
         let closes = now + .days(7)
         try act(says("Thank you!"), by: .requester, after: 86_400)
@@ -100,7 +132,8 @@ import Testing
 
     /// A thank-you message on a closed case creates a follow-up case. Once an agent marks it as a
     /// thank-you, the statistics no longer count it as a case.
-    @Test mutating func thankYouFollowUpIsNotCountedAsACase() throws {
+    @Test mutating func belowVersion5AThankYouFollowUpIsNotCountedAsACase() throws {
+        facts.version = 4
         var new = Fixture.newCase()
         new.links = [CaseLink(kind: .followUpOf, other: Fixture.otherID)]
         try act(.create(new), by: .requester)

@@ -36,7 +36,6 @@ enum GoldenPage {
           delete              A>deleted S>deleted
           erase               S>deleted
           comment             R= A>open S>open IN= C=
-          answer-without-taking S=
           automatic-reply     R= IN= C=
           update              R= staff=
           draft               AI= AIO= AI2=
@@ -66,7 +65,6 @@ enum GoldenPage {
           delete              S>deleted
           erase               S>deleted
           comment             R= A>open S>open IN= C=
-          answer-without-taking S=
           automatic-reply     R= IN= C=
           update              R= staff=
           draft               AI= AIO= AI2=
@@ -339,11 +337,13 @@ enum GoldenPage {
           propose-solution    A>resolved S>resolved
           accept-solution     R>closed
           reject-solution     R>new
+          no-answer           SYS>escalated
 
         parked
           propose-solution    A>resolved S>resolved
 
         pending
+          no-answer           SYS>escalated
           propose-solution    A>resolved S>resolved
           accept-solution     R>closed
           reject-solution     R>new
@@ -375,7 +375,7 @@ enum GoldenPage {
         """
 
     /// The requester's actions that are also allowed through the link in a mail.
-    static let openToLink = "comment accept-solution reject-solution submit-survey"
+    static let openToLink = "comment accept-solution reject-solution close submit-survey"
 
     /// The roles that may create a case, and the status of the new case.
     static let creations = """

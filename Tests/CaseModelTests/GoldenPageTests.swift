@@ -151,7 +151,7 @@ import Testing
                             switch name {
                             case .thanks: plain.answeredAfterSolution
                             case .remind where status == .pending: plain.waitedInVain
-                            case .noAnswer where status == .parked || status == .pending:
+                            case .noAnswer where [.open, .parked, .pending].contains(status):
                                 plain.waitedInVain
                             default: plain
                             }

@@ -60,15 +60,31 @@ import Testing
         #expect(try take(waiting(for: .aiAgent)) == .notOwner(action: .assignToMe))
     }
 
-    /// An agent must explicitly accept an assigned call or chat, which is "ringing" until then. A
-    /// mail case does not ring.
-    @Test func onlyCallsAndChatsRing() throws {
+    @Test func chatThatHasEndedDoesNotRing() throws {
+        let end = [NamedValue("endedAt", "2026-12-17T09:00:12Z")]
+        var record = Fixture.record(.new)
+        record.channel = .chat
+        let lastPart = CaseMessage(text: "", interaction: Interaction(channel: .chat, info: end))
+        func ended(_ record: CaseRecord) throws -> CaseRecord {
+            try Fixture.result(record, .automaticReply(lastPart), by: .thirdParty).get().record
+        }
+        #expect(try !assign(ended(record)).isRinging)
+        let ringing = try assign(record)
+        #expect(ringing.isRinging)
+        #expect(try !ended(ringing).isRinging && ended(ringing).status == .assigned)
+        record.channelInfo = end
+        #expect(try !assign(record).isRinging)
+    }
+
+    /// An agent must explicitly accept an assigned chat, which is "ringing" until then. Mails and
+    /// calls do not ring.
+    @Test func onlyChatsRing() throws {
         for channel in Channel.allCases {
             var record = Fixture.record(.new)
             record.channel = channel
             let assigned = try assign(record)
-            #expect(assigned.isRinging == (channel == .call || channel == .chat), "\(channel)")
-            // A call or chat no longer rings (needs accepting) on assignment once an agent has
+            #expect(assigned.isRinging == (channel == .chat), "\(channel)")
+            // A chat no longer rings (needs accepting) on assignment once an agent has
             // worked on it.
             record.firstWorker = Fixture.Who.agent.actor.id
             #expect(try !assign(record).isRinging, "\(channel)")

@@ -17,6 +17,7 @@ import Testing
     private var record: CaseRecord?
     private var events: [CaseEvent] = []
     private var rule = SilenceRule()
+    private var version = ClusterVersion.newest
 
     private mutating func act(
         _ action: CaseAction,
@@ -27,8 +28,9 @@ import Testing
         var command = Fixture.command(action, by: who)
         command.reopenWindow = .days(5)
         command.mail = Self.mail
+        command.actor.sendsIn = command.actor.queues
         let service = QueueService(hours: Self.hours, silence: rule)
-        let facts = ShardFacts(service: [Fixture.queue.id: service])
+        let facts = ShardFacts(service: [Fixture.queue.id: service], version: version)
         let step = try CaseMachine.step(record, command, at: now, facts: facts, newID: Fixture.id)
             .get()
         (record, events) = (step.record, step.events)
@@ -77,7 +79,40 @@ import Testing
         #expect(record?.waitsSince == nil)
     }
 
-    @Test mutating func noReplyResolvesTheCaseIfConfigured() throws {
+    /// This holds also for a question that was asked before the upgrade.
+    @Test mutating func silenceNeverResolvesACase() throws {
+        (rule, version) = (SilenceRule(solves: true), 4)
+        try ask()
+        try arrive()
+        version = 5
+        try act(.noAnswer, by: .system, at: due(.silence))
+        #expect(record?.status == .open && events.allSatisfy { $0.outgoingMail == nil })
+    }
+
+    @Test(arguments: [
+        CaseAction.comment(CaseMessage(text: "Restart it.")), .requestInfo(question: "Better?"),
+    ])
+    mutating func silenceAfterAnAIAgentsAnswerEscalates(answer: CaseAction) throws {
+        try act(.create(Fixture.newCase()), by: .requester)
+        try act(.assignToMe, by: .ai)
+        #expect(due(.silence) == nil, "the customer still waits")
+        try act(answer, by: .ai)
+        try arrive()
+        let end = try #require(due(.silence))
+        let replied = Fixture.result(
+            record,
+            .comment(CaseMessage(text: "No.")),
+            by: .requester,
+            at: now
+        )
+        #expect(replied.value?.record.timers.isEmpty == true)
+        try act(.noAnswer, by: .system, at: end)
+        #expect(record?.status == .escalated && record?.owner == nil)
+        #expect(record?.escalation?.target == .queue(Fixture.queue.id))
+    }
+
+    @Test mutating func belowVersion5NoReplyResolvesTheCaseIfConfigured() throws {
+        version = 4
         rule = SilenceRule(remindsAfter: nil, endsAfter: .days(1), solves: true)
         try ask()
         try arrive()
@@ -108,6 +143,7 @@ import Testing
     }
 
     @Test mutating func keepsOpenPreventsAutomaticResolution() throws {
+        version = 4
         rule = SilenceRule(endsAfter: .seconds(7_200), solves: true)
         try ask(keepsOpen: true)
         try arrive()

@@ -16,6 +16,8 @@ struct TestDirectory: DirectoryLookup {
 
     func agentFacts(named name: String) -> AgentFacts? { name == "anna" ? Self.anna : nil }
 
+    func hasRequester(named name: String) -> Bool { name == "rolf" }
+
     func hasTeam(named name: String) -> Bool { ["first", "all"].contains(name) }
 
     var countryCode: String { "46" }

@@ -204,21 +204,21 @@ import Testing
         #expect(centre.waiting == 0 && centre.inHand(Self.agents[0]) == 1)
     }
 
-    /// While a phone call is being offered to an agent, no other case is offered to them. Other
+    /// While a chat is being offered to an agent, no other case is offered to them. Other
     /// kinds of cases can be offered several at a time, up to the agent's case limit.
-    @Test func oneCallRingsAtATime() {
+    @Test func oneChatRingsAtATime() {
         var centre = Centre(seed: 9)
         for agent in Self.agents.dropFirst() {
             centre.world.cluster.must(.setPresence(agent, .away))
         }
         centre.world.elect()
-        let call = centre.make(.new(channel: .call))
+        let chat = centre.make(.new(channel: .chat))
         centre.world.run(milliseconds: 2_000)
-        #expect(centre[call]?.isRinging == true)
+        #expect(centre[chat]?.isRinging == true)
         centre.make()
         centre.world.run(milliseconds: 2_000)
         #expect(centre.waiting == 1 && centre.world.board?.lanes.first?.obstacle == .offers)
-        centre.act(.accept, on: call)
+        centre.act(.accept, on: chat)
         centre.make()
         centre.world.run(milliseconds: 2_000)
         // The agent holds three offers without having accepted any.

@@ -15,6 +15,8 @@ extension CaseOperation {
     }
 
     /// As a supervisor, answer a waiting case and leave it in its queue.
+    ///
+    /// Withdrawn in cluster version 5.
     public static func answerWithoutTaking(_ text: String) -> CaseOperation {
         CaseOperation(.answerWithoutTaking(.with {
             $0.text = text
@@ -143,8 +145,8 @@ extension CaseOperation {
     /// Resume work on a parked or pending case.
     public static let resume = CaseOperation(.resume(.init()))
 
-    /// Solve a case; the customer can object during the reopen window.
-    public static func proposeSolution(note: String, message: String = "") -> CaseOperation {
+    /// Resolve a case; the customer can object during the reopen window.
+    public static func proposeSolution(note: String = "", message: String = "") -> CaseOperation {
         CaseOperation(.proposeSolution(.with {
             $0.note = note
             $0.message = message
@@ -167,11 +169,10 @@ extension CaseOperation {
         }))
     }
 
-    /// Treat the customer's last message as a thank-you.
+    /// Resolve a case whose last message needs no reply, such as a thank-you.
     ///
-    /// If the case was solved before the message, it is marked solved again. The customer can still
-    /// reopen it for the remaining time, at least a day. If the message created a follow-up case,
-    /// that case closes.
+    /// This works if the customer wrote after a solution and staff have not replied since, and on a
+    /// follow-up case without a reply. Nothing is sent. The reopen window starts again.
     public static let thanks = CaseOperation(.thanks(.init()))
 
     /// Mark the customer's comment on an accepted solution as read.

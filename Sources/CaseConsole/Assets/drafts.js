@@ -13,8 +13,9 @@ const daysMax = 90;
 const isTicked = field => field.matches("[type=radio], [type=checkbox]");
 const isText = field => field.matches("textarea, input") && !isTicked(field);
 const fieldsOf = form => [...form.elements].filter(field =>
-  field.name && field.matches("textarea, select, input:not([type=hidden], [type=password], [type=file])"));
-const isWritten = form => fieldsOf(form).some(field => isText(field) && field.value !== field.defaultValue);
+  field.name && field.matches("textarea, select, [name=other], input:not([type=hidden], [type=password], [type=file])"));
+const shownTexts = form => fieldsOf(form).filter(field => isText(field) && field.name !== "other");
+const isWritten = form => form.elements.other?.value || shownTexts(form).some(field => field.value !== field.defaultValue);
 const isKept = form => reader && form.method === "post" && !form.matches("[data-plain]") && fieldsOf(form).some(isText);
 const nameOf = form => form.getAttribute("action");
 const formsIn = root => [...root.querySelectorAll("form")].filter(isKept);
@@ -177,18 +178,24 @@ if (tabs) tabs.onmessage = ({ data: { name, text } }) => {
   sessionStorage.removeItem(windowName(name));
   const form = formsIn(document).find(form => nameOf(form) === name);
   if (!form || textOf(form) !== text) return;
-  for (const field of fieldsOf(form).filter(isText)) field.value = field.defaultValue;
-  forget(form);
+  for (const field of shownTexts(form)) field.value = field.defaultValue;
+  keep(form);
 };
 // Serializes the form's text fields, to compare drafts between tabs. Checkboxes are left out, because a tab that shows
 // a newer version of the case may have different ones.
-export const textOf = form => JSON.stringify(fieldsOf(form).filter(isText).map(field => [field.name, field.value]));
+export const textOf = form => JSON.stringify(shownTexts(form).map(field => [field.name, field.value]));
+
+// True for the checkbox that leaves out a Cc recipient. A recipient who arrives after the user began to type is left out
+// until the user adds them.
+export const leavesOut = box => box.name.startsWith("without-");
 
 function fill(form, { values, version, seen, key }) {
+  // A reply's draft stays aside while the user may only write notes.
+  if (values.kind === "reply" && !form.querySelector("#as-reply")) values = { ...values, text: values.other, other: values.text };
   for (const field of fieldsOf(form)) {
     const value = values[field.name];
     if (field.type === "radio") field.checked ||= field.value === value;
-    else if (field.type === "checkbox") field.checked = value === undefined ? field.checked : field.value === value;
+    else if (field.type === "checkbox") field.checked = value === undefined ? field.checked || leavesOut(field) : field.value === value;
     else if (field.matches("select")) [...field.options].some(option => option.value === value) && (field.value = value);
     else if (value !== undefined) field.value = field.value === field.defaultValue ? value : value + field.value;
   }
@@ -243,7 +250,7 @@ export function carry(old, fresh) {
   if (next.some(form => !before.includes(nameOf(form)))) restore(fresh);
 }
 
-function pass(form, next) {
+export function pass(form, next) {
   if (isBegun(form)) fill(next, { seen: form.dataset.seen, values: valuesOf(form), version: form.elements.version?.value });
 }
 
@@ -254,6 +261,7 @@ const isReply = () => composer()?.elements.kind?.value === "reply" && !("underWa
 
 function move(from, to, source, target) {
   const version = from.elements.version?.value, { seen } = from.dataset;
+  copyRecipients(from, to);
   target.value = source.value;
   source.value = source.defaultValue;
   keep(from);
@@ -277,12 +285,33 @@ document.addEventListener("toggle", event => {
   if (!details.open) return formsIn(details).forEach(goHome);
   const form = formsIn(details).find(form => form.closest("details") === details);
   const message = form?.elements.message, text = composer()?.elements.text;
-  if (message && !message.value && text?.value && isReply()) move(composer(), form, text, message);
+  if (!message) return;
+  if (text && !isBegun(form)) copyRecipients(composer(), form);
+  if (!message.value && text?.value && isReply()) move(composer(), form, text, message);
 }, true);
+
+// The composer and the solution form show the same recipients, so a choice in one holds in both.
+function copyRecipients(from, to) {
+  for (const box of to.querySelectorAll(".people [type=checkbox]")) {
+    box.checked = from.elements[box.name]?.checked ?? leavesOut(box);
+  }
+}
+
+document.addEventListener("input", ({ target }) => {
+  const { form } = target;
+  if (target.closest(".people")) {
+    for (const box of document.getElementsByName(target.name)) {
+      box.checked = target.checked;
+      keep(box.form);
+    }
+  }
+  // Reply and note have a draft each, so that a note never becomes a reply.
+  if (target.name === "kind" && form.elements.other) {
+    const { text, other } = form.elements;
+    [text.value, other.value] = [other.value, text.value];
+  }
+  if (form) keep(form);
+});
 
 // Defer the save, because the browser clears the fields only after the reset event.
 document.addEventListener("reset", event => setTimeout(keep, 0, event.target));
-
-document.addEventListener("input", event => {
-  if (event.target.form) keep(event.target.form);
-});

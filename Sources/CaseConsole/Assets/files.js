@@ -9,7 +9,7 @@ const make = (tag, properties) => Object.assign(document.createElement(tag), pro
 // the form. They are uploaded when the message is sent.
 const chosen = new Map();
 
-// Returns the files selected for a form. The "Solve" form shares its files with the reply form. Notes and forwarded
+// Returns the files selected for a form. The "Resolve" form shares its files with the reply form. Notes and forwarded
 // messages each have their own files.
 export function filesOf(form) {
   if (!form?.querySelector(".attach")) return [];
@@ -48,9 +48,6 @@ function add(event, added = []) {
 }
 
 addEventListener("change", event => {
-  const { name, value } = event.target;
-  // When the user switches between reply and note, keep the selected files attached.
-  if (name === "kind") listOf(value).push(...listOf(value === "note" ? "reply" : "note").splice(0));
   if (!event.target.files) return showFiles();
   add(event, event.target.files);
   event.target.value = "";

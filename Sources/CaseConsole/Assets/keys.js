@@ -14,7 +14,7 @@ function step(by) {
 function write(kind) {
   const choice = document.getElementById(`as-${kind}`);
   if (!choice) return;
-  choice.checked = true;
+  choice.click();
   composer().elements.text.focus();
 }
 
@@ -38,7 +38,7 @@ document.addEventListener("keydown", event => {
   if (target.matches("input")) return target.focus();
   target.closest(".more")?.setAttribute("open", "");
   target.click();
-  target.parentElement.querySelector("input:not([type=hidden]), textarea, select")?.focus();
+  if (target.parentElement.open) target.parentElement.querySelector("input:not([type=hidden]), textarea, select")?.focus();
 });
 
 // Insert the clicked reply's text at the cursor, without overwriting anything that the user typed.

@@ -1,12 +1,13 @@
 // Replaces regions of the page with fresh markup from the server, and preserves the user's input.
 import { showFiles } from "./files.js";
-import { carry, composer, isBegun } from "./drafts.js";
+import { carry, composer, isBegun, leavesOut, pass, restore } from "./drafts.js";
 import { merge } from "./list.js";
 import { writeTitle } from "./alerts.js";
 import { writeTimes } from "./times.js";
 
 const regions = [
-  "views", "moves", "title", "log", "customer", "answer", "ways", "me", "board", "readers", "suggestion", "people",
+  "views", "moves", "title", "log", "customer", "answer", "ways", "me", "board", "readers", "suggestion", "unreached",
+  "people", "ending",
 ];
 
 export const parse = text => new DOMParser().parseFromString(text, "text/html");
@@ -42,10 +43,11 @@ function isInSight() {
 // replaced even if the user is interacting with it.
 export function show(page, sent) {
   const before = opened(document).version, { version } = opened(page), wasInSight = isInSight();
-  const next = page.querySelector("#composer");
   cameUnseen = false;
   writeTitle(page.title);
   merge(page.querySelector("#cases"));
+  // This comes first, because the loop moves the composer's regions out of `page`.
+  exchangeComposer(page.querySelector("#composer"));
   for (const id of regions) {
     const [old, fresh] = [document.getElementById(id), page.getElementById(id)];
     const isOwn = sent && old && (old.contains(sent) || sent.contains(old));
@@ -54,18 +56,34 @@ export function show(page, sent) {
     else isBehind = true;
   }
   if (version) for (const form of document.querySelectorAll("form")) follow(form, before, version, wasInSight);
-  exchangeComposer(next);
   showFiles();
+  if (version !== before && (wasInSight || sent)) showLatest();
 }
+
+// Scrolls to the end of the conversation. If the messages since our last one are too long to fit, it shows their start.
+export function showLatest() {
+  const log = document.querySelector(".log"), messages = [...document.querySelectorAll("#log > .entry:not(.event)")];
+  if (!log || !messages.length) return;
+  const first = messages[messages.findLastIndex(entry => entry.matches(".us, .note")) + 1] ?? messages.at(-1);
+  log.scrollTop = 0;
+  log.scrollTop = Math.min(0, first.getBoundingClientRect().top - log.getBoundingClientRect().top - 12);
+  log.dataset.placed = log.scrollTop;
+}
+// A picture that loads makes its message longer. Keep the start in view, unless the user has scrolled.
+document.addEventListener("load", ({ target }) => {
+  const log = target.closest?.(".log");
+  if (log && log.dataset.placed == log.scrollTop) showLatest();
+}, true);
 
 function replace(old, fresh, isOwn) {
   writeTimes(fresh);
   carry(old, fresh);
   if (old.outerHTML === fresh.outerHTML) return;
   // Preserve the checkboxes, so that deselected recipients stay deselected when new recipients appear.
-  for (const { name, checked } of isOwn ? [] : old.querySelectorAll("[type=checkbox][name]")) {
-    const box = fresh.querySelector(`[type=checkbox][name="${CSS.escape(name)}"]`);
-    if (box) box.checked = checked;
+  const isWriting = [...document.querySelectorAll("#composer, #do-propose-solution")].some(isBegun);
+  for (const box of isOwn ? [] : fresh.querySelectorAll("[type=checkbox][name]")) {
+    const known = old.querySelector(`[type=checkbox][name="${CSS.escape(box.name)}"]`);
+    box.checked = known?.checked ?? (box.checked || isWriting && leavesOut(box));
   }
   const place = old.scrollTop;
   const focused = old.contains(document.activeElement) && document.activeElement;
@@ -87,15 +105,18 @@ function follow(form, before, now, isSeen) {
   else if (isSeen && form.dataset.seen === before) form.dataset.seen = now;
 }
 
-// Never replace the reply box while it contains text. Replace an empty one only if the available kinds of message
-// (reply, note) have changed.
+// Replaces the composer if the available kinds of message (reply, note) have changed. A composer with text is replaced
+// only by one that offers more, which takes over the text.
 function exchangeComposer(next) {
-  const form = composer(), kinds = root => root.querySelectorAll("[name=kind]").length;
-  if (!form) return next && document.querySelector("main").append(next);
-  if (isBegun(form) || (next && kinds(next) === kinds(form))) return;
-  const isFocused = form.contains(document.activeElement);
-  next ? form.replaceWith(next) : form.remove();
-  if (isFocused) next?.elements.text.focus();
+  const form = composer(), kinds = root => root?.querySelectorAll("[name=kind]").length ?? 0;
+  const gained = kinds(next) - kinds(form);
+  if (!gained || form && isBegun(form) && (gained < 0 || "underWay" in form.dataset)) return;
+  const isFocused = form?.contains(document.activeElement);
+  if (!next) return form.remove();
+  if (form) pass(form, next);
+  form ? form.replaceWith(next) : document.querySelector("main").append(next);
+  restore(next.parentElement);
+  if (isFocused) next.elements.text.focus();
 }
 
 // Shows a notice beside the composer, or at the top of a page without one. A call without arguments hides the notice.

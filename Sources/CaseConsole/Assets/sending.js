@@ -12,6 +12,7 @@ const isWriting = () => document.activeElement?.matches(texts);
 
 async function send(form, button) {
   const body = new URLSearchParams(new FormData(form, button));
+  body.delete("other");
   body.set("seen", form.dataset.seen ?? "");
   const sent = { form, body, target: button?.getAttribute("formaction") ?? form.getAttribute("action"), text: textOf(form) };
   sent.texts = [...form.querySelectorAll(texts)].map(field => [field, field.value]);
@@ -77,10 +78,13 @@ const isHere = page => {
   return now !== undefined && now === next;
 };
 
-function accepted({ form, text, texts, chosen, files }, answer, page) {
+function accepted({ form, body, text, texts, chosen, files }, answer, page) {
   drop(chosen, files);
   const field = form.contains(document.activeElement) && document.activeElement.name;
-  for (const [field, value] of texts) {
+  // The user may have switched between reply and note meanwhile, which moved the sent text aside.
+  const isAside = body.has("kind") && form.elements.kind.value !== body.get("kind");
+  if (isAside) form.elements.other.value = "";
+  for (const [field, value] of isAside ? [] : texts) {
     const isLonger = field.matches("textarea") && field.value.startsWith(value);
     field.value = isLonger ? field.value.slice(value.length) : field.defaultValue;
   }
@@ -137,4 +141,13 @@ document.addEventListener("submit", event => {
   if (!isOurs(event.target) || event.defaultPrevented) return;
   event.preventDefault();
   if (!("underWay" in event.target.dataset)) send(event.target, event.submitter);
+});
+
+// An answered case is resolved with one click. If the user has typed a text or chosen files, the form opens instead,
+// and shows what will be sent.
+document.addEventListener("click", event => {
+  const form = event.target.closest("details:not([open]) > [data-at-once]")?.nextElementSibling;
+  if (!form || "begun" in form.dataset || composer()?.elements.text.value || filesOf(form).length) return;
+  event.preventDefault();
+  form.requestSubmit();
 });

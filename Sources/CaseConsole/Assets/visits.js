@@ -2,7 +2,7 @@
 import { showFiles } from "./files.js";
 import { writeTitle } from "./alerts.js";
 import { restore } from "./drafts.js";
-import { opened, parse, whileUnderWay } from "./regions.js";
+import { opened, parse, showLatest, whileUnderWay } from "./regions.js";
 import { writeTimes } from "./times.js";
 
 const viewOf = address => address.pathname.split("/")[2];
@@ -53,6 +53,7 @@ function put(page) {
 // Formats times and restores drafts in a newly loaded page or region.
 export function arrive(root) {
   writeTimes(document);
+  showLatest();
   restore(root).then(showFiles);
 }
 

@@ -3,7 +3,7 @@
 
 extension Move {
     static let all = [
-        Move(action: "thanks", english: "It was a thank-you", swedish: "Det var ett tack", icon: .solved, key: "Y", fields: [], isNext: false, leavesDesk: false),
+        Move(action: "thanks", english: "No reply needed", swedish: "Inget svar behövs", icon: .solved, key: "Y", fields: [], isNext: false, leavesDesk: false),
         Move(action: "assign-to-me", english: "Take", swedish: "Ta ärendet", icon: .plus, key: "A", fields: [], isNext: true, leavesDesk: false),
         Move(action: "take-back", english: "Take back", swedish: "Ta tillbaka", icon: .undo, key: "", fields: [], isNext: false, leavesDesk: false),
         Move(action: "helped", english: "Help is there", swedish: "Hjälp finns", icon: .check, key: "", fields: [], isNext: false, leavesDesk: false),
@@ -11,7 +11,7 @@ extension Move {
         Move(action: "mark-read", english: "I have read it", swedish: "Jag har läst det", icon: .check, key: "A", fields: [], isNext: true, leavesDesk: false),
         Move(action: "decline", english: "Decline", swedish: "Avböj", icon: .close, key: "", fields: [.reason], isNext: false, leavesDesk: false),
         Move(action: "resume", english: "Resume", swedish: "Återuppta", icon: .undo, key: "U", fields: [], isNext: true, leavesDesk: false),
-        Move(action: "propose-solution", english: "Solve", swedish: "Löst", icon: .check, key: "S", fields: [.message, .note], isNext: true, leavesDesk: false),
+        Move(action: "propose-solution", english: "Resolve", swedish: "Lös", icon: .check, key: "S", fields: [.message, .note], isNext: true, leavesDesk: false),
         Move(action: "park", english: "Park", swedish: "Parkera", icon: .parked, key: "P", fields: [.reason, .until], isNext: false, leavesDesk: false),
         Move(action: "reopen", english: "Reopen", swedish: "Återöppna", icon: .undo, key: "O", fields: [.reason], isNext: false, leavesDesk: false),
         Move(action: "transfer-to-queue", english: "Transfer", swedish: "Flytta", icon: .move, key: "T", fields: [.queue, .reason], isNext: false, leavesDesk: false),
@@ -21,7 +21,7 @@ extension Move {
         Move(action: "wait-for-external", english: "Wait for somebody else", swedish: "Invänta någon annan", icon: .clock, key: "", fields: [.party, .reason], isNext: false, leavesDesk: false),
         Move(action: "reassign", english: "Assign", swedish: "Tilldela", icon: .person, key: "", fields: [.agent, .reason], isNext: false, leavesDesk: true),
         Move(action: "review", english: "Review", swedish: "Granska", icon: .eye, key: "", fields: [.mark, .remarks], isNext: true, leavesDesk: false),
-        Move(action: "close", english: "End case", swedish: "Avsluta ärendet", icon: .solved, key: "", fields: [.note], isNext: false, leavesDesk: false),
+        Move(action: "close", english: "Close", swedish: "Stäng", icon: .solved, key: "", fields: [.note], isNext: false, leavesDesk: false),
         Move(action: "restore", english: "Restore", swedish: "Återställ", icon: .undo, key: "", fields: [], isNext: false, leavesDesk: false),
         Move(action: "delete", english: "Delete", swedish: "Radera", icon: .bin, key: "", fields: [.reason], isNext: false, leavesDesk: true),
         Move(action: "erase", english: "Erase for good", swedish: "Radera för gott", icon: .bin, key: "", fields: [.reason, .sure], isNext: false, leavesDesk: true)

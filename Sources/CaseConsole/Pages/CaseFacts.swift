@@ -64,7 +64,7 @@ struct CaseFacts {
     var title: HTML {
         let value: HTML = #"<span class="cut" id="title">\#(record.title)</span>"#
         let input: HTML = """
-            <label>\(phrases.subject)<input name="title" value="\(record.title)" required></label>\(save)
+            <label>\(phrases.publicSubject)<input name="title" value="\(record.title)" required></label>\(save)
             """
         return change("update", "title", value, input)
     }
@@ -116,7 +116,8 @@ struct CaseFacts {
             "\(phrases.changeCustomer)",
             """
             \(field("name", phrases.name, requester.name, "text"))\(field("address", phrases.address, requester.address, "email"))
-            \(field("phone", phrases.phone, requester.phone, "tel"))\(save)
+            \(field("phone", phrases.phone, requester.phone, "tel"))\(field("title", phrases.publicSubject, record.title, "text"))
+            <small>\(phrases("A customer with a new address sees only what is written from now on.", "En kund med ny adress ser bara det som skrivs från och med nu."))</small>\(save)
             """
         )
     }

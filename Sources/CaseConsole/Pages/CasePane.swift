@@ -24,7 +24,9 @@ struct CasePane {
                 record: record,
                 view: content.view,
                 client: client
-            )
+            ),
+            customerChangedAt: opened.entries.last { $0.kind == .field && $0.field == "requester" }?
+                .number ?? 0
         )
         let facts = CaseFacts(
             session: session,
@@ -40,7 +42,7 @@ struct CasePane {
         return """
             <main class="talk">\(header(facts))
             <div class="log" tabindex="0" role="region" aria-label="\(phrases.history)">
-            <ol class="entries" id="log">\(cut)\(log.entries(opened.entries))</ol></div>\(notice(log))\(record.noWay ? recipients.missing : .nothing)\(composer)</main>
+            <ol class="entries" id="log">\(cut)\(log.entries(opened.entries))</ol></div>\(notice(log))\(recipients.missing)\(composer)</main>
             <aside class="about" id="about" aria-label="\(phrases.customer)"><a class="button icon bare close" href="#"
             aria-label="\(phrases.hide)">\(Icon.close.html())</a>\(facts.html)</aside>
             """
@@ -116,7 +118,7 @@ struct CasePane {
     // MARK: Writing
 
     /// The form for replies and internal notes. To prevent mix-ups, note mode colours the whole
-    /// field and has its own button label.
+    /// field and has its own button label. The script keeps the other kind's draft in `other`.
     private var composer: HTML {
         let mayReply = record.actions.contains("comment")
         let mayNote = record.actions.contains("note")
@@ -127,13 +129,7 @@ struct CasePane {
         let isNote = !mayReply || (written && fault?.action == "note")
         let wait: HTML =
             record.actions.contains("request-info")
-            ? """
-            \(silence)<button class="as-reply" formaction="/cases/\(record.id)/request-info">\(phrases.sendAndWait)</button>
-            """
-            : .nothing
-        let leave: HTML =
-            record.actions.contains("answer-without-taking")
-            ? #"<button class="as-reply" formaction="/cases/\#(record.id)/answer-without-taking">\#(phrases.sendAndLeave)</button>"#
+            ? #"<button class="as-reply" formaction="/cases/\#(record.id)/request-info">\#(phrases.sendAndWait)</button>"#
             : .nothing
         let reply: HTML =
             mayReply
@@ -147,29 +143,11 @@ struct CasePane {
             <header>\(reply)<label class="kind"><input type="radio" name="kind" value="note" id="as-note"\(isNote ? " checked" as HTML : .nothing)>
             \(phrases.note) <kbd>N</kbd></label>
             <span class="to cut as-note">\(phrases.noteMark)</span>\(replies)</header>\(mayReply ? suggestion : .nothing)
-            <textarea name="text" aria-label="\(phrases.message)" required>\(text)</textarea>\(mayReply ? recipients.html(id: #" id="people""#) : .nothing)
-            <footer><small id="draft" hidden>\(phrases.draftKept)</small><span class="row" id="ways">\(wait)\(leave)
+            <textarea name="text" aria-label="\(phrases.message)" required>\(text)</textarea>\(Frame.hidden("other", ""))\(mayReply ? recipients.html(id: #" id="people""#) : .nothing)
+            <footer><small id="draft" hidden>\(phrases.draftKept)</small><span class="row" id="ways">\(wait)
             <button class="primary as-reply" title="Ctrl Enter">\(phrases.send)</button>
             <button class="primary as-note" formaction="/cases/\(record.id)/note" title="Ctrl Enter">\(phrases.keepNote)</button>
             </span></footer>\(MessageBody.filePicker(phrases, formats: true))</form>
-            """
-    }
-
-    /// The checkbox that controls whether the case is resolved automatically if the customer does
-    /// not reply.
-    private var silence: HTML {
-        guard let queue = content.allQueues.first(where: { $0.name == record.queue }),
-            queue.silenceSolves
-        else { return .nothing }
-        let time =
-            queue.silenceAfter.hasSuffix("d")
-            ? "\(queue.silenceAfter.dropLast()) \(phrases.days)" : queue.silenceAfter
-        let typed = fault?.form
-        let isOff = typed?.given("may-solve") != nil && typed?.given("silence-solves") == nil
-        let mark: HTML = isOff ? .nothing : " checked"
-        return """
-            \(Frame.hidden("may-solve", "yes"))<label class="as-reply row"><input type="checkbox" name="silence-solves" value="yes"\(mark)>
-            <small>\(phrases.silenceSolves) \(time)</small></label>
             """
     }
 

@@ -67,7 +67,6 @@ struct CaseRow {
     private var lists: [String] {
         let promised =
             (rank(in: .due) == nil ? [] : [DeskView.due.address])
-            + (record.mayBeOver ? [DeskView.over.address] : [])
             + (callsReader ? [DeskView.help.address] : [])
         switch record.status {
         case .new, .escalated:
@@ -209,7 +208,6 @@ struct CaseRow {
             #"<span class="due">\#(words) \#(Frame.time(record.dueAt, .short))</span>"#
         }
         switch record.status {
-        case .pending where record.dueAt > 0 && record.silenceSolves: return until(phrases.solves)
         case .parked where record.dueAt > 0, .pending where record.dueAt > 0:
             return until(phrases.back)
         case .resolved where record.dueAt > 0: return until(phrases.closes)

@@ -9,10 +9,11 @@ struct ConversationLog {
     let customer: String
     /// Returns a colleague's display name, given their principal.
     let name: (String) -> String
-    /// The help desk's queues. A mail from a queue's address is recognized as sent by the help desk
-    /// itself.
+    /// The help desk's queues, for their display names.
     let queues: [QueueEntry]
     var senders: SenderButtons?
+    /// The number of the entry that last changed the customer, or 0.
+    var customerChangedAt: UInt64 = 0
 
     /// The sides of a conversation. Each has its own background.
     private enum Side {
@@ -76,7 +77,9 @@ struct ConversationLog {
     private func said(_ entry: CaseEntry, hasArrived: Bool) -> HTML? {
         switch entry.kind {
         case .created, .comment, .interaction, .note, .review:
-            guard entry.chat.isEmpty else { return "\(entry.chat.map { said($0) })" }
+            guard entry.chat.isEmpty else {
+                return "\(entry.chat.map { said($0, isFormer: isFromBeforeChange(entry)) })"
+            }
             return text(of: entry, hasArrived)
         case .delivery where !entry.text.isEmpty:
             return """
@@ -93,54 +96,59 @@ struct ConversationLog {
         let body = MessageBody(phrases: phrases, caseID: record.id, entry: entry)
         return """
             <li class="entry\(side.looks)">\(Frame.face(author, isOurs: side != .theirs))<header><b>\(author)</b>\(Frame.time(entry.at))
-            \(channel(of: entry))<span>\(remarks(entry, side).joined(separator: " · "))</span>\(delivery(of: entry, hasArrived))</header>
+            \(channel(of: entry))<span>\(remarks(entry, side).joined(separator: " · "))</span>\(warning(entry))\(delivery(of: entry, hasArrived))</header>
             \(body.html)\(senders?.html(below: entry) ?? .nothing)</li>
             """
     }
 
     /// Renders one chat message.
-    private func said(_ line: CaseChatLine) -> HTML {
+    private func said(_ line: CaseChatLine, isFormer: Bool) -> HTML {
         let isOurs = line.role != .requester
         let mark: HTML = line.role == .aiAgent ? "<span>\(phrases.program)</span>" : .nothing
-        let author = isOurs ? line.name : customer
+        let author = isOurs || isFormer ? line.name : customer
         return """
             <li class="entry\(isOurs ? " us" : "")">\(Frame.face(author, isOurs: isOurs))<header><b>\(author)</b>\(Frame.time(line.at))
             \(Icon.chat.html(phrases.byChat))\(mark)</header><p class="text">\(line.text)</p></li>
             """
     }
 
-    /// Returns the side of the conversation that an entry belongs to. Records of phone calls and
-    /// incoming copies of our own mail are `.ours`, because staff wrote them.
+    /// Returns the side of the conversation that an entry belongs to. An incoming mail is never
+    /// `.ours`, because its sender can claim any address.
     private func side(of entry: CaseEntry) -> Side {
-        let facts = entry.interaction
-        if facts.contains(where: { $0.name == "automatic" }) { return .machine }
-        if facts.contains(where: { $0.name == "channel" && $0.value == "call" }) { return .ours }
-        if let from = facts.first(where: { $0.name == "from" })?.value, isOurs(from) {
-            return .ours
-        }
-        if entry.role == .system { return .ours }
+        if entry.fact("automatic") != nil { return .machine }
+        if entry.fact("channel") == "call" || entry.role == .system { return .ours }
         if entry.kind == .review { return .notes }
         if entry.kind == .note { return entry.role == .intake ? .machine : .notes }
+        if entry.kind == .created {
+            let isForward = entry.fact("forwarded-from") != nil && isFromBeforeChange(entry)
+            if entry.isByStaff || isForward { return .notes }
+        }
         return entry.role == .requester || entry.role == .intake ? .theirs : .ours
     }
 
-    private func isOurs(_ address: String) -> Bool {
-        queues.contains {
-            $0.addresses.contains("mailto:\(address)") || $0.addresses.contains(address)
-        }
+    private func isFromBeforeChange(_ entry: CaseEntry) -> Bool { entry.number < customerChangedAt }
+
+    /// Warns of a mail that failed the sender check, or claims one of our addresses without proof.
+    private func warning(_ entry: CaseEntry) -> HTML {
+        guard ["forged", "own-address"].contains(entry.fact("sender")) else { return .nothing }
+        return #"<span class="late">\#(Icon.warning.html()) \#(phrases.unverifiedSender)</span>"#
     }
 
     func author(_ entry: CaseEntry) -> String {
-        func fact(_ name: String) -> String? { entry.interaction.first { $0.name == name }?.value }
         if !entry.linkSentTo.isEmpty { return "\(phrases.byLink) \(entry.linkSentTo)" }
-        if fact("channel") == "call" { return fact("agent").map(name) ?? phrases.callRecord }
+        if entry.fact("channel") == "call" {
+            return entry.fact("agent").map(name) ?? phrases.callRecord
+        }
         switch entry.role {
-        case .requester: return customer
-        case .intake:
-            // Show the customer as the author of the incoming message that created the case.
-            if entry.kind == .created, side(of: entry) == .theirs { return customer }
-            let address = entry.from.isEmpty ? fact("from") : entry.from
-            guard let name = fact("from-name") else { return address ?? phrases.byItself }
+        case .requester, .intake:
+            // An entry keeps its author when the case gets another customer.
+            let isCustomers =
+                entry.role == .requester || entry.kind == .created && side(of: entry) == .theirs
+            if isCustomers, !isFromBeforeChange(entry) { return customer }
+            let signedIn =
+                entry.role == .requester ? entry.actor.replacing("mailto:", with: "") : nil
+            let address = entry.from.isEmpty ? entry.fact("from") ?? signedIn : entry.from
+            guard let name = entry.fact("from-name") else { return address ?? phrases.byItself }
             // Show the address too, because any sender can use a customer's name.
             return address.map { $0.contains("@") ? "\(name) (\($0))" : name } ?? name
         case .system: return phrases.automaticMail
@@ -154,22 +162,21 @@ struct ConversationLog {
         return Icon.of(channel).html(phrases.word(for: channel))
     }
 
-    /// The labels next to the author, such as "internal note" or a warning that the sender may be
-    /// forged.
+    /// The labels next to the author, such as "Internal note".
     private func remarks(_ entry: CaseEntry, _ side: Side) -> [String] {
         var remarks: [String] = []
         if entry.kind == .review { remarks.append("\(phrases.reviewMark) \(entry.to) / 5") }
         if side == .notes { remarks.append(phrases.noteMark) }
         if side == .machine || entry.role == .aiAgent { remarks.append(phrases.program) }
-        if entry.kind == .created, side == .ours { remarks.append(phrases.writtenDown) }
+        if side != .notes, isFromBeforeChange(entry) {
+            remarks.append(phrases("Hidden from the new customer", "Dolt för den nya kunden"))
+        }
         return remarks
             + entry.interaction.compactMap { fact -> String? in
                 switch (fact.name, fact.value) {
                 case ("through", let address): "\(phrases.through) \(address)"
-                case ("to", let address) where side == .notes:
+                case ("to", let address) where entry.kind == .note && side == .notes:
                     "\(phrases("forwarded to", "vidarebefordrat till")) \(address)"
-                case ("sender", "forged"): phrases.forged
-                case ("sender", _): phrases.notProved
                 case ("answers-our-mail", "no"): phrases.uninvited
                 default: nil
                 }
@@ -212,11 +219,15 @@ struct ConversationLog {
     /// already covers.
     private func step(_ entry: CaseEntry) -> HTML? {
         func by(_ words: String, _ reason: String = "") -> HTML {
-            let actor =
-                entry.role == .system ? phrases.byItself : "\(phrases.bySomebody) \(author(entry))"
+            let link =
+                "\(phrases("via the link sent to", "via länken som skickades till")) \(entry.linkSentTo)"
+            let person = entry.linkSentTo.isEmpty ? "\(phrases.bySomebody) \(author(entry))" : link
+            let actor = entry.role == .system ? phrases.byItself : person
             return "\(words) \(actor)\(reason.isEmpty ? "" : ": \(reason)")"
         }
         switch (entry.kind, entry.field) {
+        case (.created, _) where entry.isByStaff && entry.text.isEmpty:
+            return by(phrases("Created", "Skapat"))
         case (.comment, _) where entry.role == .intake && entry.from.isEmpty:
             return "\(phrases.acknowledged)"
         case (.status, "status"):

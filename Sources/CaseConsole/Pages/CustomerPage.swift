@@ -85,16 +85,14 @@ struct CustomerDesk: Sendable {
             <header><h1 id="title">\(record.title)</h1><p class="row soft" id="moves" data-case="\(record.id)">
             \(Frame.status(record.status, phrases))\(closes)</p></header><p id="notice" class="late" role="alert" hidden></p>
             \(answer(to: record))<ol id="log" class="said">\(talk.reversed().map { said($0, in: record.id) })</ol>
-            <footer class="row"><small>\(phrases.number) \(record.id)</small>\(withdrawal(of: record))</footer>
+            <footer class="row"><small>\(phrases.number) \(record.id)</small>\(ending(of: record))</footer>
             """
         )
     }
 
     private func said(_ entry: CaseEntry, in caseID: String) -> HTML {
         guard entry.chat.isEmpty else { return "\(entry.chat.reversed().map { said($0) })" }
-        // The first message is the customer's if it arrived through a channel, but not if staff
-        // created the case.
-        let isMine = entry.role == .requester || (entry.kind == .created && !entry.isByStaff)
+        let isMine = entry.role == .requester || entry.kind == .created
         // True if the message should be attributed to the address that a sign-in link was mailed
         // to, instead of to "you". The person who wrote through that link may not be the current
         // user.
@@ -139,13 +137,25 @@ struct CustomerDesk: Sendable {
         """
     }
 
-    /// The button that ends a solved case and removes it from the customer's list.
-    private func withdrawal(of record: CaseDetails) -> HTML {
-        guard record.actions.contains("withdraw") else { return .nothing }
-        return """
-            <form class="push" method="post" action="/cases/\(record.id)/withdraw">\(Frame.hidden("key", client.makeKey()))
-            <button class="bare">\(phrases.withdraw)</button></form>
-            """
+    /// The button that closes a live case, after a question, or that ends a resolved case and
+    /// removes it from the customer's list.
+    private func ending(of record: CaseDetails) -> HTML {
+        func form(_ action: String, _ content: HTML) -> HTML {
+            #"<form method="post" action="/cases/\#(record.id)/\#(action)">\#(Frame.hidden("key", client.makeKey()))\#(content)</form>"#
+        }
+        var button = HTML.nothing
+        if record.actions.contains("withdraw") {
+            button = form("withdraw", #"<button class="bare">\#(phrases.withdraw)</button>"#)
+        } else if record.actions.contains("close") {
+            let question: HTML = """
+                <p>\(phrases("We will stop working on it. A closed case can't be opened again.", "Vi slutar arbeta med det. Ett stängt ärende kan inte öppnas igen."))</p>
+                <button class="primary">\(phrases("Yes, close it", "Ja, stäng det"))</button>
+                """
+            button = """
+                <details class="move"><summary>\(phrases("Close this case", "Stäng ärendet"))</summary>\(form("close", question))</details>
+                """
+        }
+        return #"<div class="push" id="ending">\#(button)</div>"#
     }
 
     /// The form for the case's status: a reply field while it is active, accept and reject buttons

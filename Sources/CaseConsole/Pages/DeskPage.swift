@@ -56,7 +56,6 @@ struct DeskPage {
         case .mine: phrases.myCases
         case .waiting: phrases.waiting
         case .solved, .allSolved: phrases.solved
-        case .over: phrases.mayBeOver
         case .bin: phrases.bin
         case .help: phrases.needsHelp
         case .due: phrases.promised
@@ -115,7 +114,7 @@ struct DeskPage {
             data-order="\(view.order.rawValue)" data-first="\(first ?? "")" data-last="\(last ?? "")"
             data-now="\(CaseRow.digits(Int64(session.now.timeIntervalSince1970 * 1_000)))"><header>
             <h2 class="cut">\(title(of: view))</h2>
-            <button type="button" id="arrived" data-word="\(phrases.new)" hidden></button>\(relief)\(together)</header>
+            <button type="button" id="arrived" data-word="\(phrases.new)" hidden></button>\(relief)</header>
             <ul>\(markup.map(\.html))</ul><p class="soft">\(content.reach == nil ? phrases.noCases : phrases.nothingYet)</p>
             <div id="reach" role="status">\(reach)\(more)</div></section>
             """
@@ -132,14 +131,15 @@ struct DeskPage {
             """
     }
 
-    /// Shows how far back the search has scanned.
+    /// Says what the search has read, and how far back.
     private var reach: HTML {
         guard content.view.order == .found else { return .nothing }
-        guard let reach = content.reach else {
-            return "<p class=\"soft\">\(phrases.lookedAtAll)</p>"
+        let progress = content.reach.map { reach -> HTML in
+            let words = reach.ended ? phrases.lookedBackTo : phrases.lookedAtOpen
+            return "<p class=\"soft\">\(words) \(Frame.time(reach.since, .short))</p>"
         }
-        let words = reach.ended ? phrases.lookedBackTo : phrases.lookedAtOpen
-        return "<p class=\"soft\">\(words) \(Frame.time(reach.since, .short))</p>"
+        guard case .find = content.view else { return progress ?? .nothing }
+        return "<p class=\"soft\">\(phrases.searchScope)</p>\(progress ?? .nothing)"
     }
 
     /// The name by which live updates find this view's rows: a row belongs here if its `data-lists`
@@ -149,19 +149,8 @@ struct DeskPage {
         case .mine: DeskView.owner(session.me.name).address
         case .solved: CaseRow.solved(by: session.me.name)
         case .find, .customer, .allSolved: ""
-        case .waiting, .due, .queue, .owner, .over, .bin, .help: content.view.address
+        case .waiting, .due, .queue, .owner, .bin, .help: content.view.address
         }
-    }
-
-    /// The button that solves all cases on the page. Cases that changed after the page was rendered
-    /// are skipped.
-    private var together: HTML {
-        guard content.view == .over, !content.cases.isEmpty else { return .nothing }
-        let shown = content.cases.map { Frame.hidden("case-\($0.id)", "\($0.version)") }
-        return """
-            <form method="post" action="/together">\(Frame.hidden("key", client.makeKey()))\(shown)
-            <button>\(phrases.solveAll)</button></form>
-            """
     }
 
     /// The form with which a supervisor reassigns all of an agent's cases.

@@ -103,8 +103,12 @@ struct MoveForms {
                 """
         }
         let isRefused = fault?.action == move.action
+        // The script resolves an answered case with one click, unless the agent has typed something.
+        let atOnce: HTML =
+            move.action == "propose-solution" && record.messageIsOptional
+            ? " data-at-once" : .nothing
         return """
-            <details class="move" name="move"\(isRefused ? " open" : "" as HTML)><summary \(hint)>\(label)</summary>
+            <details class="move" name="move"\(isRefused ? " open" : "" as HTML)><summary \(hint)\(atOnce)>\(label)</summary>
             <form method="post" action="\(target)" id="do-\(move.action)" data-live>\(frame)
             \(move.fields.map { field($0, of: move, isRefused ? fault?.form : nil) })
             <button class="primary">\(title)</button>\(move.fields.contains(.message) || move.fields.contains(.text) ? MessageBody.filePicker(phrases) : .nothing)</form></details>
@@ -142,8 +146,10 @@ struct MoveForms {
             return record.noWay
                 ? .nothing : "\(text)\(people.html(id: .nothing))"
         case .note:
-            let isOnly = record.noWay || !move.fields.contains(.message)
-            return area(phrases.solutionNote, isRequired: isOnly)
+            guard move.fields.contains(.message) else {
+                return area(phrases.closeNotes, isRequired: true)
+            }
+            return area(phrases.solutionNote, isRequired: false)
         case .reason, .party:
             let title = field == .party ? phrases.whom : phrases.reason
             return
@@ -159,7 +165,7 @@ struct MoveForms {
         case .entry:
             let incoming =
                 content.opened?.entries.filter {
-                    $0.kind == .created
+                    $0.kind == .created && !$0.isByStaff
                         || $0.kind == .comment && ($0.role == .requester || !$0.from.isEmpty)
                 } ?? []
             let choices = incoming.suffix(Self.forwardChoicesMax).reversed().map {

@@ -65,7 +65,6 @@ struct Navigation {
             \(role == .supervisor ? link(.view(.help), phrases.needsHelp, .warning, counts[.help]) : .nothing)
             \(link(.view(.waiting), phrases.waiting, .people, counts.isEmpty ? nil : waiting))
             \(isPromising ? link(.view(.due), phrases.promised, .clock) : .nothing)
-            \(ownsCases ? link(.view(.over), phrases.mayBeOver, .waiting) : .nothing)
             \(ownsCases ? link(.view(.solved), phrases.solved, .check) : .nothing)
             \(role == .reviewer ? link(.view(.allSolved), phrases.solved, .check) : .nothing)
             \(role == .supervisor ? link(.view(.bin), phrases.bin, .bin) : .nothing)

@@ -20,6 +20,7 @@ struct NewCasePage: Sendable {
             $0.requester = .init(name: form["name"], address: form["address"], phone: form["phone"])
             $0.files = form.files
             $0.asOwner = isOwn
+            $0.send = !form["send"].isEmpty
         }
         let options = CaseCallOptions(idempotencyKey: form["key"], token: session.token)
         return try await client.create(new, options: options).caseID
@@ -55,11 +56,14 @@ struct NewCasePage: Sendable {
                 \(Frame.hidden("key", client.makeKey()))\(field("name", phrases.name, "text"))
                 \(field("phone", phrases.phone, "tel"))\(field("address", phrases.address, "email"))
                 <label>\(phrases.queue)<select name="queue">\(options)</select></label>
-                <label>\(phrases.subject)<input name="title" value="\(form["title"])" required></label>
-                <label>\(phrases.matter)<textarea name="text" required>\(form["text"])</textarea></label>
+                <label>\(phrases.publicSubject)<input name="title" value="\(form["title"])" required></label>
+                <label class="first"><span class="as-note">\(phrases.noteMark)</span><span class="as-reply">\(phrases.message)</span>
+                <textarea name="text" required>\(form["text"])</textarea></label>
+                <label><input type="checkbox" name="send" value="yes"\(form["send"].isEmpty ? .nothing : " checked" as HTML)>\
+                \(phrases("Send this text to the customer", "Skicka texten till kunden"))</label>
                 <footer><small id="draft" hidden>\(phrases.draftKept)</small><button type="reset" class="bare">\(phrases.clear)</button>
                 <a class="button" href="/desk/mine">\(phrases.cancel)</a>
-                <button class="primary">\(phrases.newCase)</button></footer>\(MessageBody.filePicker(phrases))</form></main>
+                <button class="primary">\(phrases("Create case", "Skapa ärende"))</button></footer>\(MessageBody.filePicker(phrases))</form></main>
                 """
             )
         )

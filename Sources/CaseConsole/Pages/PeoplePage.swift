@@ -115,8 +115,6 @@ struct PeopleDesk: Sendable {
         queue.remindAfter = form["remind-after"]
         queue.reminder = form["reminder"]
         queue.silenceAfter = form["silence-after"]
-        queue.silenceSolves = !form["silence-solves"].isEmpty
-        queue.silenceMessage = form["silence-message"]
         try await client.put(queue, if: .directoryVersion(version), options: options)
     }
 
@@ -153,18 +151,15 @@ struct PeopleDesk: Sendable {
         }
         let supervisor = try await client.issueToken(for: "sam", lifetime: "10m", options: options)
         for sample in SampleCase.all {
-            let new = CaseDraft.with {
-                $0.title = sample.title
-                $0.message = sample.message
-                $0.queue = Self.team
-                $0.requester = .init(name: sample.name, address: sample.address)
-                $0.priority = sample.isUrgent ? .urgent : .normal
-            }
-            // Derive the idempotency key from the title, so that resubmitting the form, for example
-            // by a reload, creates no duplicate cases.
-            let key = "sample \(sample.title)"
-            let call = CaseCallOptions(idempotencyKey: key, token: supervisor.secret)
-            try await client.create(new, options: call)
+            // The title identifies the sample, so that a reload of the form creates no duplicates.
+            let call = CaseCallOptions(idempotencyKey: sample.title, token: supervisor.secret)
+            let made = try await client.submit(sample.mail, queue: Self.team, options: call)
+            guard sample.isUrgent, !made.duplicate else { continue }
+            try await client.execute(
+                .update(.with { $0.priority = .urgent }),
+                on: made.caseID,
+                options: call
+            )
         }
         return ["eva", "sam"]
     }
@@ -260,13 +255,11 @@ struct PeopleDesk: Sendable {
         func field(_ name: String, _ title: String, _ value: String) -> HTML {
             #"<label>\#(title)<input name="\#(name)" value="\#(value)"></label>"#
         }
-        let mark: HTML = queue.silenceSolves ? " checked" : .nothing
         return """
             <details><summary>\(queue.title): \(phrases.whenSilent)</summary><form method="post" action="/people/silence?\(DeskView.queue(queue.name).address)" class="line">
             \(Frame.hidden("name", queue.name))\(field("remind-after", phrases.remindAfter, queue.remindAfter))
             \(field("reminder", phrases.reminder, queue.reminder))\(field("silence-after", phrases.silenceAfter, queue.silenceAfter))
-            <label class="row"><input type="checkbox" name="silence-solves" value="yes"\(mark)>\(phrases.thenSolved)</label>
-            \(field("silence-message", phrases.silenceMessage, queue.silenceMessage))<button>\(phrases.save)</button></form></details>
+            <button>\(phrases.save)</button></form></details>
             """
     }
 
@@ -286,6 +279,19 @@ private struct SampleCase {
     let title: String
     let message: String
     var isUrgent = false
+
+    /// The sample as the customer's own email, because a text that staff enter would be a note.
+    var mail: RawContact {
+        let text = """
+            From: \(name) <\(address)>
+            Subject: \(title)
+            Content-Type: text/plain; charset=utf-8
+            X-Auto-Response-Suppress: All
+
+            \(message)
+            """
+        return .mail(Array(text.utf8))
+    }
 
     static let all = [
         SampleCase(

@@ -15,6 +15,9 @@ struct Recipients {
     /// Cc list grows.
     static let without = "without-"
     static let copy = "cc-"
+    /// The name prefix of the hidden fields that list the case's Cc recipients as they were shown.
+    /// The field `shown` itself says that the form has this list.
+    static let shown = "shown"
 
     /// Renders the customer and the Cc recipients. The agent can click a Cc recipient to include or
     /// exclude them. Each checkbox starts unchecked and reverses that recipient's default, so a
@@ -24,15 +27,19 @@ struct Recipients {
             return
                 #"<div class="people as-reply soon"\#(id)><span>\#(phrases.noMail)</span></div>"#
         }
-        func name(_ prefix: String, _ address: String) -> HTML {
+        func name(_ prefix: String, _ address: String, isNew: Bool = false) -> HTML {
             let name = prefix + address
-            return #"name="\#(name)"\#(typed?.given(name) == nil ? .nothing : " checked" as HTML)"#
+            let isChecked = isNew || typed?.given(name) != nil
+            return #"name="\#(name)"\#(isChecked ? " checked" as HTML : .nothing)"#
         }
         let copies = record.copies.map { address -> HTML in
-            """
-            <label class="in" title="\(phrases.leaveOut)"><input type="checkbox" \(name(Self.without, address)) value="\(address)"
-            aria-label="\(phrases.leaveOut) \(address)"><span class="cut">\(address)</span></label>
-            """
+            let field = "\(Self.shown)-\(address)"
+            // A recipient who arrived while the agent wrote is left out until the agent adds them.
+            let isNew = typed?.given(Self.shown) != nil && typed?.given(field) == nil
+            return """
+                <label class="in" title="\(phrases.leaveOut)"><input type="checkbox" \(name(Self.without, address, isNew: isNew)) value="\(address)"
+                aria-label="\(phrases.leaveOut) \(address)"><span class="cut">\(address)</span>\(Frame.hidden(field, address))</label>
+                """
         }
         let offer: HTML =
             otherWriter.map {
@@ -42,7 +49,8 @@ struct Recipients {
                 """
             } ?? .nothing
         return """
-            <div class="people as-reply"\(id)><span class="cut">\(phrases.goesTo) \(record.answersTo)</span>\(copies)\(offer)</div>
+            <div class="people as-reply"\(id)><span class="cut">\(phrases.goesTo) \(record.answersTo)</span>\(copies)\(offer)\
+            \(Frame.hidden(Self.shown, "yes"))</div>
             """
     }
 
@@ -58,6 +66,7 @@ struct Recipients {
     /// The notice shown when no reply can reach the customer. It offers to call them or to add an
     /// address.
     var missing: HTML {
+        guard record.noWay else { return #"<div id="unreached" hidden></div>"# }
         let call: HTML =
             record.requester.phone.isEmpty
             ? .nothing
@@ -65,24 +74,22 @@ struct Recipients {
             <a class="button" href="tel:\(record.requester.phone)">\(Icon.call.html())\(phrases.callBack) \(record.requester.phone)</a>
             """
         return """
-            <div class="unreached" id="people"><b>\(phrases.noWay)</b>\(call)
+            <div id="unreached"><div class="unreached" id="people"><b>\(phrases.noWay)</b>\(call)
             <form class="row" method="post" action="/cases/\(record.id)/add-address" data-live>
             \(MoveForms.frame(record, view, client))<input name="address" type="email" required aria-label="\(phrases.address)"
-            placeholder="\(phrases.address)"><button>\(phrases.addAddress)</button></form></div>
+            placeholder="\(phrases.address)"><button>\(phrases.addAddress)</button></form></div></div>
             """
     }
 }
 
-extension FormValues {
-    /// The Cc addresses that the agent added or removed in the `Recipients` fields.
-    fileprivate var copies: (added: [String], removed: [String]) {
-        (all(Recipients.copy), all(Recipients.without))
-    }
-}
-
 extension CaseOperation {
-    /// Returns this operation with the form's Cc changes applied.
+    /// Returns this operation with the Cc recipients that the form showed, and no others.
     func inCopy(_ form: FormValues) -> CaseOperation {
-        inCopy(to: form.copies.added, without: form.copies.removed)
+        let (added, removed) = (form.all(Recipients.copy), form.all(Recipients.without))
+        guard form.given(Recipients.shown) != nil else {
+            return inCopy(to: added, without: removed)
+        }
+        let kept = form.all("\(Recipients.shown)-").filter { !removed.contains($0) }
+        return inCopy(to: added + kept, without: removed).withoutOtherCopies()
     }
 }

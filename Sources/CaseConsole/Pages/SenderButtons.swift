@@ -8,6 +8,7 @@ struct SenderButtons {
     let client: CaseClient
 
     func html(below entry: CaseEntry) -> HTML {
+        if entry.kind == .created { return originalSender(of: entry) }
         guard entry.field == "third-party", entry.from.contains("@") else { return .nothing }
         let name = entry.interaction.first { $0.name == "from-name" }?.value ?? entry.from
         let own = phrases.ownMatter.replacing("{name}", with: name)
@@ -45,4 +46,26 @@ struct SenderButtons {
             """
     }
 
+    /// Offers to make the sender of a mail that a colleague has forwarded the customer. The forward
+    /// then becomes internal, with the colleague's remark.
+    private func originalSender(of entry: CaseEntry) -> HTML {
+        guard let address = entry.fact("forwarded-from"), record.actions.contains("update"),
+            entry.fact("from") == record.requester.address
+        else { return .nothing }
+        let (name, subject) = (entry.fact("forwarded-name") ?? "", entry.fact("forwarded-subject"))
+        let sender = name.isEmpty ? address : "\(name) (\(address))"
+        let title = subject?.isEmpty == false ? Frame.hidden("title", subject ?? "") : .nothing
+        return """
+            <form class="sender row" method="post" action="/cases/\(record.id)/update?forwarded" data-live>\
+            \(MoveForms.frame(record, view, client, hasVersion: false))\(Frame.hidden("address", address))\
+            \(Frame.hidden("name", name))\(Frame.hidden("phone", ""))\(title)\
+            <button class="primary">\(phrases("Make \(sender) the customer", "Gör \(sender) till kund"))</button>
+            <small>\(phrases("This forward then becomes an internal note.", "Det här mejlet blir då en intern anteckning."))</small></form>
+            """
+    }
+}
+
+extension CaseEntry {
+    /// Returns a detail of the entry's mail, chat or call.
+    func fact(_ name: String) -> String? { interaction.first { $0.name == name }?.value }
 }

@@ -7,22 +7,22 @@ extension Phrases {
         let words: (String, String)? =
             switch action {
             case .accept: ("Accepted", "Accepterat")
-            case .acceptSolution: ("Confirmed as solved", "Bekräftat som löst")
+            case .acceptSolution: ("Solution accepted", "Lösningen godkänd")
             case .archive: ("Archived", "Arkiverat")
             case .assignToMe: ("Taken", "Taget")
-            case .close: ("Ended", "Avslutat")
+            case .close: ("Closed", "Stängt")
             case .closeByTimer: ("Closed", "Stängt")
             case .decline: ("Declined", "Avböjt")
             case .delete: ("Deleted", "Raderat")
             case .noAnswer:
                 ("Taken up again, since no answer came", "Återupptaget, eftersom inget svar kom")
-            case .proposeSolution: ("Solved", "Löst")
-            case .rejectSolution: ("Found not solved", "Bedömt som ej löst")
+            case .proposeSolution: ("Resolved", "Löst")
+            case .rejectSolution: ("Solution rejected", "Lösningen avvisad")
             case .release: ("Put back into the queue", "Lagt tillbaka i kön")
             case .reopen: ("Reopened", "Återöppnat")
             case .restore: ("Restored", "Återställt")
             case .resume: ("Taken up again", "Återupptaget")
-            case .thanks: ("Taken as a thank-you", "Bedömt som ett tack")
+            case .thanks: ("Resolved without a reply", "Löst utan svar")
             case .withdraw: ("Withdrawn", "Återtaget")
             // The remaining actions need no label. Either they do not change the status, or another
             // line of the history shows their effect.

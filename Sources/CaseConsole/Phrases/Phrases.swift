@@ -7,7 +7,7 @@ struct Phrases: Sendable {
     let myCases: String, waiting: String, solved: String, queues: String, cases: String
     let noCases: String, chooseCase: String
     // Search
-    let ended: String, nothingYet: String, lookedAtAll: String, lookedBackTo: String
+    let ended: String, nothingYet: String, searchScope: String, lookedBackTo: String
     let lookedAtOpen: String, otherTeams: String, allOfTheirs: String
     let toAnswer: String, offeredToYou: String, waitsForSomebody: String, parked: String
     let views: String, hide: String, team: String, number: String, late: String, add: String
@@ -21,11 +21,11 @@ struct Phrases: Sendable {
     let channel: String, byMail: String, byChat: String, byCall: String, byWeb: String
     let earlier: String, customer: String, otherCases: String, history: String
     let queue: String, priority: String, tags: String, onItsWay: String, notDelivered: String
-    let folded: String, files: String, delivered: String, acknowledged: String, writtenDown: String
+    let folded: String, files: String, delivered: String, acknowledged: String
     let change: String, changeCustomer: String, newTag: String, remove: String, search: String
     let serverSays: String, callRecord: String, bySomebody: String, escalated: String
     let parkedStep: String, waitsFor: String, movedTo: String, without: String, erasedStep: String
-    let notProved: String, forged: String, uninvited: String, through: String
+    let unverifiedSender: String, uninvited: String, through: String
     let follows: String, goesOnIn: String, seeAlso: String
     // Writing
     let reply: String, note: String, send: String, sendAndWait: String, keepNote: String
@@ -38,21 +38,21 @@ struct Phrases: Sendable {
     let isCustomerToo: String, belongsToThis: String, ownMatter: String, aMachine: String
     let unmarked: String, undo: String
     // More actions
-    let helped: String, sendAndLeave: String
+    let helped: String
     let needsHelp: String, answerLate: String, solutionLate: String, isUrgent: String
     let bin: String, noWayBack: String
     let erased: String
-    let reason: String, message: String, solutionNote: String, whom: String, until: String
+    let reason: String, message: String, solutionNote: String, closeNotes: String
+    let whom: String, until: String
     let openEnd: String, aSupervisor: String
     let hours: String, days: String
     let givenTo: String, byItself: String, noMail: String, goesTo: String
     let leaveOut: String, alsoTo: String, noWay: String, addAddress: String, callBack: String
     let yourCase: String, caseHint: String, openIt: String, centre: String
     // Customer replies and reminders
-    let mayBeOver: String, solves: String, automaticMail: String
+    let automaticMail: String
     let whenSilent: String, remindAfter: String, reminder: String, silenceAfter: String
-    let thenSolved: String, silenceMessage: String
-    let noReplyCame: String, silenceSolves: String, solveAll: String, nothingMore: String
+    let noReplyCame: String
     // Errors and conflicts
     let answeredMeanwhile: String, wroteMeanwhile: String, changedMeanwhile: String
     let sendAnyway: String, doAnyway: String
@@ -62,7 +62,8 @@ struct Phrases: Sendable {
         you: String
     let find: String, phone: String, matter: String, cancel: String
     let withdraw: String, toRead: String
-    let closedNow: String, newCase: String, subject: String, howWasIt: String, thanks: String
+    let closedNow: String, newCase: String, subject: String, publicSubject: String
+    let howWasIt: String, thanks: String
     // Assigning cases to agents
     let available: String, away: String, offline: String, presence: String, takeCases: String
     let countsAsGone: String, letItRing: String, switchedYouOff: String, amHere: String

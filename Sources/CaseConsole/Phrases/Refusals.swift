@@ -5,7 +5,8 @@ extension Phrases {
     /// for programs and logs.
     func refusal(_ error: CaseClientError) -> String {
         guard let kind = CaseErrorKind(rawValue: error.kind) else { return failed }
-        let words = Self.words(for: kind)
+        let isMissing = kind == .invalidRequest && error.message.hasSuffix("is required")
+        let words = Self.words(for: isMissing ? .missing : kind)
         let text = isSwedish ? words.1 : words.0
         guard let field = field(error.field) else { return text }
         return [.exists, .invalid, .invalidRequest, .missing, .tooLong, .tooMany].contains(kind)
@@ -37,8 +38,8 @@ extension Phrases {
             )
         case .notByLink:
             (
-                "The link in a mail reads this case, answers it and rates it. For anything else, write to us.",
-                "Med länken i mejlet kan du läsa, svara och betygsätta. Skriv till oss om allt annat."
+                "The link in an email lets you read, answer, close and rate this case. For anything else, write to us.",
+                "Med länken i mejlet kan du läsa, svara, stänga och betygsätta. Skriv till oss om allt annat."
             )
         case .notDue: ("It is too early for that.", "Det är för tidigt för det.")
         case .notFound: ("That is not there any more.", "Det finns inte längre.")
@@ -76,8 +77,8 @@ extension Phrases {
         case .wrongTeam:
             ("The case belongs to another team.", "Ärendet hör till ett annat arbetslag.")
         case .exists: ("Somebody or something has that already.", "Det är upptaget.")
-        case .invalid, .invalidRequest: ("That can't be used.", "Det går inte att använda.")
-        case .missing: ("This is missing.", "Det saknas.")
+        case .invalid, .invalidRequest: ("This value is not valid.", "Värdet är inte giltigt.")
+        case .missing: ("This field is required.", "Fältet måste fyllas i.")
         case .tooLarge, .tooLong: ("That is too long.", "Det är för långt.")
         case .tooMany: ("Those are too many.", "Det är för många.")
         case .directoryChanged:
@@ -139,7 +140,9 @@ extension Phrases {
         case "phone", "requester_phone": phone
         case "title": subject
         case "text", "message", "question": message
-        case "note", "notes": solutionNote
+        case "note": solutionNote
+        case "notes": closeNotes
+        case "requester": customer
         case "reason": reason
         case "party", "agent": whom
         case "queue": queue

@@ -172,6 +172,10 @@ struct DirectoryView: DirectoryLookup {
 
     func hasTeam(named name: String) -> Bool { version.state.team(TeamID(name)) != nil }
 
+    func hasRequester(named name: String) -> Bool {
+        version.state.principal(PrincipalID(name))?.role == .requester
+    }
+
     func details(of requester: PrincipalID) -> (name: String, address: String) {
         let entry = version.state.principal(requester)
         let address = entry?.contacts.lazy.compactMap { ContactURI.address(in: $0) }.first
@@ -183,4 +187,9 @@ struct DirectoryView: DirectoryLookup {
     func requesterPrincipal(address: String, phone: String) -> PrincipalID? {
         version.state.requester(forAddress: address) ?? version.state.requester(forPhone: phone)
     }
+}
+
+extension ServiceContext {
+    /// The version of the formats and rules that the cluster follows.
+    var clusterVersion: ClusterVersion { system.machine.version.state.clusterVersion }
 }

@@ -59,10 +59,14 @@ extension GetCase: CaseRead {
 
     func answer(about record: CaseRecord, in shard: ShardReader) throws -> PBCase {
         var answer = PBCase(record, forStaff: caller.role != .requester)
-        answer.actions = CaseMachine.actions(openTo: caller, on: record).map(\.label)
+        let version = try shard.version()
+        answer.actions = CaseMachine.actions(openTo: caller, on: record, under: version).map(
+            \.label
+        )
+        if version >= 5 { answer.silenceSolves = false }
         guard caller.role != .requester else { return answer }
         answer.answersTo = record.mailAddress ?? ""
-        answer.copies = record.copies
+        answer.copies = record.copies.filter { ContactURI.mail($0) != nil }
         answer.noWay = record.status.isLive && !record.reachesCustomer
         answer.draft = try draft(on: record, in: shard)
         guard record.undelivered > 0 || !record.copies.isEmpty else { return answer }
@@ -148,7 +152,8 @@ extension GetHistory: CaseRead {
             guard let last = found.last else { break }
             after = last.number
             for event in found {
-                let (entry, bytes) = try entry(event, of: record.id, in: shard)
+                var (entry, bytes) = try entry(event, of: record.id, in: shard)
+                if event.number <= record.publicAfter { entry.staffOnly = true }
                 guard page.take(bytes) else {
                     response.more = true
                     break

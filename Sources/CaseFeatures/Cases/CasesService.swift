@@ -49,10 +49,14 @@ struct CasesService: Sendable {
         context.answering(reply) { actor throws(WireError) in
             let (id, shard) = try locate(request.caseID)
             try context.follow(shard, reply.context)
-            let action: CaseAction
+            var action: CaseAction
             do throws(RequestFault) {
                 action = try request.caseAction(directory: context.directory)
             } catch { throw WireError(error) }
+            // Shards below version 5 demand a resolution note.
+            if case .proposeSolution("", let message) = action, context.clusterVersion < 5 {
+                action = .proposeSolution(note: "Resolved.", message: message)
+            }
             let scope = try context.scope(actor, CasesMethods.execute.path, request, on: id)
             var command = context.command(
                 actor,
@@ -61,6 +65,7 @@ struct CasesService: Sendable {
                 expectedVersion: request.expectedVersion
             )
             command.copies = CopyChoice(added: request.copyTo, removed: request.without)
+            if request.onlyCopyTo { command.copies.isExact = context.clusterVersion >= 5 }
             for address in request.copyTo where context.system.machine.state.isOwn(address: address)
             {
                 throw WireError.invalid("copy_to", "\(address) is an address of the centre")

@@ -75,7 +75,9 @@ struct DeskService: Sendable {
             .with { ($0.queue, $0.count) = pair }
         }
         let all = try DirectoryService.Page(after: "", size: UInt32(DirectoryService.pageSizeMax))
-        page.queues = all.cut(state.queues, into: \.queues, name: { $0.id.rawValue }, PBQueue.init)
+        page.queues = all.cut(state.queues, into: \.queues, name: { $0.id.rawValue }) {
+            PBQueue($0, under: state.clusterVersion)
+        }
         if request.principals {
             page.principals = directory.principals(state, all, isManager: isSupervisor)
         }

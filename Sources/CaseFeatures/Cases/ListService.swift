@@ -279,6 +279,9 @@ extension ServiceContext {
         guard request.pageSize <= CasesService.pageMax else {
             throw .invalid("page_size", "must be at most \(CasesService.pageMax)")
         }
+        guard !request.mayBeOver || clusterVersion < 5 else {
+            throw .invalid("may_be_over", "was withdrawn")
+        }
         if query.statuses.isEmpty {
             query.statuses = CaseStatus.allCases.filter { $0 != .archived && $0 != .deleted }
         }

@@ -1,5 +1,6 @@
 import CaseProtocol
 import CaseStore
+import ClusterPrimitives
 import CoordinatorCore
 
 extension KeyedRequest {
@@ -62,7 +63,7 @@ extension PBQueue {
     /// The `remind_after` value that turns reminders off.
     static let never = "never"
 
-    init(_ queue: WorkQueue) {
+    init(_ queue: WorkQueue, under version: ClusterVersion = .first) {
         self.init()
         name = queue.id.rawValue
         team = queue.team.rawValue
@@ -85,7 +86,7 @@ extension PBQueue {
         remindAfter = silence.remindsAfter.map { "\($0)" } ?? Self.never
         reminder = silence.reminder
         silenceAfter = "\(silence.endsAfter)"
-        silenceSolves = silence.solves
+        silenceSolves = silence.solves && version < 5
         silenceMessage = silence.farewell
         helpers = queue.helpers.map(\.rawValue)
     }

@@ -98,7 +98,9 @@ struct DirectoryService: Sendable {
             page.cut(state.teams, into: \.teams, name: { $0.id.rawValue }, PBTeam.init)
         }
         list(&router, DirectoryMethods.listQueues) { state, page, _ in
-            page.cut(state.queues, into: \.queues, name: { $0.id.rawValue }, PBQueue.init)
+            page.cut(state.queues, into: \.queues, name: { $0.id.rawValue }) {
+                PBQueue($0, under: state.clusterVersion)
+            }
         }
         list(&router, DirectoryMethods.listReplies) { state, page, _ in
             page.cut(state.replies, into: \.replies, name: { $0.name }, PBReply.init)
@@ -267,6 +269,12 @@ struct DirectoryService: Sendable {
 
     /// Parses a queue's rule for customers who do not reply.
     private func silence(_ queue: PBQueue) throws(WireError) -> SilenceRule {
+        guard !queue.silenceSolves || context.clusterVersion < 5 else {
+            throw WireError.invalid(
+                "queue.silence_solves",
+                "was withdrawn: a person resolves a case"
+            )
+        }
         let usual = SilenceRule()
         func time(_ text: String, _ field: String) throws(WireError) -> TimeSpan {
             guard let time = TimeSpan(text) else {

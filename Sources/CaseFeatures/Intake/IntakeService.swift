@@ -78,7 +78,7 @@ struct IntakeService: Sendable {
     ) async throws -> PBSubmitResponse {
         var contact = contact
         let state = context.system.machine.state
-        contact.copies.removeAll { state.isOwn(address: $0) }
+        contact.relate(to: state)
         // This mail is being read again after a restore from a backup. It was acknowledged before
         // the restore, so do not acknowledge it twice.
         if isReread { contact.allowsAutomaticAnswer = false }
@@ -230,6 +230,10 @@ extension IncomingContact {
         // For a call, also hash details such as the recording and the duration. Otherwise an update
         // of only those details would count as a duplicate.
         if channel == .call { writer.write(array: details) { $0.write($1.name + "=" + $1.value) } }
+        // The end of a chat is news even without a new line, because the chat stops ringing.
+        if channel == .chat, details.contains(where: { $0.name == "endedAt" }) {
+            writer.write("end")
+        }
         return SHA256Digest(hashing: writer.bytes)
     }
 
@@ -247,9 +251,18 @@ extension IncomingContact {
             if !origin.answersTo.isEmpty { info.append(NamedValue("reply-to", origin.answersTo)) }
             if isForged {
                 info.append(NamedValue(Interaction.sender, Interaction.forged))
+            } else if origin.proof != .proved, origin.isOwnAddress {
+                info.append(NamedValue(Interaction.sender, Interaction.ownAddress))
             } else if origin.proof != .proved || !isOwnWord {
                 info.append(NamedValue(Interaction.sender, Interaction.notProved))
             }
+        }
+        if let forwarded = origin?.forwarded {
+            info += [
+                NamedValue(Interaction.forwardedFrom, forwarded.address),
+                NamedValue(Interaction.forwardedName, forwarded.name),
+                NamedValue(Interaction.forwardedSubject, forwarded.subject),
+            ]
         }
         info += recipients.prefix(8).map { NamedValue("to", $0.value) }
         info += copies.prefix(CaseLimits.copiesMax).map { NamedValue(Interaction.copy, $0) }

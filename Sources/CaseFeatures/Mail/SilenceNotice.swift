@@ -86,7 +86,7 @@ extension ShardReader {
 
     /// Returns the customer's language, as detected in the case's first message.
     func language(of id: CaseID) throws -> String? {
-        try entries(of: id, after: 0, limit: 1, includeStaff: false).first?
+        try entries(of: id, after: 0, limit: 1, includeStaff: true).first?
             .event.interaction?.info.first { $0.name == "language" }?.value
     }
 }

@@ -510,7 +510,7 @@ package enum ServicePromise: UInt8, ProtoEnumeration {
 ///   case keeps its last owner for the statistics.
 /// - `dueAt` is set only while one of the following three timers runs.
 /// - A case that is resolved or waits for the customer has a timer once all its mail is delivered.
-///   The timer closes the case or ends the wait.
+///   The timer closes the case or ends the wait. An AI agent's answered case waits, even if open.
 /// - A parked case has a timer that resumes the case or ends the wait.
 /// - A case that is ringing at its owner has a timer that declines the offer.
 /// - `version` counts accepted commands.
@@ -592,12 +592,12 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
     /// True if the customer's last message rejected the solution.
     package var isRejected: Bool
     /// The earliest time at which a resolved case may close, if the customer replied to the solution
-    /// only to say thanks.
+    /// only to say thanks. Set only below cluster version 5.
     package var closesNotBefore: Timestamp?
     /// The last public message. Staff only.
     package var lastMessage: LastMessage?
-    /// The state of a wait that has no fixed end. Set only while the case is pending, or parked
-    /// without an end time.
+    /// The state of a wait that has no fixed end. Set only while the case is pending, parked without
+    /// an end time, or open after an AI agent's answer.
     package var silence: Silence?
     /// True if the mail server flagged the last mail from the customer's address as forged. No
     /// automatic mail is then sent to that address.
@@ -671,6 +671,14 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
     package var senders: [Sender]
     /// The latest review.
     package var review: Review?
+    /// The number of the last entry from before the present customer's time: the internal note with
+    /// which staff created the case, or the last entry before the customer was changed. The customer
+    /// reads only later entries.
+    package var publicAfter: UInt64
+    /// True if the title was taken from an entry that the customer may not read.
+    package var isTitleInternal: Bool
+    /// True if the case's latest chat has ended, so that no visitor waits in it.
+    package var hasChatEnded: Bool
 
     package init(
         id: CaseID,
@@ -740,7 +748,10 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
         helpCalls: [HelpCall] = [],
         moved: QueueMove? = nil,
         senders: [Sender] = [],
-        review: Review? = nil
+        review: Review? = nil,
+        publicAfter: UInt64 = 0,
+        isTitleInternal: Bool = false,
+        hasChatEnded: Bool = false
     ) {
         self.id = id
         self.version = version
@@ -810,6 +821,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
         self.moved = moved
         self.senders = senders
         self.review = review
+        self.publicAfter = publicAfter
+        self.isTitleInternal = isTitleInternal
+        self.hasChatEnded = hasChatEnded
     }
 
     /// A copy of the fields that the customer may read.
@@ -842,6 +856,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(71, self.hasChatEnded)
+        writer.plain(70, self.isTitleInternal)
+        writer.plain(69, self.publicAfter)
         writer.optional(68, self.review)
         writer.repeated(67, self.senders)
         writer.optional(66, self.moved)
@@ -981,6 +998,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
         self.moved = try reader.optional(66)
         self.senders = try reader.repeated(67)
         self.review = try reader.optional(68)
+        self.publicAfter = try reader.plain(69)
+        self.isTitleInternal = try reader.plain(70)
+        self.hasChatEnded = try reader.plain(71)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -1052,6 +1072,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
         guard left.moved == right.moved else { return false }
         guard left.senders == right.senders else { return false }
         guard left.review == right.review else { return false }
+        guard left.publicAfter == right.publicAfter else { return false }
+        guard left.isTitleInternal == right.isTitleInternal else { return false }
+        guard left.hasChatEnded == right.hasChatEnded else { return false }
         return true
     }
 
@@ -1060,6 +1083,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage {
         for item in self.links { needed = max(needed, item.versionNeeded) }
         if !self.senders.isEmpty { needed = max(needed, 2) }
         if self.review != nil { needed = max(needed, 2) }
+        if !self.publicAfter.isProtoDefault { needed = max(needed, 5) }
+        if !self.isTitleInternal.isProtoDefault { needed = max(needed, 5) }
+        if !self.hasChatEnded.isProtoDefault { needed = max(needed, 5) }
         return needed
     }
 }
@@ -1287,7 +1313,8 @@ package struct Silence: Hashable, Sendable, ProtoMessage {
     /// The start of the wait.
     package var since: Timestamp
     /// If set, the case is resolved when the wait times out, and the value is how long the customer
-    /// can then reopen it. If nil, the case becomes active again instead.
+    /// can then reopen it. If nil, the case becomes active again instead. Withdrawn in cluster version
+    /// 5.
     package var solvedFor: TimeSpan?
     /// The customer has been reminded.
     package var isReminded: Bool
@@ -1627,7 +1654,7 @@ package struct SilenceRule: Hashable, Sendable, ProtoMessage {
     /// How long to wait for a reply before the case returns to its owner or is resolved. Only working
     /// time counts, as for `reminds_after`.
     package var endsAfter: TimeSpan
-    /// If true, the case is resolved when the wait ends.
+    /// If true, the case is resolved when the wait ends. Withdrawn in cluster version 5.
     package var solves: Bool
     /// The notice sent to the customer when the case is resolved for lack of a reply. Empty selects
     /// the default text.

@@ -285,6 +285,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage {
     package var versionNeeded: ClusterVersion {
         var needed = ClusterVersion.first
         needed = max(needed, self.action.versionNeeded)
+        needed = max(needed, self.copies.versionNeeded)
         if self.claim != nil { needed = max(needed, 3) }
         if !self.files.isEmpty { needed = max(needed, 3) }
         return needed
@@ -328,7 +329,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     indirect case create(NewCase)
     /// A public comment by the requester, by staff, or by a third party through intake.
     indirect case comment(CaseMessage)
-    /// A supervisor's public comment that leaves the case waiting in its queue.
+    /// A supervisor's public comment that leaves the case waiting in its queue. Withdrawn in cluster
+    /// version 5.
     case answerWithoutTaking(String)
     /// An automatic reply received by intake. It is stored as a note and does not change the status.
     case automaticReply(CaseMessage)
@@ -353,8 +355,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case helped
     /// Puts the case on hold for internal input, optionally until a given time.
     case park(reason: String, until: Timestamp?)
-    /// Asks the requester a question. Some queues resolve a case automatically if the requester does
-    /// not reply; this action can turn that off for the case.
+    /// Asks the requester a question. `keepsOpen` matters only below cluster version 5, where a
+    /// queue could resolve a case whose requester does not reply.
     case requestInfo(question: String, keepsOpen: Bool = false)
     /// Waits for an external party.
     case waitForExternal(party: String, reason: String)
@@ -1161,6 +1163,8 @@ package struct NewCase: Hashable, Sendable, ProtoMessage {
     /// The sender classifications (such as customer or machine) that a follow-up case inherits from
     /// the previous case.
     package var senders: [Sender]
+    /// If true, staff send the first message to the customer. Otherwise it is an internal note.
+    package var sendsMessage: Bool
 
     package init(
         title: String = "",
@@ -1176,7 +1180,8 @@ package struct NewCase: Hashable, Sendable, ProtoMessage {
         asOwner: Bool = false,
         alsoFor: [QueueFacts] = [],
         acknowledgement: String = "",
-        senders: [Sender] = []
+        senders: [Sender] = [],
+        sendsMessage: Bool = false
     ) {
         self.title = title
         self.requester = requester
@@ -1192,6 +1197,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage {
         self.alsoFor = alsoFor
         self.acknowledgement = acknowledgement
         self.senders = senders
+        self.sendsMessage = sendsMessage
     }
 
     /// A copy of the fields that the customer may read.
@@ -1210,6 +1216,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage {
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(15, self.sendsMessage)
         writer.repeated(14, self.senders)
         writer.plain(13, self.acknowledgement)
         writer.repeated(12, self.alsoFor)
@@ -1241,6 +1248,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage {
         self.alsoFor = try reader.repeated(12)
         self.acknowledgement = try reader.plain(13)
         self.senders = try reader.repeated(14)
+        self.sendsMessage = try reader.plain(15)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -1258,6 +1266,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage {
         guard left.alsoFor == right.alsoFor else { return false }
         guard left.acknowledgement.hasSameBytes(as: right.acknowledgement) else { return false }
         guard left.senders == right.senders else { return false }
+        guard left.sendsMessage == right.sendsMessage else { return false }
         return true
     }
 
@@ -1266,6 +1275,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage {
         needed = max(needed, self.firstMessage.versionNeeded)
         for item in self.links { needed = max(needed, item.versionNeeded) }
         if !self.senders.isEmpty { needed = max(needed, 2) }
+        if !self.sendsMessage.isProtoDefault { needed = max(needed, 5) }
         return needed
     }
 }
@@ -1461,16 +1471,21 @@ package struct CopyChoice: Hashable, Sendable, ProtoMessage {
     package var added: [String]
     /// The addresses to remove from the CC list that the customer used.
     package var removed: [String]
+    /// If true, the reply is copied to `added` alone, whatever the case's CC list holds by now.
+    package var isExact: Bool
 
     package init(
         added: [String] = [],
-        removed: [String] = []
+        removed: [String] = [],
+        isExact: Bool = false
     ) {
         self.added = added
         self.removed = removed
+        self.isExact = isExact
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.isExact)
         writer.repeated(2, self.removed)
         writer.repeated(1, self.added)
     }
@@ -1478,12 +1493,20 @@ package struct CopyChoice: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(DecodingFault) {
         self.added = try reader.repeated(1)
         self.removed = try reader.repeated(2)
+        self.isExact = try reader.plain(3)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
         guard left.added.hasSameBytes(as: right.added) else { return false }
         guard left.removed.hasSameBytes(as: right.removed) else { return false }
+        guard left.isExact == right.isExact else { return false }
         return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.isExact.isProtoDefault { needed = max(needed, 5) }
+        return needed
     }
 }
 

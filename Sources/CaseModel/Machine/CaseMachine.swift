@@ -98,7 +98,7 @@ package enum CaseMachine {
         }
         if role == .requester { try ContentCheck.own(new.requester.address, of: actor) }
         let checked = try ContentCheck.newCase(new)
-        var events: [CaseEvent] = [.created(checked)]
+        var events = new.sendsMessage ? try sending(checked, command, id, at) : [.created(checked)]
         if let mail = command.mail, !new.acknowledgement.isEmpty,
             ContactURI.mail(new.requester.address) != nil
         {
@@ -112,9 +112,37 @@ package enum CaseMachine {
         return events
     }
 
+    /// Returns the events of a case that staff begin with a message to the customer. The message is
+    /// an entry of its own, so that it is sent and counted as any reply is.
+    private static func sending(
+        _ new: NewCase,
+        _ command: CaseCommand,
+        _ id: CaseID,
+        _ at: Timestamp
+    ) throws(CaseRefusal) -> [CaseEvent] {
+        guard command.actor.role.isPerson else {
+            throw .invalid(field: "send", reason: "is for agents and supervisors")
+        }
+        let record = CaseRecord.beginning(new, id: id, at: at)
+        let hasPage = !record.requester.principal.rawValue.hasPrefix("unverified:")
+        guard record.reachesCustomer, hasPage || record.mailAddress != nil else {
+            throw .noWay(action: .comment)
+        }
+        var (new, message) = (new, new.firstMessage)
+        (new.firstMessage, new.sendsMessage) = (CaseMessage(text: ""), false)
+        if let address = record.mailAddress {
+            message.interaction = command.mail?.interaction(to: address, of: id, entry: 2, at: at)
+        }
+        return [.created(new), .commentAdded(message, byThirdParty: false)]
+    }
+
     /// Returns the actions that `actor` may currently perform on the case, ordered by raw value.
     /// Action arguments, such as texts or a target agent, are not checked.
-    package static func actions(openTo actor: Actor, on record: CaseRecord) -> [ActionName] {
+    package static func actions(
+        openTo actor: Actor,
+        on record: CaseRecord,
+        under version: ClusterVersion = .newest
+    ) -> [ActionName] {
         guard maySee(actor, record) else { return [] }
         let isMute = actor.role.isStaff && !record.reachesCustomer
         let answers: Set<ActionName> = [.comment, .answerWithoutTaking, .requestInfo]
@@ -123,7 +151,7 @@ package enum CaseMachine {
             let standing = Standing.of(actor, in: record, doing: action)
             return rows[Int(action.rawValue)].contains { row in
                 row.from.contains(record.status) && !row.by.isDisjoint(with: standing)
-                    && isOpen(row, actor, record)
+                    && row.applies(in: version) && isOpen(row, actor, record)
             }
         }
     }
@@ -166,11 +194,17 @@ package enum CaseMachine {
         guard maySee(actor, record) else { throw blindness(of: actor, to: record, action) }
         let possible = Standing.possible(for: actor)
         let rows = rows[Int(action.rawValue)]
-        func isForRole(_ row: Transition) -> Bool { !row.by.isDisjoint(with: possible) }
+        let version = situation.facts.version
+        func isForRole(_ row: Transition) -> Bool {
+            !row.by.isDisjoint(with: possible) && row.applies(in: version)
+        }
         func isForStatus(_ row: Transition) -> Bool {
             isForRole(row) && row.from.contains(record.status)
         }
         guard rows.contains(where: isForRole) else {
+            guard rows.isEmpty || rows.contains(where: { $0.applies(in: version) }) else {
+                throw .invalid(field: "action", reason: "was withdrawn")
+            }
             throw unopen(action, to: actor)
         }
         if actor.role.isStaff || actor.role == .system,

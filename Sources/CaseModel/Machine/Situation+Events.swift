@@ -66,7 +66,8 @@ extension Situation {
         guard actor.role.isPerson else { return [] }
         var known = Set((command.copies.removed + [customer]).compactMap { ContactURI.mail($0) })
         return Array(
-            (command.copies.added + record.copies).filter { address in
+            (command.copies.added + (command.copies.isExact ? [] : record.copies)).filter {
+                address in
                 ContactURI.mail(address).map { known.insert($0).inserted } ?? false
             }
             .prefix(CaseLimits.copiesMax)
@@ -127,7 +128,7 @@ extension Situation {
                 ? [.noteAdded(text: message.text, interaction: message.interaction)]
                 : [.commentAdded(message, byThirdParty: thirdParty)]
         case .proposeSolution(let text, let message):
-            return [note(text)] + (message.isBlank ? [] : [comment(message)])
+            return (text.isBlank ? [] : [note(text)]) + (message.isBlank ? [] : [comment(message)])
         case .requestInfo(let text, _), .answerWithoutTaking(let text):
             return [comment(text)]
         // The queue's reminder may be empty. A default text is then filled in when the mail is
@@ -209,14 +210,14 @@ extension Situation {
             guard let new, !new.hasSameBytes(as: old) else { return }
             events.append(.fieldChanged(name: name, from: old, to: new))
         }
-        compare(FieldName.title, record.title, update.title)
-        if actor.role == .agent || actor.role == .supervisor {
-            compare(
-                FieldName.requester,
-                record.requester.principal.rawValue,
-                correctedRequester(update)
-            )
-        }
+        let requester = actor.role.isPerson ? correctedRequester(update) : nil
+        let isExchange = requester.map { !$0.hasSameBytes(as: record.requester.principal.rawValue) }
+        // An internal title must not reach the customer as the old value. Setting the title, even
+        // to the same text, says that the customer may read it.
+        let hidesTitle = record.isTitleInternal || isExchange == true && facts.version >= 5
+        if !hidesTitle { compare(FieldName.title, record.title, update.title) }
+        compare(FieldName.requester, record.requester.principal.rawValue, requester)
+        if hidesTitle { compare(FieldName.title, "", update.title) }
         compare(FieldName.requesterName, record.requester.name, update.requesterName)
         compare(FieldName.requesterAddress, record.requester.address, update.requesterAddress)
         compare(FieldName.requesterPhone, record.requester.phone, update.requesterPhone)
@@ -244,6 +245,12 @@ extension Situation {
             return uri
         }
         let current = record.requester.principal.rawValue
+        // Removing the address ends that customer's access. Otherwise the next address would be
+        // taken for the same person's.
+        if facts.version >= 5, update.requesterAddress == "", current.hasPrefix("mailto:") {
+            return update.requesterPhone.flatMap { ContactURI.phone($0) }
+                ?? PrincipalID.unverified(update.requesterName ?? old.name).rawValue
+        }
         guard current.hasPrefix("tel:") || current.hasPrefix("unverified:") else { return nil }
         return update.requesterPhone.flatMap { ContactURI.phone($0) }
     }
@@ -341,10 +348,13 @@ extension Situation {
         switch (status, command.action) {
         case (.escalated, .escalate(let reason, let target, _)):
             events.append(handedUp(reason, to: target))
+        case (.escalated, .noAnswer):
+            let reason = "The customer has not replied to the AI agent."
+            events.append(handedUp(reason, to: .queue(record.queue)))
         case (.assigned, _) where record.assignedFrom == nil:
             // Record in `from` the status to return to if the new agent declines. A case taken from
             // another owner returns to `new`.
-            let time = record.waitsForPickUp ? command.assignment?.offerTime : nil
+            let time = record.rings(under: facts.version) ? command.assignment?.offerTime : nil
             let from = record.status.hasOwner ? CaseStatus.new : record.status
             events.append(.assignedFrom(from, until: time.map { at + $0 }))
         case (.parked, .park(let reason, let until)):
@@ -352,11 +362,11 @@ extension Situation {
         case (.pending, .waitForExternal(let party, let reason)):
             events.append(.waiting(.external(party: party, reason: reason)))
         case (.pending, _):
-            var keepsOpen = !actor.role.isPerson
+            var keepsOpen = !actor.role.isPerson || facts.version >= 5
             if case .requestInfo(_, true) = command.action { keepsOpen = true }
             let solvedFor = silenceRule.solves && !keepsOpen ? command.reopenWindow : nil
             events.append(.waiting(.requester, solvedFor: solvedFor))
-        case (.resolved, .thanks):
+        case (.resolved, .thanks) where facts.version < 5:
             break
         case (.resolved, _):
             let window = record.silence?.solvedFor ?? command.reopenWindow

@@ -21,7 +21,7 @@ struct Situation {
             } else {
                 false
             }
-        case .silenceSolves: record.silence?.solvedFor != nil
+        case .silenceSolves: facts.version < 5 && record.silence?.solvedFor != nil
         case .machineOwns: record.ownerRole == .aiAgent
         case .solutionStands: record.answeredSolution != nil
         case .isUnansweredFollowUp:
@@ -38,6 +38,8 @@ struct Situation {
                 return
             }
             guard !message.text.isBlank else { throw .missing(field: TextField.text.rawValue) }
+        case .resolutionNote:
+            if facts.version < 5 { try check(.carries(.note)) }
         case .carriesMessageOrAnswered:
             guard !record.needsNoMessage else { return }
             try check(.carries(.message))

@@ -1,3 +1,5 @@
+import ClusterPrimitives
+
 /// One row of the transition table. The table is the specification: `CaseMachine.decide` allows
 /// nothing else.
 package struct Transition: Hashable, Sendable {
@@ -16,6 +18,10 @@ package struct Transition: Hashable, Sendable {
     package let guards: [Guard]
     /// The transition's side effects.
     package let effects: Effects
+    /// The cluster version that introduced this row.
+    package let since: ClusterVersion
+    /// The cluster version that withdrew this row, if any.
+    package let withdrawn: ClusterVersion?
 
     init(
         _ from: [CaseStatus],
@@ -24,7 +30,9 @@ package struct Transition: Hashable, Sendable {
         to: Destination,
         when: Condition? = nil,
         guards: [Guard] = [],
-        effects: Effects = []
+        effects: Effects = [],
+        since: ClusterVersion = .first,
+        withdrawn: ClusterVersion? = nil
     ) {
         self.from = from
         self.on = on
@@ -33,6 +41,13 @@ package struct Transition: Hashable, Sendable {
         self.when = when
         self.guards = guards
         self.effects = effects
+        self.since = since
+        self.withdrawn = withdrawn
+    }
+
+    /// Whether a cluster of this version follows the row.
+    func applies(in version: ClusterVersion) -> Bool {
+        since <= version && withdrawn.map { version < $0 } ?? true
     }
 
     /// The status that a transition leads to.
@@ -59,7 +74,8 @@ package struct Transition: Hashable, Sendable {
         case queueSaysCommentPends
         /// A mail could not be delivered, and as a result the customer has received no reply.
         case answerIsMissing
-        /// The customer was told that the case will be resolved unless they reply.
+        /// The customer was told that the case will be resolved unless they reply. Never holds
+        /// from cluster version 5 on.
         case silenceSolves
         /// The case's owner is an AI agent.
         case machineOwns
@@ -76,6 +92,8 @@ package struct Transition: Hashable, Sendable {
         case carries(TextField)
         /// The comment has non-blank text or an attached mail, chat or call.
         case carriesMessage
+        /// The action has a resolution note. From cluster version 5 on, the note is optional.
+        case resolutionNote
         /// The action must include a message to the customer, unless staff have already replied. If
         /// the customer has just rejected a solution, an earlier reply is not enough.
         case carriesMessageOrAnswered

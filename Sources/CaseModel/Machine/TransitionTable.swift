@@ -171,7 +171,18 @@ extension CaseMachine {
             by: .system,
             to: .status(.resolved),
             when: .silenceSolves,
-            guards: [.due]
+            guards: [.due],
+            withdrawn: 5
+        ),
+        // A person has the final say, so they read an AI agent's case if the customer stays silent.
+        Transition(
+            [.open, .pending],
+            .noAnswer,
+            by: .system,
+            to: .status(.escalated),
+            when: .machineOwns,
+            guards: [.due],
+            since: 5
         ),
         Transition([.parked, .pending], .noAnswer, by: .system, to: .work, guards: [.due]),
         Transition(live, .serviceLevel, by: .system, to: .same, guards: [.due]),
@@ -185,7 +196,7 @@ extension CaseMachine {
             by: [.teamAgent, .supervisor],
             to: .status(.resolved),
             when: .machineOwns,
-            guards: [.carries(.note), .carriesMessageOrAnswered],
+            guards: [.resolutionNote, .carriesMessageOrAnswered],
             effects: .takes
         ),
         Transition(
@@ -193,7 +204,7 @@ extension CaseMachine {
             .proposeSolution,
             by: [.owner, .supervisor],
             to: .status(.resolved),
-            guards: [.carries(.note), .carriesMessageOrAnswered]
+            guards: [.resolutionNote, .carriesMessageOrAnswered]
         ),
         Transition(
             [.open],
@@ -215,7 +226,25 @@ extension CaseMachine {
             .thanks,
             by: [.teamAgent, .supervisor],
             to: .status(.closed),
-            when: .isUnansweredFollowUp
+            when: .isUnansweredFollowUp,
+            withdrawn: 5
+        ),
+        Transition(
+            [.new],
+            .thanks,
+            by: [.teamAgent, .supervisor],
+            to: .status(.resolved),
+            when: .isUnansweredFollowUp,
+            effects: .takes,
+            since: 5
+        ),
+        Transition(
+            [.open],
+            .thanks,
+            by: [.owner, .supervisor],
+            to: .status(.resolved),
+            when: .isUnansweredFollowUp,
+            since: 5
         ),
         Transition([.resolved], .acceptSolution, by: [.requester, .link], to: .status(.closed)),
         // An AI agent can never declare a case solved, but the customer can.
@@ -257,6 +286,7 @@ extension CaseMachine {
             effects: [.takes, .reopens]
         ),
         Transition(live, .close, by: .requester, to: .status(.closed), guards: [.noNotes]),
+        Transition(live, .close, by: .link, to: .status(.closed), guards: [.noNotes], since: 5),
         Transition(
             unowned,
             .close,
@@ -427,7 +457,8 @@ extension CaseMachine {
             .answerWithoutTaking,
             by: .supervisor,
             to: .same,
-            guards: [.carries(.text)]
+            guards: [.carries(.text)],
+            withdrawn: 5
         ),
         Transition(
             [.new],

@@ -28,7 +28,7 @@ extension PBExecuteRequest {
         case .park(let body): try .park(reason: Check.name(body.reason, "park.reason", bytesMax: CaseLimits.textBytesMax), until: directory.resolve(body.until, "park.until"))
         case .waitForExternal(let body): try .waitForExternal(party: Check.name(body.party, "wait_for_external.party", bytesMax: CaseLimits.nameBytesMax), reason: Check.name(body.reason, "wait_for_external.reason", bytesMax: CaseLimits.textBytesMax))
         case .resume: .resume
-        case .proposeSolution(let body): try .proposeSolution(note: Check.name(body.note, "propose_solution.note", bytesMax: CaseLimits.textBytesMax), message: Check.length(body.message, "propose_solution.message", bytesMax: CaseLimits.textBytesMax))
+        case .proposeSolution(let body): try .proposeSolution(note: Check.length(body.note, "propose_solution.note", bytesMax: CaseLimits.textBytesMax), message: Check.length(body.message, "propose_solution.message", bytesMax: CaseLimits.textBytesMax))
         case .acceptSolution(let body): try .acceptSolution(words: Check.length(body.text, "accept_solution.text", bytesMax: CaseLimits.textBytesMax))
         case .rejectSolution(let body): try .rejectSolution(reason: Check.length(body.reason, "reject_solution.reason", bytesMax: CaseLimits.textBytesMax))
         case .thanks: .thanks

@@ -61,7 +61,8 @@ public struct PBCreateRequest: Hashable, Sendable, CallMessage {
     /// The idempotency key: at most 1,000 bytes, kept for at least 24 hours. If it is empty, the
     /// server generates one and retries are not safe.
     public var idempotencyKey: String = ""
-    /// The title, at most 1,024 bytes. If empty, a default title is used.
+    /// The title, at most 1,024 bytes. The customer sees it. If empty, staff see the message's first
+    /// line instead.
     public var title: String = ""
     /// The customer. A caller with a requester's token may omit it. Staff must give at least a name or
     /// an address.
@@ -70,7 +71,8 @@ public struct PBCreateRequest: Hashable, Sendable, CallMessage {
     public var channel: Channel?
     /// Channel details, such as the address, phone number or chat widget.
     public var channelInfo: [NamedValue] = []
-    /// The first message, at most 262,144 bytes. Required.
+    /// The first message, at most 262,144 bytes. Required. From staff it is an internal note, unless
+    /// `send` is set.
     public var message: String = ""
     /// The queue of the new case. Empty selects the default queue.
     public var queue: String = ""
@@ -88,10 +90,13 @@ public struct PBCreateRequest: Hashable, Sendable, CallMessage {
     /// The files to attach, as tokens from `Upload` calls that used this idempotency key. At most 20
     /// files and 25 MiB in total.
     public var files: [String] = []
+    /// If true, an agent's or supervisor's message is sent to the customer, as a reply is.
+    public var send: Bool = false
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(14, self.send)
         writer.repeated(13, self.files)
         writer.plain(12, self.asOwner)
         writer.repeated(11, self.links)
@@ -121,9 +126,10 @@ public struct PBCreateRequest: Hashable, Sendable, CallMessage {
         self.links = try reader.repeated(11)
         self.asOwner = try reader.plain(12)
         self.files = try reader.repeated(13)
+        self.send = try reader.plain(14)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "title", 3: "requester", 4: "channel", 5: "channel_info", 6: "message", 7: "queue", 8: "priority", 9: "tags", 10: "fields", 11: "links", 12: "as_owner", 13: "files"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "title", 3: "requester", 4: "channel", 5: "channel_info", 6: "message", 7: "queue", 8: "priority", 9: "tags", 10: "fields", 11: "links", 12: "as_owner", 13: "files", 14: "send"] }
 }
 
 /// One action on a case.
@@ -135,6 +141,8 @@ public struct PBExecuteRequest: Hashable, Sendable, CallMessage {
         /// goes to everyone on the customer's CC list.
         case comment(PBTextAction)
         /// As a supervisor, answer a waiting case and leave it in its queue.
+        ///
+        /// Withdrawn in cluster version 5.
         case answerWithoutTaking(PBTextAction)
         /// Write a note that only staff can read.
         case note(PBTextAction)
@@ -184,7 +192,7 @@ public struct PBExecuteRequest: Hashable, Sendable, CallMessage {
         case waitForExternal(PBExternalWait)
         /// Resume work on a parked or pending case.
         case resume(PBEmptyAction)
-        /// Solve a case; the customer can object during the reopen window.
+        /// Resolve a case; the customer can object during the reopen window.
         case proposeSolution(PBSolutionAction)
         /// As the customer, accept the solution; the case closes.
         ///
@@ -192,11 +200,10 @@ public struct PBExecuteRequest: Hashable, Sendable, CallMessage {
         case acceptSolution(PBTextAction)
         /// As the customer, reject the solution; the case opens again.
         case rejectSolution(PBReasonAction)
-        /// Treat the customer's last message as a thank-you.
+        /// Resolve a case whose last message needs no reply, such as a thank-you.
         ///
-        /// If the case was solved before the message, it is marked solved again. The customer can still
-        /// reopen it for the remaining time, at least a day. If the message created a follow-up case,
-        /// that case closes.
+        /// This works if the customer wrote after a solution and staff have not replied since, and on a
+        /// follow-up case without a reply. Nothing is sent. The reopen window starts again.
         case thanks(PBEmptyAction)
         /// Mark the customer's comment on an accepted solution as read.
         case markRead(PBEmptyAction)
@@ -262,6 +269,9 @@ public struct PBExecuteRequest: Hashable, Sendable, CallMessage {
     /// The files to attach to the action's text, as tokens from `Upload`. At most 20 files and 25 MiB
     /// in total.
     public var files: [String] = []
+    /// If true, only the addresses in `copy_to` get a copy. An address that joined the customer's CC
+    /// list since the caller read it then gets none. Ignored below cluster version 5.
+    public var onlyCopyTo: Bool = false
 
     public init() {}
 
@@ -307,6 +317,7 @@ public struct PBExecuteRequest: Hashable, Sendable, CallMessage {
         case .review(let value): writer.put(51, value)
         case nil: break
         }
+        writer.plain(7, self.onlyCopyTo)
         writer.repeated(6, self.files)
         writer.repeated(5, self.without)
         writer.repeated(4, self.copyTo)
@@ -322,6 +333,7 @@ public struct PBExecuteRequest: Hashable, Sendable, CallMessage {
         self.copyTo = try reader.repeated(4)
         self.without = try reader.repeated(5)
         self.files = try reader.repeated(6)
+        self.onlyCopyTo = try reader.plain(7)
         _ = try reader.reaches(10)
         switch reader.field {
         case 10: self.action = .comment(try reader.take())
@@ -367,7 +379,7 @@ public struct PBExecuteRequest: Hashable, Sendable, CallMessage {
         try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52])
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 10: "comment", 45: "answer_without_taking", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 40: "restore", 41: "erase", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 51: "review"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 10: "comment", 45: "answer_without_taking", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 40: "restore", 41: "erase", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 51: "review"] }
 }
 
 /// An action without arguments.
@@ -440,7 +452,8 @@ public struct PBTextAction: Hashable, Sendable, CallMessage {
 public struct PBQuestionAction: Hashable, Sendable, CallMessage {
     /// The question.
     public var text: String = ""
-    /// Exempts this case from the queue's rule that resolves cases whose customer does not reply.
+    /// Exempts this case from the queue's rule that resolves cases whose customer does not reply. That
+    /// rule was withdrawn in cluster version 5.
     public var keepOpen: Bool = false
 
     public init() {}
@@ -570,7 +583,7 @@ public struct PBParkAction: Hashable, Sendable, CallMessage {
 
 /// Proposes a solution.
 public struct PBSolutionAction: Hashable, Sendable, CallMessage {
-    /// The resolution note, for staff. Required.
+    /// The resolution note, for staff. Optional.
     public var note: String = ""
     /// The message to the customer. It is required if the customer has had no reply yet, in writing or
     /// by phone. It is also required if their last message rejected a solution.
@@ -695,8 +708,7 @@ public struct PBListRequest: Hashable, Sendable, CallMessage {
     /// search got, and its token continues the search.
     public var words: String = ""
     /// Matches only cases whose customer may need no further help: the customer replied to a solution
-    /// or to an AI agent, or did not reply to a question. A human reviews and ends these cases. Staff
-    /// only.
+    /// or to an AI agent, or did not reply to a question. Staff only. Withdrawn in cluster version 5.
     public var mayBeOver: Bool = false
 
     public init() {}
@@ -1508,7 +1520,7 @@ public struct PBForwardAction: Hashable, Sendable, CallMessage {
     public var to: String = ""
     /// Your own text, above the forwarded message. Required.
     public var text: String = ""
-    /// The number of the message to forward; 0 sends only your text.
+    /// The number of the message to forward; 0 sends only your text. Internal notes are refused.
     public var entry: UInt64 = 0
 
     public init() {}

@@ -603,7 +603,8 @@ public struct PBQueue: Hashable, Sendable, CallMessage {
     /// empty means 7d.
     public var silenceAfter: String = ""
     /// If true, a case is resolved automatically when the customer leaves a human agent's question
-    /// unanswered for the time in `silence_after`. The customer is notified.
+    /// unanswered for the time in `silence_after`. The customer is notified. Withdrawn in cluster
+    /// version 5.
     public var silenceSolves: Bool = false
     /// The message sent to a customer whose case is resolved because they did not answer (see
     /// `silence_solves`). At most 1,024 bytes. Empty selects the default text in the customer's

@@ -109,7 +109,8 @@ public struct PBCase: Hashable, Sendable, CallMessage {
     public var version: UInt64 = 0
     /// The current status.
     public var status: CaseStatus?
-    /// The case's title.
+    /// The case's title. If it was taken from an internal note or a former customer's message, the
+    /// customer reads "Case ID" instead.
     public var title: String = ""
     /// The case's customer.
     public var requester: Requester = .init()
@@ -201,10 +202,10 @@ public struct PBCase: Hashable, Sendable, CallMessage {
     /// True if the case became active again because its wait for an answer timed out. The next message
     /// clears the flag. Staff only.
     public var noAnswer: Bool = false
-    /// True if the case will be resolved at due_at unless the customer replies. Staff only.
+    /// True if the case will be resolved at due_at unless the customer replies. Staff only. Withdrawn
+    /// in cluster version 5.
     public var silenceSolves: Bool = false
-    /// True if the customer may need no further help: they replied to a solution or to an AI agent, or
-    /// left a question unanswered. Staff only.
+    /// Withdrawn: never set.
     public var mayBeOver: Bool = false
     /// True if an agent may resolve the case without writing a message. This requires that the
     /// customer has already had a reply, and that their last message did not reject a solution. Staff

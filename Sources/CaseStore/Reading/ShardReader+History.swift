@@ -8,13 +8,15 @@ extension ShardReader {
     /// `after` is the number of the last entry already read, or 0 for the first page. `limit` is
     /// clamped to 1...`StoreLimits.readPageMax`. `StoreLimits.readPageBytesMax` can cut a page
     /// short, so keep reading until a page is empty. For a requester, pass false as `includeStaff`,
-    /// so that staff-only text (the `staff` column) is not read.
+    /// so that staff-only text (the `staff` column) and entries from before their time are not
+    /// read.
     package func entries(
         of id: CaseID,
         after: UInt64 = 0,
         limit: Int,
         includeStaff: Bool
     ) throws(StoreError) -> [HistoryEntry] {
+        let after = includeStaff ? after : max(after, try publicAfter(id))
         let select = try PreparedStatement(
             db,
             """
@@ -39,6 +41,28 @@ extension ShardReader {
             ).filter { $0.number > after }
         }
         return Array(found.prefix(Self.page(limit)))
+    }
+
+    /// Returns the number of the last entry that is hidden from the case's present customer; see
+    /// `CaseRecord.publicAfter`. Records from before cluster version 5 do not store that number, so
+    /// it is read from their history.
+    private func publicAfter(_ id: CaseID) throws(StoreError) -> UInt64 {
+        guard let record = try record(id) else { return 0 }
+        guard record.publicAfter == 0 else { return record.publicAfter }
+        let select = try PreparedStatement(
+            db,
+            "SELECT head, names FROM changes WHERE case_id = ? ORDER BY last_entry"
+        )
+        defer { select.reset() }
+        select.bind(1, id)
+        var hidden: UInt64 = 0
+        while try select.step() {
+            let (head, names): (AuditEntry, CustomerNames) = try (select.value(0), select.value(1))
+            if head.version == 1, head.role.isStaff { hidden = 1 }
+            if names.former != nil { hidden = head.firstEntry + UInt64(head.entryCount) - 1 }
+            if names.requester == record.requester.principal { break }
+        }
+        return hidden
     }
 
     /// Returns an entry's raw message. Nil if there is none, it was erased, or it is staff-only and

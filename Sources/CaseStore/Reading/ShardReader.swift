@@ -15,6 +15,14 @@ package struct ShardReader {
         return state
     }
 
+    /// Returns the cluster version whose rules the shard follows. Cheaper than `state()`.
+    package func version() throws(StoreError) -> ClusterVersion {
+        let select = try PreparedStatement(db, "SELECT cluster_version FROM meta")
+        defer { select.reset() }
+        guard try select.step() else { return .first }
+        return ClusterVersion(rawValue: UInt32(clamping: select.integer(0)))
+    }
+
     /// Returns a case in any status, including archived and deleted, or nil if the shard does not
     /// have it.
     package func record(_ id: CaseID) throws(StoreError) -> CaseRecord? {

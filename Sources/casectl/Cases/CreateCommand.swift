@@ -13,10 +13,15 @@ struct CreateCommand: AsyncParsableCommand {
             """
     )
 
-    @Option(help: "The first message, or - for standard input.")
+    @Option(help: "The first message, or - for standard input. From staff it is an internal note.")
     var message: String
 
-    @Option(help: "The case's title. If omitted, a default title is used.")
+    @Flag(help: "As staff, send the message to the customer.")
+    var send = false
+
+    @Option(
+        help: "The title, which the customer sees. Default, for staff: the message's first line."
+    )
     var title: String = ""
 
     @Option(help: "The requester as a directory entry, mailto:…, tel:… or visitor:…")
@@ -76,6 +81,7 @@ struct CreateCommand: AsyncParsableCommand {
             new.fields = fields
             new.links = links
             new.asOwner = asOwner
+            new.send = send
             let who = CaseRequester(
                 principal: .init(requester),
                 name: requesterName,

@@ -53,8 +53,7 @@ extension CaseEntry {
         interaction.compactMap { fact -> String? in
             switch (fact.name, fact.value) {
             case ("through", let address): "through \(address)"
-            case ("sender", "forged"): "forged"
-            case ("sender", _): "not proved"
+            case ("sender", "forged"), ("sender", "own-address"): "unverified sender"
             case ("answers-our-mail", "no"): "answers none of our mails"
             default: nil
             }

@@ -105,12 +105,8 @@ struct ListCommand: SessionCommand {
     @Option(help: "Only with this tag.")
     var tag: String = ""
 
-    @Flag(
-        help: """
-            Only cases that may be finished: the customer replied to a solution or to an AI agent, \
-            or did not answer a question.
-            """
-    )
+    /// Withdrawn in cluster version 5.
+    @Flag(help: .private)
     var mayBeOver = false
 
     @Option(

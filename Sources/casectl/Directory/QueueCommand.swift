@@ -122,13 +122,11 @@ private struct QueueOptions: EntryOptions {
     )
     var silenceAfter: String?
 
-    @Flag(
-        inversion: .prefixedNo,
-        help: "Solve the case at that time if the customer has not answered a person."
-    )
+    /// This option and the next were withdrawn in cluster version 5.
+    @Flag(inversion: .prefixedNo, help: .private)
     var silenceSolves: Bool?
 
-    @Option(help: "The text that the customer gets then. Default: a standard text.")
+    @Option(help: .private)
     var silenceMessage: String?
 
     @Option(help: "The name that people see.")

@@ -25,7 +25,9 @@ extension CommentVerb {
 struct AnswerWithoutTakingVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "answer-without-taking",
-        abstract: "As a supervisor, answer a waiting case and leave it in its queue."
+        abstract: "As a supervisor, answer a waiting case and leave it in its queue.",
+        discussion: "Withdrawn in cluster version 5.",
+        shouldDisplay: false
     )
     @Option(name: .customLong("text"), help: .init("The text. Use - for standard input.", valueName: "text"))
     var text: String
@@ -74,7 +76,7 @@ struct RequestInfoVerb: CaseVerb {
     )
     @Option(name: .customLong("text"), help: .init("The question. Use - for standard input.", valueName: "text"))
     var text: String
-    @Flag(name: .customLong("keep-open"), help: .init("Exempts this case from the queue's rule that resolves cases whose customer does not reply.", valueName: "keep_open"))
+    @Flag(name: .customLong("keep-open"), help: .private)
     var keepOpen: Bool = false
     @OptionGroup var attached: FileOptions
     var files: [String] { attached.file }
@@ -95,7 +97,7 @@ struct ForwardVerb: CaseVerb {
     var to: String
     @Option(name: .customLong("text"), help: .init("Your own text, above the forwarded message. Use - for standard input.", valueName: "text"))
     var text: String
-    @Option(name: .customLong("entry"), help: .init("The number of the message to forward; 0 sends only your text.", valueName: "entry"))
+    @Option(name: .customLong("entry"), help: .init("The number of the message to forward; 0 sends only your text. Internal notes are refused.", valueName: "entry"))
     var entry: UInt64 = 0
     @OptionGroup var attached: FileOptions
     var files: [String] { attached.file }
@@ -293,11 +295,13 @@ struct ResumeVerb: CaseVerb {
 
 struct ProposeSolutionVerb: CaseVerb {
     static let configuration = CommandConfiguration(
-        commandName: "propose-solution",
-        abstract: "Solve a case; the customer can object during the reopen window."
+        commandName: "resolve",
+        abstract: "Resolve a case; the customer can object during the reopen window.",
+        discussion: "EXAMPLES\n  casectl case resolve 0H5K2N8QT40V7 --message \"We have changed the fuse.\"",
+        aliases: ["propose-solution"]
     )
-    @Option(name: .customLong("note"), help: .init("The resolution note, for staff. Use - for standard input.", valueName: "note"))
-    var note: String
+    @Option(name: .customLong("note"), help: .init("The resolution note, for staff. Optional. Use - for standard input.", valueName: "note"))
+    var note: String = ""
     @Option(name: .customLong("message"), help: .init("The message to the customer. It is required if the customer has had no reply yet, in writing or by phone. It is also required if their last message rejected a solution. Use - for standard input.", valueName: "message"))
     var message: String = ""
     @OptionGroup var attached: FileOptions
@@ -339,9 +343,10 @@ struct RejectSolutionVerb: CaseVerb {
 
 struct ThanksVerb: CaseVerb {
     static let configuration = CommandConfiguration(
-        commandName: "thanks",
-        abstract: "Treat the customer's last message as a thank-you.",
-        discussion: "If the case was solved before the message, it is marked solved again. The customer can still reopen it for the remaining time, at least a day. If the message created a follow-up case, that case closes."
+        commandName: "no-reply-needed",
+        abstract: "Resolve a case whose last message needs no reply, such as a thank-you.",
+        discussion: "This works if the customer wrote after a solution and staff have not replied since, and on a follow-up case without a reply. Nothing is sent. The reopen window starts again.",
+        aliases: ["thanks"]
     )
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {

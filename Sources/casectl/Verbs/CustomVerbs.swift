@@ -9,7 +9,8 @@ struct CommentVerb: CaseVerb {
     @Option(help: "The text, or - for standard input.")
     var text: String
 
-    @Flag(help: "As a supervisor, leave a waiting case in its queue.")
+    /// Withdrawn in cluster version 5.
+    @Flag(help: .private)
     var withoutTaking = false
 
     @OptionGroup var attached: FileOptions
@@ -111,7 +112,7 @@ struct EraseVerb: CaseVerb {
 }
 
 struct UpdateVerb: CaseVerb {
-    @Option(help: "The title.")
+    @Option(help: "The title, which the customer sees.")
     var title: String?
 
     @Option(help: "The requester's name.")
@@ -119,7 +120,7 @@ struct UpdateVerb: CaseVerb {
 
     @Option(
         help:
-            "The requester's mail address. If staff change it, the new address gets access to the case."
+            "The requester's mail address. A new address gets access to what is written from then on."
     )
     var requesterAddress: String?
 

@@ -41,9 +41,10 @@ final class TimerCheck {
     /// undone.
     private var moved: [CaseID: (due: Timestamp?, silence: (Timestamp, Bool)?)] = [:]
     private var archived: Set<CaseID> = []
-    /// The phone call cases that are still ringing: no agent has worked on them yet.
+    /// The chats that are still ringing: no agent has worked on them yet.
     private var rings: Set<CaseID> = []
     private var creates: [SHA256Digest: CaseID] = [:]
+    private var versions: [ShardID: ClusterVersion] = [:]
     private var epochs: [ShardID: Epoch] = [:]
     private var times: [ShardID: Timestamp] = [:]
     /// The owner of each assigned or open case. A case is listed only if the coordinator chose its
@@ -96,6 +97,7 @@ final class TimerCheck {
         } catch {
             return world.fail("shard \(shard): entry \(entry.index) does not decode: \(error)")
         }
+        versions[shard] = max(versions[shard] ?? .first, command.command.clusterVersion ?? .first)
         if remembered, !result.changes.isEmpty {
             world.fail("shard \(shard): a remembered command changed something")
         }
@@ -147,7 +149,7 @@ final class TimerCheck {
                     world.fail("one key made two cases, \(other) and \(item.caseID)")
                 }
                 creates[scope.digest] = item.caseID
-                if case .create(let new) = command.action, new.channel == .call {
+                if case .create(let new) = command.action, new.channel == .chat {
                     rings.insert(item.caseID)
                 }
             }
@@ -160,6 +162,10 @@ final class TimerCheck {
             case .requestInfo:
                 silences[item.caseID] = (since: item.at, isToRemind: command.mail != nil)
                 said(command, item)
+            case .thanks where versions[item.caseID.shard] ?? .first >= 5:
+                windows[item.caseID] = command.reopenWindow
+                solutions[item.caseID] = item.firstEntry
+                (solvedAt[item.caseID], thanked[item.caseID]) = (item.at, nil)
             case .thanks: thanked[item.caseID] = item.at + CaseLimits.thankYouTime
             case .comment where command.actor.role.isStaff: said(command, item)
             case .park(_, let until):
@@ -286,7 +292,7 @@ final class TimerCheck {
             settle(item)
         case (.assign, .offer(_, _, _, _, let time)):
             world.coverage[.caseOffered] += 1
-            // An offer to an agent expires only if the case is a phone call that no agent has
+            // An offer to an agent expires only if the case is a chat that no agent has
             // answered yet.
             due[item.caseID] = rings.contains(item.caseID) ? time.map { item.at + $0 } : nil
         case (.decline, .sweep(_, let asOf, _)):

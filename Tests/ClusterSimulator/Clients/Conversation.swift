@@ -60,7 +60,7 @@ enum Conversation {
                 name: "Kim",
                 address: world.options.sendsMail ? "kim@example.org" : ""
             ),
-            channel: world.options.givesCasesOut && world.chance(40) ? .call : .email,
+            channel: world.options.givesCasesOut && world.chance(40) ? .chat : .email,
             firstMessage: CaseMessage(text: words),
             queue: queue,
             priority: world.chance(20) ? .urgent : .normal
