@@ -78,7 +78,8 @@ package enum AnswerFormat {
         }
         var target = rest.prefix { $0 > 32 && !"<>\"".utf8.contains($0) }
         while let last = target.last, ".,;:!?)".utf8.contains(last) { target.removeLast() }
-        return link(target, to: target, end: target.endIndex)
+        // Pass over a URL that is too long, or each "http" inside it would scan it again.
+        return link(target, to: target, end: target.endIndex) ?? (escaped(target), target.endIndex)
     }
 
     private static func escaped(_ bytes: ArraySlice<UInt8>) -> String {

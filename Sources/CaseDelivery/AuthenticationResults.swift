@@ -1,3 +1,5 @@
+import ClusterPrimitives
+
 /// The Authentication-Results header (RFC 8601), in which a mail server reports whether a mail's
 /// sender is authentic.
 ///
@@ -83,7 +85,8 @@ struct AuthenticationResults {
         var isEscaped = false
         func end() {
             if !word.isEmpty {
-                parts[parts.count - 1].append(String(decoding: word, as: UTF8.self))
+                let text = String(decoding: word, as: UTF8.self)
+                parts[parts.count - 1].append(GraphemeClusters.shortened(text))
             }
             word = []
         }

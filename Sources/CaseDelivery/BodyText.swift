@@ -1,338 +1,314 @@
 import ClusterPrimitives
 
-/// Extracts the text and the attachments, including attached mails, from a MIME tree.
+/// Extracts the text and the attachments from a MIME tree, and unwraps what is wrapped.
 struct BodyText {
+    /// The content of a part, in both forms that a case stores.
+    private struct Content {
+        var text = ""
+        var pieces: [CleanHTML.Piece] = []
+
+        init(text: String = "", pieces: [CleanHTML.Piece]? = nil) {
+            self.text = text
+            self.pieces = pieces ?? (TextHygiene.isBlank(text) ? [] : [.plain(text)])
+        }
+
+        init(joining parts: [Content]) {
+            text = parts.map(\.text).filter { !TextHygiene.isBlank($0) }.joined(separator: "\n\n")
+            pieces = parts.flatMap(\.pieces)
+            _ = WorkBudget.pay(.copiedByte, times: text.utf8.count)
+        }
+    }
+
+    /// The mail's own text.
     private(set) var text = ""
+    /// The texts of attached mails, once `openAttachedMails` has run.
+    private(set) var attachedText = ""
     private(set) var attachments: [MailAttachment] = []
-
-    /// The first text part that has a file name. It becomes the message if there is no other body
-    /// text.
-    private var namedText = ""
-    private var signedDepth = 0
-    private var markupBytesLeft = IntakeLimits.markupBytesMax
-    private var tagsLeft = IntakeLimits.tagsMax
-
     /// The attachments' bytes, by digest.
     private(set) var files: [SHA256Digest: [UInt8]] = [:]
-    /// Maps each Content-ID to an index in `attachments`.
-    private var pictures: [String: Int] = [:]
-    private var hasSeveralTexts = false
-    private var pages: [(source: String, text: String)] = []
+
+    private var pieces: [CleanHTML.Piece] = []
+    private var attachedPieces: [CleanHTML.Piece] = []
+    private var attachedMails: [[UInt8]] = []
+    /// The first text part that has a file name. It becomes the message if there is no other body
+    /// text.
+    private var namedText = Content()
+    /// The number of signatures and Outlook envelopes around the current part.
+    private var wrappingDepth = 0
+    private var markupBytesLeft = IntakeLimits.markupBytesMax
+    private var tagsLeft = IntakeLimits.tagsMax
+    /// Maps each name by which HTML can refer to an attachment, in lower case, to its index.
+    private var references: [String: Int] = [:]
+
+    private static let encryptedNotice = "[This email is encrypted and can't be read here.]"
 
     init(_ root: MIMENode) {
-        text = TextHygiene.multiline(body(of: root))
-        if text.isEmpty { text = TextHygiene.multiline(namedText) }
+        let content = message(of: root)
+        (text, pieces) = (content.text, content.pieces)
+    }
+
+    /// Reads the attached mails, so that staff need only a browser for their texts and files.
+    mutating func openAttachedMails() {
+        var opened: [Content] = []
+        while opened.count < min(attachedMails.count, IntakeLimits.attachedMailsMax) {
+            let mail = attachedMails[opened.count]
+            let headers = HeaderBlock(parsing: mail)
+            let fields = ["From", "Date", "Subject", "To"].compactMap { name in
+                headers.first(ASCII.lowercased(name)).map {
+                    let value = EncodedWords.decode(
+                        Array($0.prefix(IntakeLimits.headerWordBytesMax))
+                    )
+                    return
+                        "\(name): \(TextHygiene.line(value, bytesMax: IntakeLimits.titleBytesMax))"
+                }
+            }
+            let head = (["---------- Forwarded message ----------"] + fields).joined(
+                separator: "\n"
+            )
+            // Outlook names the first picture of every mail alike, so each mail has its own names.
+            references = [:]
+            let root = MIMEReader.read(headers: headers, body: mail[headers.bodyStart...]).root
+            let content = message(of: root)
+            opened.append(Content(joining: [Content(text: "\n" + head), content]))
+        }
+        let all = Content(joining: opened)
+        (attachedText, attachedPieces) = (Self.tidied(all.text), all.pieces)
     }
 
     /// Returns the sanitized HTML body, with the quoted history after `newText` collapsed. Returns
-    /// nil if showing the HTML instead of the plain text would hide any content.
+    /// nil if the plain text should be shown instead.
     func html(newText: String) -> String? {
-        guard pages.count == 1, !hasSeveralTexts,
-            Wording(text).isContained(in: Wording(pages[0].text))
-        else {
-            return nil
-        }
+        guard (pieces + attachedPieces).contains(where: \.isRich) else { return nil }
         let isWhole = newText.utf8.count >= text.utf8.count
-        guard isWhole || text.utf8.starts(with: newText.utf8) else { return nil }
-        return HTMLText.clean(
-            pages[0].source,
-            with: CleanHTML(pictures: pictures, newText: isWhole ? nil : newText)
+        let isAbove = !isWhole && text.utf8.starts(with: newText.utf8)
+        let cleaner = CleanHTML(
+            attachments: attachments,
+            files: files,
+            newText: isAbove ? newText : nil
+        )
+        cleaner.add(pieces)
+        cleaner.endQuotation()
+        cleaner.add(attachedPieces)
+        return cleaner.finish(showsHistory: !isWhole && !isAbove)
+    }
+
+    private mutating func message(of root: MIMENode) -> Content {
+        namedText = Content()
+        var content = body(of: root)
+        if TextHygiene.isBlank(content.text), !namedText.text.isEmpty { content = namedText }
+        // Pictures after the last text look better in the list of attachments.
+        while case .picture? = content.pieces.last { content.pieces.removeLast() }
+        content.pieces = [.names(references)] + content.pieces
+        content.text = Self.tidied(withPicturesNamed(content.text))
+        return content
+    }
+
+    private static func tidied(_ text: String) -> String {
+        let start = TextHygiene.prefix(of: text, bytesMax: IntakeLimits.plainBytesMax)
+        guard WorkBudget.pay(.scannedByte, times: 2 * start.utf8.count) else { return "" }
+        return LinkSecrets.blanked(
+            TextHygiene.multiline(start, emptyLinesMax: IntakeLimits.emptyLinesMax)
         )
     }
 
-    /// Returns the text to show for `node`, and adds any files in it to `attachments`.
-    private mutating func body(of node: MIMENode) -> String {
+    /// Replaces Outlook's `[cid:image001.png@01DA]` with `[image001.png]`.
+    private func withPicturesNamed(_ text: String) -> String {
+        guard !references.isEmpty, text.includes("[cid:"),
+            WorkBudget.pay(.splitByte, times: text.utf8.count)
+        else { return text }
+        return text.utf8.split(separator: UInt8(ascii: "["), omittingEmptySubsequences: false).map {
+            let id = $0.prefix(IntakeLimits.nameBytesMax).prefix { $0 != UInt8(ascii: "]") }
+            guard id.starts(with: "cid:".utf8),
+                let index = references[ASCII.lowercased(Substring(id.dropFirst(4)))],
+                WorkBudget.pay(.part)
+            else { return String(decoding: $0, as: UTF8.self) }
+            return attachments[index].fileName + String(decoding: $0[id.endIndex...], as: UTF8.self)
+        }.joined(separator: "[")
+    }
+
+    /// Returns the content to show for `node`, and adds any files in it to `attachments`.
+    private mutating func body(of node: MIMENode) -> Content {
+        guard !WorkBudget.isSpent else { return Content() }
         switch node {
-        case .leaf(let leaf):
-            if leaf.isCryptographic, let text = signedText(of: leaf) { return text }
-            guard !leaf.isBody else { return text(of: leaf) }
-            attach(leaf)
-            if leaf.mediaType == "text/calendar" { return text(of: leaf) }
-            if leaf.isText || leaf.isCalendar, TextHygiene.isBlank(namedText) {
-                namedText = text(of: leaf)
-            }
-            return ""
-        case .message(let leaf):
-            attach(leaf)
-            return ""
+        case .leaf(let leaf), .message(let leaf):
+            return body(of: leaf.withTrueType)
         case .multipart(let subtype, _, let children):
             switch subtype {
             case "alternative": return alternative(children)
-            case "related", "signed", "report", "appledouble":
-                return firstAndFiles(children)
-            default:
-                let texts = children.map { body(of: $0) }
-                if texts.count(where: { !TextHygiene.isBlank($0) }) > 1 { hasSeveralTexts = true }
-                return texts.filter { !TextHygiene.isBlank($0) }.joined(separator: "\n\n")
+            case "related", "signed", "report", "appledouble": return firstAndFiles(children)
+            case "encrypted":
+                for child in children { _ = body(of: child) }
+                return Content(text: Self.encryptedNotice)
+            default: return Content(joining: children.map { body(of: $0) })
             }
         }
     }
 
-    /// Returns the text inside a signed part. Nil if the part is encrypted or signatures are nested
+    private mutating func body(of leaf: MIMELeaf) -> Content {
+        if leaf.isCryptographic, let content = signedContent(of: leaf) { return content }
+        guard !leaf.isBody else { return content(of: leaf) }
+        let index = attach(leaf)
+        if leaf.isCryptographic, SignedMail.isEncrypted(leaf.content) {
+            return Content(text: Self.encryptedNotice)
+        }
+        if leaf.mediaType == "text/calendar" { return content(of: leaf) }
+        if leaf.isText || leaf.isCalendar, TextHygiene.isBlank(namedText.text) {
+            namedText = content(of: leaf)
+        }
+        guard let index, leaf.mediaType.hasPrefix("image/"), leaf.disposition != "attachment" else {
+            return Content()
+        }
+        return Content(pieces: [.picture(index)])
+    }
+
+    /// Returns the content of a signed part. Nil if the part is encrypted or signatures are nested
     /// too deeply.
-    private mutating func signedText(of leaf: MIMELeaf) -> String? {
-        guard signedDepth < IntakeLimits.signedDepthMax,
+    private mutating func signedContent(of leaf: MIMELeaf) -> Content? {
+        guard wrappingDepth < IntakeLimits.wrappingDepthMax,
             let content = SignedMail.content(of: leaf.content)
         else { return nil }
-        signedDepth += 1
-        defer { signedDepth -= 1 }
+        wrappingDepth += 1
+        defer { wrappingDepth -= 1 }
         let headers = HeaderBlock(parsing: content)
-        let inner = MIMEReader.read(headers: headers, body: content[headers.bodyStart...])
-        return body(of: inner.root)
+        return body(of: MIMEReader.read(headers: headers, body: content[headers.bodyStart...]).root)
     }
 
     /// Chooses the text of a `multipart/alternative`. Uses the plain text if it matches the HTML,
     /// and the HTML if the plain text is only a placeholder. Uses both if their content differs.
     /// For a calendar invitation, adds the subject, time and location.
-    private mutating func alternative(_ children: [MIMENode]) -> String {
-        var plain = ""
-        var page = ""
-        var other = ""
+    private mutating func alternative(_ children: [MIMENode]) -> Content {
+        var (plain, page, invitation) = (Content(), Content(), "")
         for child in children {
-            let text = body(of: child)
-            guard !TextHygiene.isBlank(text) else { continue }
+            var content = body(of: child)
+            if TextHygiene.isBlank(content.text) { content.text = "" }
             switch child {
-            case .leaf(let leaf) where leaf.isCalendar: if other.isEmpty { other = text }
-            case .leaf(let leaf) where !leaf.isHTML: if plain.isEmpty { plain = text }
-            default: if page.isEmpty { page = text }
+            case .leaf(let leaf) where leaf.isCalendar:
+                if invitation.isEmpty { invitation = content.text }
+            case .leaf(let leaf) where !leaf.isHTML: if plain.text.isEmpty { plain = content }
+            default: if page.text.isEmpty { page = content }
             }
         }
-        let text: String
-        if plain.isEmpty || page.isEmpty {
-            text = plain + page
-        } else {
-            switch Wording(plain).relation(to: Wording(page)) {
-            case .same: text = plain
-            case .stub: text = page
-            case .other: text = plain + "\n\n" + page
+        var chosen = Content(joining: [plain, page])
+        if !plain.text.isEmpty, !page.text.isEmpty {
+            let wording = Wording(page.text)
+            switch Wording(plain.text).relation(to: wording) {
+            case .same:
+                // Show the HTML only if that hides nothing of the plain text.
+                let isCovered = Wording(Wording.withoutMarkers(plain.text)).isContained(in: wording)
+                chosen = Content(text: plain.text, pieces: isCovered ? page.pieces : plain.pieces)
+            case .stub: chosen = page
+            case .other: break
             }
         }
-        // If the mail has a calendar invitation (`other`) as well as text, keep only the
-        // invitation's first paragraph. The rest is its description, which repeats the text.
-        let facts =
-            text.isEmpty ? nil : other.firstRange(of: "\n\n").map { other[..<$0.lowerBound] }
-        return [String(facts ?? other[...]), text].filter { !$0.isEmpty }.joined(separator: "\n\n")
+        // If the mail has text beside the invitation, keep only the invitation's first paragraph.
+        // The rest is its description, which repeats the text.
+        let end = chosen.text.isEmpty ? nil : invitation.firstRange(of: "\n\n")?.lowerBound
+        let facts = String(invitation[..<(end ?? invitation.endIndex)])
+        return Content(joining: [Content(text: facts), chosen])
     }
 
     /// Treats the first part as the message and the others as attachments, such as images, a
     /// signature or a report's details.
-    private mutating func firstAndFiles(_ children: [MIMENode]) -> String {
-        guard let first = children.first else { return "" }
-        let text = body(of: first)
+    private mutating func firstAndFiles(_ children: [MIMENode]) -> Content {
+        guard let first = children.first else { return Content() }
+        let content = body(of: first)
         for child in children.dropFirst() {
             switch child {
-            case .leaf(let leaf), .message(let leaf):
-                attach(leaf)
-            case .multipart:
-                _ = body(of: child)
+            case .leaf(let leaf), .message(let leaf): attach(leaf)
+            case .multipart: _ = body(of: child)
             }
         }
-        return text
+        return content
     }
 
-    private mutating func attach(_ leaf: MIMELeaf) {
-        guard attachments.count < IntakeLimits.attachmentsMax else { return }
+    /// Adds an attachment, or the files in it if it is an Outlook envelope. Returns its index.
+    @discardableResult
+    private mutating func attach(_ given: MIMELeaf) -> Int? {
+        guard !unwrapEnvelope(given), attachments.count < IntakeLimits.attachmentsMax,
+            WorkBudget.pay(.copiedByte, times: given.content.count)
+        else { return nil }
+        let leaf = given.withTrueType
         let digest = SHA256Digest(hashing: leaf.content)
+        let name = FileName.of(leaf, number: attachments.count + 1)
         files[digest] = leaf.content
-        if let id = leaf.contentID, pictures.count < IntakeLimits.inlinePicturesMax {
-            pictures[id] = attachments.count
+        if let id = leaf.contentID { references[ASCII.lowercased(id)] = attachments.count }
+        for other in [leaf.location ?? name, name].map(ASCII.lowercased)
+        where references[other] == nil {
+            references[other] = attachments.count
         }
+        if leaf.isMail { attachedMails.append(leaf.content) }
         attachments.append(
             MailAttachment(
-                fileName: fileName(of: leaf),
+                fileName: name,
                 mediaType: leaf.mediaType,
                 byteCount: leaf.content.count,
                 digest: digest
             )
         )
+        return attachments.count - 1
     }
 
-    /// Returns the last component of the declared file name, to prevent path traversal. If there is
-    /// no name, builds one from the part's description and media type.
-    private func fileName(of leaf: MIMELeaf) -> String {
-        let given = leaf.fileName ?? ""
-        let last = given.split(whereSeparator: { $0 == "/" || $0 == "\\" }).last ?? ""
-        let name = TextHygiene.line(String(last), bytesMax: IntakeLimits.nameBytesMax)
-        if !name.isEmpty, name != ".", name != ".." { return name }
-        let ending = FileEnding.byType[leaf.mediaType].map { ".\($0)" } ?? ""
-        let title = TextHygiene.line(
-            (leaf.title ?? "").filter { $0 != "/" && $0 != "\\" },
-            bytesMax: IntakeLimits.nameBytesMax - 8
-        )
-        if title.contains(where: { $0.isLetter || $0.isNumber }) {
-            return FileEnding.isThere(in: title) ? title : title + ending
+    /// Attaches a file whose encoding hid it from the search for secrets in the raw mail.
+    private mutating func attachUnwrapped(_ given: MIMELeaf) {
+        guard WorkBudget.pay(.scannedByte, times: given.content.count / 4) else { return }
+        var leaf = given
+        Base64Runs.overwriteSecrets(in: &leaf.content)
+        attach(leaf)
+    }
+
+    /// Attaches the files of an Outlook envelope. Returns true if they replace it.
+    private mutating func unwrapEnvelope(_ leaf: MIMELeaf) -> Bool {
+        guard wrappingDepth < IntakeLimits.wrappingDepthMax,
+            let envelope = OutlookEnvelope(leaf.content)
+        else { return false }
+        wrappingDepth += 1
+        defer { wrappingDepth -= 1 }
+        let files = envelope.files.filter { !$0.content.isEmpty }
+        for file in files { attach(file) }
+        if let body = envelope.body, TextHygiene.isBlank(namedText.text) {
+            namedText = content(of: body)
         }
-        if let location = leaf.location.flatMap({ $0.split(separator: "/").last }),
-            FileEnding.isThere(in: String(location))
-        {
-            return TextHygiene.line(String(location), bytesMax: IntakeLimits.nameBytesMax)
-        }
-        if leaf.mediaType == "message/rfc822" {
-            let subject = HeaderBlock(parsing: leaf.content).first("subject").map {
-                EncodedWords.decode($0)
+        // The envelope of an attached message stays, because it may hold the only copy of a text.
+        return envelope.isComplete && !files.isEmpty && wrappingDepth == 1
+    }
+
+    private mutating func content(of given: MIMELeaf) -> Content {
+        var leaf = given
+        if leaf.isBody, !leaf.isHTML {
+            leaf.content = EmbeddedFiles.extractingUuencoded(from: leaf.content) {
+                attachUnwrapped($0)
             }
-            let safe = (subject ?? "").filter { $0 != "/" && $0 != "\\" }
-            let line = TextHygiene.line(safe, bytesMax: IntakeLimits.nameBytesMax - 4)
-            if !line.isEmpty { return "\(line).eml" }
         }
-        if leaf.isCalendar { return "invite.ics" }
-        return "attachment-\(attachments.count + 1)\(ending)"
-    }
-
-    private mutating func text(of leaf: MIMELeaf) -> String {
-        var leaf = leaf
         let limit = leaf.isHTML ? markupBytesLeft : IntakeLimits.plainBytesMax
         if leaf.content.count > limit { leaf.content = Array(leaf.content.prefix(limit)) }
+        guard WorkBudget.pay(.scannedByte, times: leaf.content.count) else { return Content() }
         if leaf.isCalendar {
-            var unfolded = leaf
-            unfolded.content = CalendarText.unfolded(leaf.content)
-            return CalendarText.plain(Self.decoded(unfolded))
+            leaf.content = CalendarText.unfolded(leaf.content)
+            return Content(text: CalendarText.plain(Self.decoded(leaf)))
         }
         if leaf.isHTML {
             markupBytesLeft -= leaf.content.count
-            let source = Self.decoded(leaf)
-            let text = HTMLText.plain(source, tagsLeft: &tagsLeft)
-            if leaf.isBody { pages.append((source, text)) }
-            return text
+            let source = EmbeddedFiles.extractingPictures(from: Self.decoded(leaf)) { picture in
+                var picture = picture
+                let id = "embedded-\(attachments.count)"
+                picture.contentID = id
+                attachUnwrapped(picture)
+                return id
+            }
+            return Content(
+                text: HTMLText.plain(source, tagsLeft: &tagsLeft),
+                pieces: [.html(source)]
+            )
         }
         let text = SignedMail.withoutArmour(Self.decoded(leaf))
-        return leaf.isFlowed ? FlowedText.joined(text, deletesSpace: leaf.deletesSpace) : text
+        return Content(
+            text: leaf.isFlowed ? FlowedText.joined(text, deletesSpace: leaf.deletesSpace) : text
+        )
     }
 
     private static func decoded(_ leaf: MIMELeaf) -> String {
         let charset =
             leaf.charset ?? (leaf.isHTML ? HTMLText.declaredCharsets(in: leaf.content).first : nil)
         return CharsetDecoder.decode(leaf.content, charset: charset)
-    }
-}
-
-/// The words and adjacent word pairs of a text. Used to check whether two texts have the same
-/// content, in any language.
-private struct Wording {
-    /// The number of leading bytes of each text to compare. It is generous, because a mail's HTML
-    /// version may be longer than its plain text.
-    private static let bytesMax = 64 * 1_024
-
-    private let words: [String]
-
-    init(_ text: String) {
-        var words: [String] = []
-        var word = ""
-        // Ignore URLs, because two different texts can contain the same URL.
-        let text = TextHygiene.prefix(of: text, bytesMax: Self.bytesMax)
-            .split(whereSeparator: \.isWhitespace)
-            .filter { !$0.contains("://") && !$0.contains("www.") }.joined(separator: " ")
-        for scalar in text.unicodeScalars {
-            // Chinese and Japanese have no spaces between words, so treat each character as a word.
-            let standsAlone = scalar.value >= 0x2E80
-            if !word.isEmpty, standsAlone || !Self.isInWord(scalar) {
-                words.append(word.lowercased())
-                word = ""
-            }
-            if Self.isInWord(scalar) { word.unicodeScalars.append(scalar) }
-        }
-        if !word.isEmpty { words.append(word.lowercased()) }
-        self.words = words
-    }
-
-    private static func isInWord(_ scalar: Unicode.Scalar) -> Bool {
-        scalar.properties.isAlphabetic || scalar.properties.numericType != nil
-    }
-
-    private var pairs: [String] { zip(words, words.dropFirst()).map { "\($0) \($1)" } }
-
-    /// Whether the mail's HTML version (`page`) contains at least 95% of this plain text's words.
-    /// Ignores the markers that mail programs add to plain text for lists, images and links.
-    func isContained(in page: Wording) -> Bool {
-        let known = Set(page.words + ["image", "cid", "mailto", "png", "jpg"])
-        return words.count { !known.contains($0) && UInt8($0) == nil } * 20 <= words.count
-    }
-
-    enum Relation {
-        /// The plain text has the same content as the HTML.
-        case same
-        /// The plain text holds only part of the HTML version's content, or only a notice that the
-        /// mail is in HTML.
-        case stub
-        /// The plain text and the HTML each have content that the other lacks.
-        case other
-    }
-
-    func relation(to page: Wording) -> Relation {
-        let own = words.count > 1 ? pairs : words
-        let theirs = words.count > 1 ? page.pairs : page.words
-        guard !own.isEmpty, !theirs.isEmpty else { return theirs.isEmpty ? .same : .stub }
-        let ownInPage = own.count(where: Set(theirs).contains) * 100 / own.count
-        let pageInOwn = theirs.count(where: Set(own).contains) * 100 / theirs.count
-        // Treat the plain text as a stub if it is only a part of the HTML version. For example, it
-        // may hold just the footer that a mail gateway added.
-        if ownInPage >= 90, pageInOwn < 80 { return .stub }
-        if max(ownInPage, pageInOwn) >= 50 { return .same }
-        let isNotice = words.contains { $0 == "html" || $0 == "mime" }
-        return isNotice || page.words.count * 2 >= words.count ? .stub : .other
-    }
-}
-
-/// File name extensions for media types.
-enum FileEnding {
-    static let byType = [
-        "application/gzip": "gz", "application/json": "json", "application/msword": "doc",
-        "application/ogg": "ogg", "application/pdf": "pdf", "application/pgp-signature": "asc",
-        "application/pkcs7-mime": "p7m", "application/pkcs7-signature": "p7s",
-        "application/rtf": "rtf", "application/vnd.ms-excel": "xls",
-        "application/vnd.ms-outlook": "msg", "application/vnd.ms-powerpoint": "ppt",
-        "application/vnd.oasis.opendocument.spreadsheet": "ods",
-        "application/vnd.oasis.opendocument.text": "odt",
-        "application/vnd.openxmlformats-officedocument.presentationml.presentation": "pptx",
-        "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": "xlsx",
-        "application/vnd.openxmlformats-officedocument.wordprocessingml.document": "docx",
-        "application/x-pkcs7-mime": "p7m", "application/x-pkcs7-signature": "p7s",
-        "application/xml": "xml", "application/zip": "zip", "audio/amr": "amr",
-        "audio/mp4": "m4a", "audio/mpeg": "mp3", "audio/ogg": "ogg", "audio/wav": "wav",
-        "audio/x-m4a": "m4a",
-        "audio/x-wav": "wav", "image/bmp": "bmp", "image/gif": "gif", "image/heic": "heic",
-        "image/jpeg": "jpg", "image/jpg": "jpg", "image/pjpeg": "jpg", "image/png": "png",
-        "image/svg+xml": "svg",
-        "image/tiff": "tif", "image/webp": "webp", "message/rfc822": "eml", "text/calendar": "ics",
-        "text/csv": "csv", "text/html": "html", "text/plain": "txt", "text/vcard": "vcf",
-        "text/x-vcard": "vcf", "text/xml": "xml", "video/3gpp": "3gp", "video/mp4": "mp4",
-        "video/quicktime": "mov", "video/webm": "webm",
-    ]
-
-    static func isThere(in name: String) -> Bool {
-        guard let last = name.split(separator: ".").dropFirst().last else { return false }
-        return (2...5).contains(last.count) && last.first?.isLetter == true
-            && last.allSatisfy { $0.isLetter || $0.isNumber }
-    }
-}
-
-/// Decodes `format=flowed` (RFC 3676): a line that ends with a space continues on the next line of
-/// the same quote depth.
-enum FlowedText {
-    static func joined(_ text: String, deletesSpace: Bool) -> String {
-        // Return the text unchanged if it far exceeds the storage limit, because processing each
-        // line is expensive.
-        guard text.utf8.count <= 4 * IntakeLimits.textBytesMax else { return text }
-        var lines: [String] = []
-        var openDepth: Int?
-        let source = text.utf8.split(separator: 10, omittingEmptySubsequences: false)
-        for raw in source {
-            let line = raw.last == 13 ? raw.dropLast() : raw
-            let depth = line.prefix { $0 == UInt8(ascii: ">") }.count
-            var content = line.dropFirst(depth)
-            if content.first == 32 { content = content.dropFirst() }  // Undo space-stuffing.
-            let isSignature = content.elementsEqual("-- ".utf8)
-            let flows = content.last == 32 && !isSignature
-            var piece = String(decoding: content, as: UTF8.self)
-            if flows, deletesSpace { piece.removeLast() }
-            if let openDepth, openDepth == depth, !isSignature, let last = lines.indices.last {
-                lines[last] += piece
-            } else {
-                let mark = depth > 0 ? String(repeating: ">", count: depth) + " " : ""
-                lines.append(mark + piece)
-            }
-            openDepth = flows ? depth : nil
-        }
-        return lines.joined(separator: "\n")
     }
 }

@@ -6,6 +6,7 @@ enum CalendarText {
         var properties: [String: Property] = [:]
         var components: [String] = []
         let source = TextHygiene.prefix(of: source, bytesMax: IntakeLimits.textBytesMax)
+        guard WorkBudget.pay(.splitByte, times: source.utf8.count) else { return "" }
         for line in source.split(whereSeparator: \.isNewline) {
             guard let property = Property(line) else { continue }
             let value = ASCII.lowercased(property.value)

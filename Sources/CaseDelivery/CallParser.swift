@@ -67,7 +67,7 @@ package enum CallParser {
         path: String,
         _ countryCode: String?
     ) throws(IntakeError) -> String? {
-        let trimmed = text.map { TextHygiene.trimmed($0).lowercased() } ?? ""
+        let trimmed = GraphemeClusters.shortened(TextHygiene.trimmed(text ?? "").lowercased())
         guard !["", "anonymous", "withheld", "private", "unknown"].contains(trimmed) else {
             return nil
         }
@@ -83,7 +83,7 @@ package enum CallParser {
     /// Returns the summary followed by the transcript.
     private static func text(of record: CallRecord) -> String {
         [record.summary, record.transcript]
-            .compactMap { $0.map(TextHygiene.multiline) }
+            .compactMap { $0.map { TextHygiene.multiline($0) } }
             .filter { !TextHygiene.isBlank($0) }
             .joined(separator: "\n\n")
     }

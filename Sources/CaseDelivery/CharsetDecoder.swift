@@ -1,4 +1,5 @@
 import CGMime
+import ClusterPrimitives
 
 /// Decodes bytes in a named charset. Never fails: invalid bytes become U+FFFD.
 ///
@@ -7,6 +8,17 @@ import CGMime
 /// an unknown label.
 enum CharsetDecoder {
     static func decode(_ bytes: [UInt8], charset: String?) -> String {
+        guard WorkBudget.pay(.tag), WorkBudget.pay(.scannedByte, times: bytes.count / 2) else {
+            let start = bytes.prefix(IntakeLimits.headerWordBytesMax)
+            return GraphemeClusters.shortened(String(decoding: start, as: UTF8.self))
+        }
+        return GraphemeClusters.shortened(text(of: bytes, charset: charset))
+    }
+
+    /// The most that one call of iconv gets. After an invalid byte it may convert its input again.
+    private static let windowBytes: gsize = 128
+
+    private static func text(of bytes: [UInt8], charset: String?) -> String {
         if bytes.starts(with: [0xEF, 0xBB, 0xBF]) {
             return String(decoding: bytes[3...], as: UTF8.self)
         }
@@ -134,7 +146,7 @@ enum CharsetDecoder {
             return convert(shifted, from: "cp932")
         }
         guard let text = convert(bytes, from: name) else { return nil }
-        if let sibling = siblings[name], text.contains("\u{FFFD}"),
+        if let sibling = siblings[name], text.unicodeScalars.contains("\u{FFFD}"),
             let other = convert(bytes, from: sibling)
         {
             func broken(_ text: String) -> Int { text.unicodeScalars.count { $0 == "\u{FFFD}" } }
@@ -156,9 +168,11 @@ enum CharsetDecoder {
     }
 
     /// Decodes `bytes` from the charset `name` with iconv, replacing invalid bytes with U+FFFD.
-    /// Returns nil if iconv does not know the charset.
+    /// Returns nil if iconv does not know the charset, or the mail's budget is spent.
     static func convert(_ bytes: [UInt8], from name: String) -> String? {
-        guard !name.isEmpty else { return nil }
+        guard !name.isEmpty, WorkBudget.pay(.converter),
+            WorkBudget.pay(.scannedByte, times: bytes.count)
+        else { return nil }
         let converter = g_iconv_open("UTF-8", name)
         guard let converter, cgmime_iconv_is_open(converter) else { return nil }
         defer { g_iconv_close(converter) }
@@ -176,13 +190,17 @@ enum CharsetDecoder {
                 let produced = chunk.withUnsafeMutableBufferPointer { space -> Int in
                     var target = space.baseAddress
                     var room = gsize(space.count)
-                    g_iconv(converter, &next, &remaining, &target, &room)
+                    var window = min(remaining, windowBytes)
+                    remaining -= window
+                    g_iconv(converter, &next, &window, &target, &room)
+                    remaining += window
                     return space.count - Int(room)
                 }
                 output.append(contentsOf: chunk.prefix(produced).lazy.map { UInt8(bitPattern: $0) })
                 if produced == 0, remaining == before {
                     // The sequence is invalid or incomplete. Skip one byte so that the loop always
                     // terminates.
+                    guard WorkBudget.pay(.splitByte) else { break }
                     output.append(contentsOf: [0xEF, 0xBF, 0xBD])
                     next = next.map { $0 + 1 }
                     remaining -= 1

@@ -17,7 +17,7 @@ enum EncodedWords {
                 text += CharsetDecoder.decode(bytes, charset: charset)
             }
         }
-        return text
+        return GraphemeClusters.shortened(text)
     }
 
     /// A segment of a header value.
@@ -36,17 +36,21 @@ enum EncodedWords {
         var runs: [Run] = []
         var plain: [UInt8] = []
         var index = bytes.startIndex
+        var terminator = index
         while index < bytes.endIndex {
-            guard bytes[index] == UInt8(ascii: "="), let word = word(in: bytes, at: index) else {
+            guard bytes[index] == UInt8(ascii: "="),
+                let word = word(in: bytes, at: index, terminator: &terminator)
+            else {
                 plain.append(bytes[index])
                 index += 1
                 continue
             }
             let separates = !plain.allSatisfy(ASCII.isBlank)
-            if case .encoded(let charset, let decoded)? = runs.last, !separates {
+            if case .encoded(let charset, var decoded)? = runs.last, !separates {
                 runs.removeLast()
                 if charset == word.charset {
-                    runs.append(.encoded(charset: charset, decoded + word.bytes))
+                    decoded += word.bytes
+                    runs.append(.encoded(charset: charset, decoded))
                 } else {
                     runs.append(.encoded(charset: charset, decoded))
                     runs.append(.encoded(charset: word.charset, word.bytes))
@@ -68,12 +72,17 @@ enum EncodedWords {
         var end: Int
     }
 
-    /// How far to search for the end of an encoded word (`=?...?=`). Without a limit, parsing could
-    /// take quadratic time. The standard allows only 75 characters, but senders exceed that.
+    /// The longest encoded word (`=?...?=`). The standard allows only 75 characters, but senders
+    /// exceed that.
     private static let wordBytesMax = 2_048
 
     /// Parses the encoded word `=?charset?B?text?=` at `start`. Returns nil if there is none.
-    private static func word(in bytes: ArraySlice<UInt8>, at start: Int) -> Word? {
+    /// `terminator` is how far earlier calls have searched for `?=`, so no byte is searched twice.
+    private static func word(
+        in bytes: ArraySlice<UInt8>,
+        at start: Int,
+        terminator end: inout Int
+    ) -> Word? {
         let question = UInt8(ascii: "?")
         let window = bytes[start...].prefix(wordBytesMax)
         guard window.count >= 8, window[start + 1] == question,
@@ -81,7 +90,7 @@ enum EncodedWords {
             afterCharset + 2 < window.endIndex, window[afterCharset + 2] == question
         else { return nil }
         let textStart = afterCharset + 3
-        var end = textStart
+        end = max(end, textStart)
         while end + 1 < window.endIndex,
             !(window[end] == question && window[end + 1] == UInt8(ascii: "="))
         {

@@ -1,3 +1,5 @@
+import ClusterPrimitives
+
 /// Converts HTML to readable text: paragraphs and lists become lines, quotes get `> `, and links
 /// show their target. Runs in linear time on any input and stops at the text size limit.
 ///
@@ -10,15 +12,16 @@ struct HTMLText {
         var converter = HTMLText(Array(html.utf8), tagsLeft)
         converter.run()
         tagsLeft = converter.tagsLeft
-        return String(decoding: converter.output, as: UTF8.self)
+        return GraphemeClusters.shortened(String(decoding: converter.output, as: UTF8.self))
     }
 
-    /// Feeds a document to `cleaner`, and returns its result.
-    static func clean(_ html: String, with cleaner: CleanHTML) -> String? {
-        var reader = HTMLText(Array(html.utf8), IntakeLimits.tagsMax)
+    /// Feeds a document to `cleaner`. `tagsLeft` is as for `plain`.
+    static func feed(_ html: String, to cleaner: CleanHTML, tagsLeft: inout Int) {
+        guard WorkBudget.pay(.scannedByte, times: html.utf8.count) else { return }
+        var reader = HTMLText(Array(html.utf8), tagsLeft)
         reader.cleaner = cleaner
         reader.run()
-        return reader.tagsLeft > 0 ? cleaner.finish() : nil
+        tagsLeft = reader.tagsLeft
     }
 
     /// The number of leading bytes of an HTML page or mail body to search for a charset
@@ -51,6 +54,14 @@ struct HTMLText {
     /// End markers that a search has failed to find. Later searches for them would fail too, so
     /// they are skipped.
     private var hopeless: Set<String> = []
+    /// The index up to which a search for a tag's end has failed. See `endOfTag`.
+    private var endOfBrokenTag = 0
+
+    /// The attributes that are read. Any other is skipped without being copied.
+    private static let attributeNames: Set = [
+        "href", "src", "alt", "style", "class", "color", "bgcolor", "dir", "width", "height",
+        "colspan", "rowspan", "start",
+    ]
 
     private init(_ source: [UInt8], _ tagsLeft: Int) {
         self.source = source
@@ -64,6 +75,7 @@ struct HTMLText {
             case UInt8(ascii: "<"):
                 markup()
             case UInt8(ascii: "&"):
+                guard WorkBudget.pay(.splitByte, times: 2) else { return }
                 if let (text, end) = HTMLEntities.reference(in: source, at: position) {
                     for scalar in text.unicodeScalars { emit(scalar) }
                     position = end
@@ -71,6 +83,9 @@ struct HTMLText {
                     emit(source[position])
                     position += 1
                 }
+            case 0xC2 where cleaner != nil && source[position...].starts(with: [0xC2, 0xA0]):
+                emit(UInt8(ascii: " "))
+                position += 2
             default:
                 emit(source[position])
                 position += 1
@@ -83,7 +98,7 @@ struct HTMLText {
 
     private mutating func markup() {
         let rest = source[position...]
-        if rest.starts(with: Array("<!--".utf8)) {
+        if rest.starts(with: "<!--".utf8) {
             if skip(past: "-->", from: position + 4) { return }
             // The comment is never closed. Drop only `<!--` and show the text after it.
             position += 4
@@ -103,7 +118,7 @@ struct HTMLText {
         }
         let tag = source[(position + 1)..<end]
         position = end + 1
-        tagsLeft -= 1
+        tagsLeft = WorkBudget.pay(.tag, times: cleaner == nil ? 1 : 3) ? tagsLeft - 1 : 0
         let isClosing = tag.first == UInt8(ascii: "/")
         let name = tag.dropFirst(isClosing ? 1 : 0).prefix {
             ASCII.isLetter($0) || ASCII.isDigit($0)
@@ -114,10 +129,10 @@ struct HTMLText {
     /// Returns the index of the `>` that closes the tag at `position`. A `>` inside properly closed
     /// quotes is ignored.
     ///
-    /// Hostile input cannot make parsing quadratic. A scan stops at the next `<`, unless an
-    /// unclosed quote takes it to the end of the input. That can happen only twice: for the input's
-    /// last `"` and its last `'`.
-    private func endOfTag() -> Int? {
+    /// A search that fails may have passed many `<` inside quotes. A search from one of those
+    /// ignores quotes and stops at the next `<`, so no byte is scanned more than three times.
+    private mutating func endOfTag() -> Int? {
+        let readsQuotes = position >= endOfBrokenTag
         var quote: UInt8?
         var firstBracket: Int?
         var index = position + 1
@@ -132,14 +147,16 @@ struct HTMLText {
             } else if byte == UInt8(ascii: ">") {
                 return index
             } else if byte == UInt8(ascii: "<") {
+                endOfBrokenTag = max(endOfBrokenTag, index)
                 return nil
-            } else if byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'") {
+            } else if readsQuotes, byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'") {
                 if source[index - 1] == UInt8(ascii: "=") || ASCII.isBlank(source[index - 1]) {
                     quote = byte
                 }
             }
             index += 1
         }
+        if firstBracket == nil { endOfBrokenTag = index }
         return firstBracket
     }
 
@@ -151,7 +168,7 @@ struct HTMLText {
             if isClosing {
                 cleaner?.end(name)
             } else {
-                cleaner?.start(name) { attribute($0, of: tag) ?? "" }
+                cleaner?.start(name, attributes(of: tag))
             }
         case "br":
             breakLine()
@@ -177,9 +194,9 @@ struct HTMLText {
             preformattedDepth = max(0, preformattedDepth + (isClosing ? -1 : 1))
         case "a":
             closeLink()
-            if !isClosing, let target = attribute("href", of: tag) { openLink(target) }
+            if !isClosing, let target = attributes(of: tag)["href"] { openLink(target) }
         case "img":
-            if let alternative = attribute("alt", of: tag), !TextHygiene.isBlank(alternative) {
+            if let alternative = attributes(of: tag)["alt"], !TextHygiene.isBlank(alternative) {
                 for scalar in "[\(alternative)]".unicodeScalars { emit(scalar) }
             }
         default:
@@ -188,7 +205,9 @@ struct HTMLText {
     }
 
     private mutating func skipElement(_ name: String) {
+        let start = position
         if skip(past: "</\(name)", from: position) {
+            if name == "style" { cleaner?.styleSheet(source[start..<position]) }
             _ = skip(past: ">", from: position)
         }
     }
@@ -212,34 +231,38 @@ struct HTMLText {
         return false
     }
 
-    private func attribute(_ name: String, of tag: ArraySlice<UInt8>) -> String? {
-        let pattern = Array(name.utf8)
-        var index = tag.startIndex
-        while let start = tag[index...].firstIndex(where: ASCII.isBlank) {
-            index = start + 1
-            let rest = tag[index...]
-            guard rest.count > pattern.count,
-                rest.prefix(pattern.count).map(ASCII.lowercased) == pattern
-            else { continue }
-            let afterName = rest.dropFirst(pattern.count).drop(while: ASCII.isBlank)
-            guard afterName.first == UInt8(ascii: "=") else { continue }
-            var value = afterName.dropFirst().drop(while: ASCII.isBlank)
+    /// Reads a tag's attributes in one pass. As in browsers, the first of a name counts.
+    private func attributes(of tag: ArraySlice<UInt8>) -> [String: String] {
+        var found: [String: String] = [:]
+        var rest = tag.drop { !ASCII.isBlank($0) }.drop(while: ASCII.isBlank)
+        while !rest.isEmpty, WorkBudget.pay(.splitByte) {
+            let name = rest.prefix { !ASCII.isBlank($0) && $0 != UInt8(ascii: "=") }
+            rest = rest[name.endIndex...].drop(while: ASCII.isBlank)
+            guard rest.first == UInt8(ascii: "=") else { continue }
+            var value = rest.dropFirst().drop(while: ASCII.isBlank)
             if let quote = value.first, quote == UInt8(ascii: "\"") || quote == UInt8(ascii: "'") {
                 value = value.dropFirst().prefix { $0 != quote }
             } else {
                 value = value.prefix { !ASCII.isBlank($0) }
             }
-            return unescaped(Array(value))
+            rest = rest[value.endIndex...].dropFirst().drop(while: ASCII.isBlank)
+            let key = String(decoding: name.prefix(8).map(ASCII.lowercased), as: UTF8.self)
+            guard Self.attributeNames.contains(key), found[key] == nil else { continue }
+            // The longest URL may be written with character references.
+            found[key] = unescaped(Array(value.prefix(4 * IntakeLimits.urlBytesMax)))
         }
-        return nil
+        return found
     }
 
     private func unescaped(_ bytes: [UInt8]) -> String {
+        guard bytes.contains(UInt8(ascii: "&")) else {
+            return GraphemeClusters.shortened(String(decoding: bytes, as: UTF8.self))
+        }
         var text = String.UnicodeScalarView()
         var run: [UInt8] = []
         var index = 0
         while index < bytes.count {
-            if bytes[index] == UInt8(ascii: "&"),
+            if bytes[index] == UInt8(ascii: "&"), WorkBudget.pay(.splitByte, times: 2),
                 let (piece, end) = HTMLEntities.reference(in: bytes, at: index, isAttribute: true)
             {
                 text.append(contentsOf: String(decoding: run, as: UTF8.self).unicodeScalars)
@@ -252,7 +275,7 @@ struct HTMLText {
             }
         }
         text.append(contentsOf: String(decoding: run, as: UTF8.self).unicodeScalars)
-        return String(text)
+        return GraphemeClusters.shortened(String(text))
     }
 
     // MARK: Links
@@ -273,7 +296,8 @@ struct HTMLText {
         guard output.count - start <= 2 * IntakeLimits.urlBytesMax else { return }
         let shown = TextHygiene.trimmed(String(decoding: output[start...], as: UTF8.self))
         let plain = target.hasPrefix("mailto:") ? String(target.dropFirst(7)) : target
-        guard !shown.isEmpty, !shown.contains(plain), shown + "/" != plain else { return }
+        guard !shown.isEmpty, !shown.includes(plain), !(shown + "/").utf8.elementsEqual(plain.utf8)
+        else { return }
         emitRaw(" <\(plain)>")
     }
 
@@ -325,6 +349,7 @@ struct HTMLText {
 
     /// Writes the pending line breaks, quote marks and space before the next character.
     private mutating func flush() {
+        guard output.isEmpty || pendingLines > 0 || wantsSpace else { return }
         let mark = [UInt8](
             repeating: UInt8(ascii: ">"),
             count: min(quoteDepth, IntakeLimits.quoteDepthMax)

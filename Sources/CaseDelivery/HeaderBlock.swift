@@ -1,3 +1,5 @@
+import ClusterPrimitives
+
 /// The header fields of a mail, parsed leniently enough for real-world mail.
 ///
 /// The MIME library's parser stops at the first malformed line, which would hide a From field below
@@ -13,6 +15,7 @@ struct HeaderBlock: Equatable, Sendable {
     /// The byte offset at which the body begins.
     private(set) var bodyStart = 0
     private var seen: Set<String> = []
+    private var keptBytes = 0
     /// The number of fields dropped because of a limit.
     private(set) var omittedCount = 0
 
@@ -48,12 +51,13 @@ struct HeaderBlock: Equatable, Sendable {
             }
             guard let colon = Self.endOfName(in: line) else { continue }
             if let name { keep(name, value) }
-            name = Self.lowercased(line[line.startIndex..<colon])
+            name = Self.lowercased(line[..<colon].prefix { !ASCII.isBlank($0) })
             value = Array(line[(colon + 1)...].prefix(IntakeLimits.headerFieldBytesMax))
-            while name?.last == " " || name?.last == "\t" { name?.removeLast() }
         }
         if let name { keep(name, value) }
         bodyStart = lines.position
+        // Pay afterwards, because the header of even an unread mail is needed.
+        _ = WorkBudget.pay(.scannedByte, times: min(bodyStart, IntakeLimits.headerBytesMax))
         assert(bodyStart <= message.count)
     }
 
@@ -101,10 +105,14 @@ struct HeaderBlock: Equatable, Sendable {
 
     private mutating func keep(_ name: String, _ value: [UInt8]) {
         let isNeeded = Self.essential.contains(name) && seen.insert(name).inserted
-        guard fields.count < IntakeLimits.headerFieldsMax || isNeeded else {
+        let fits =
+            fields.count < IntakeLimits.headerFieldsMax
+            && keptBytes + value.count <= IntakeLimits.headerBytesMax
+        guard fits || isNeeded else {
             omittedCount += 1
             return
         }
+        keptBytes += value.count
         fields.append(Field(name: name, value: value))
     }
 
@@ -123,7 +131,7 @@ struct HeaderBlock: Equatable, Sendable {
     }
 
     private static func lowercased(_ bytes: ArraySlice<UInt8>) -> String {
-        String(decoding: bytes.map(ASCII.lowercased), as: UTF8.self)
+        GraphemeClusters.shortened(String(decoding: bytes.map(ASCII.lowercased), as: UTF8.self))
     }
 }
 

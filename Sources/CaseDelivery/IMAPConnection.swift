@@ -30,7 +30,7 @@ package final class IMAPConnection: @unchecked Sendable {
     private let url: String
     private let handle: UnsafeMutableRawPointer
     private let isCancelled: @Sendable () -> Bool
-    private var buffer: [UInt8] = []
+    private var buffer = IMAPBuffer()
     private var capabilities: [Substring] = []
     /// The name prefix of the user's folders, such as `INBOX.` on some servers.
     private var namespace = ""
@@ -160,22 +160,13 @@ package final class IMAPConnection: @unchecked Sendable {
             else { continue }
             buffer.reserveCapacity(min(count, Self.responseBytesMax) + Self.readBytes)
             while buffer.count < count { try receiveMore() }
-            // The first `count` bytes of `buffer` are the mail (an IMAP literal). Move the buffer
-            // into `literal` and copy back only the remaining bytes, so that the mail is not
-            // copied.
-            (literal, buffer) = (buffer, Array(buffer[count...]))
-            literal?.removeSubrange(count...)
+            literal = buffer.literal(count)
         }
     }
 
     private func line() throws -> String {
-        var searched = 0
         while true {
-            if let end = buffer[searched...].firstIndex(of: 10) {
-                defer { buffer.removeFirst(end + 1) }
-                return String(decoding: buffer[..<end].dropLast(), as: UTF8.self)
-            }
-            searched = buffer.count
+            if let line = buffer.line() { return line }
             try receiveMore()
         }
     }
@@ -193,7 +184,7 @@ package final class IMAPConnection: @unchecked Sendable {
             try retry(POLLIN, for: time, { curl_easy_recv(handle, &piece, Self.readBytes, &count) })
         else { return false }
         guard count > 0 else { throw MailServerError("\(url): the server closed the connection") }
-        buffer += piece[..<count]
+        buffer.append(piece[..<count])
         budget.bytes -= count
         return true
     }

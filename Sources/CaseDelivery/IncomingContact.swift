@@ -73,9 +73,10 @@ package struct IncomingContact: Equatable, Sendable {
     package var rawDigest: SHA256Digest
     /// A mail's sanitized HTML body. Empty if the plain `text` is sufficient.
     package var html = ""
-    /// The contents of the attachments, keyed by digest. After `parse(_:centre:keptBytesMax:)`,
-    /// this holds only the attachments that were cut out of the raw mail to make it smaller.
+    /// The contents of the attachments, keyed by digest.
     package var files: [SHA256Digest: [UInt8]] = [:]
+    /// Whether the cluster's version can store `fullText` beside a shorter `text`.
+    package var storesFullText = true
 
     /// The title without reply prefixes such as "Re:" and without our case ID tag.
     package var topic: String {
@@ -147,7 +148,7 @@ package struct ContactSender: Hashable, Sendable {
     }
 }
 
-/// The metadata of an attachment. Its content stays in the raw mail, which is stored with the case.
+/// The metadata of an attachment. Its content is in `IncomingContact.files`.
 package struct MailAttachment: Hashable, Sendable {
     /// The file name without directories or control characters. Unnamed files get a name such as
     /// `attachment-2`.

@@ -12,16 +12,26 @@ package enum IntakeLimits {
     /// The maximum number of header fields read per mail. Long delivery paths produce a few
     /// hundred.
     package static let headerFieldsMax = 1_000
+    /// The work that one mail may cause, in the units of `WorkBudget`: about a second. A mail that
+    /// needs more is not read, and becomes a case with its raw text attached.
+    static let workMax = 1_000_000_000
+    /// The additional work allowed for each byte, so that large attachments fit.
+    static let workPerByte = 60
+    /// The maximum size of all header fields that are kept, beside the first of each essential one.
+    static let headerBytesMax = 256 * 1_024
     /// The maximum number of bytes read per header field, enough for hundreds of recipients.
     package static let headerFieldBytesMax = 64 * 1_024
-    /// The maximum size of a subject or name before decoding. Decoding time is proportional to this
-    /// size times the number of encoded words.
+    /// The maximum size of a subject or name before decoding.
     package static let headerWordBytesMax = 16 * 1_024
     /// The maximum nesting depth of multiparts. Mail programs use about five levels. Deeper content
     /// becomes one attachment.
     package static let mimeDepthMax = 32
-    /// The maximum nesting depth of signed messages. Each level needs another parsing pass.
-    static let signedDepthMax = 4
+    /// The maximum nesting depth of signed messages and Outlook envelopes. Each level needs another
+    /// parsing pass.
+    static let wrappingDepthMax = 4
+    /// The maximum number of attached mails whose text and files are taken out. Further ones stay
+    /// whole.
+    static let attachedMailsMax = 10
     /// The maximum number of MIME parts to parse. Further parts remain in the raw mail, and their
     /// number is recorded in `IncomingContact.details`.
     package static let partsMax = 256
@@ -41,9 +51,10 @@ package enum IntakeLimits {
     /// The maximum number of HTML bytes to read across all parts of a mail. It is large because
     /// some senders embed images.
     static let markupBytesMax = 8 * 1_024 * 1_024
-    /// The maximum number of inline images in an HTML body. To serve each image, a node must parse
-    /// the whole mail again.
-    static let inlinePicturesMax = 20
+    /// The maximum number of consecutive empty lines in a mail's text.
+    static let emptyLinesMax = 3
+    /// The maximum size of the beginning that is shown of a mail that is not read.
+    static let unreadTextBytesMax = 8 * 1_024
     /// The maximum number of HTML tags to read per mail. Long newsletters have about 10,000.
     static let tagsMax = 200_000
     /// The maximum size of a title, in UTF-8 bytes.

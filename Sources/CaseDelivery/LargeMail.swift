@@ -2,9 +2,9 @@
 /// attachments.
 enum LargeMail {
     /// Reduces `mail` to at most `bytesMax` bytes. Empties attachments as needed, largest first,
-    /// and truncates the mail if it is still too large.
-    static func reduced(_ mail: [UInt8], bytesMax: Int) -> [UInt8] {
-        guard mail.count > bytesMax else { return mail }
+    /// and truncates the mail if it is still too large. Also returns the encoded size of the smallest
+    /// attachment that was emptied.
+    static func reduced(_ mail: [UInt8], bytesMax: Int) -> (mail: [UInt8], smallestBytes: Int) {
         let headers = HeaderBlock(parsing: mail)
         let boundary = Boundary.inForce(headers, mail[headers.bodyStart...])
         var leftOut: [Range<Int>] = []
@@ -24,7 +24,7 @@ enum LargeMail {
             position = file.upperBound
         }
         output += mail[position...]
-        return Array(output.prefix(bytesMax))
+        return (Array(output.prefix(bytesMax)), leftOut.last?.count ?? .max)
     }
 
     /// Returns the byte ranges of the contents of all non-text parts.

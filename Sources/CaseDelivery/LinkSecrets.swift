@@ -21,6 +21,13 @@ package enum LinkSecrets {
         return String(decoding: output + bytes[position...], as: UTF8.self)
     }
 
+    /// Returns a raw mail or a file with each secret overwritten, also inside base64.
+    package static func overwritten(_ bytes: [UInt8]) -> [UInt8] {
+        var bytes = bytes
+        Base64Runs.overwriteSecrets(in: &bytes)
+        return bytes
+    }
+
     /// Overwrites each secret with `ccx_xxx…`, and keeps every length and line break, so that the
     /// surrounding format stays valid. `blanked` shortens the result. Returns whether any changed.
     static func overwrite(in bytes: inout [UInt8]) -> Bool {
@@ -44,14 +51,22 @@ package enum LinkSecrets {
     /// A link's secret is never shorter, and the other tokens have exactly 64 characters.
     private static let linkCharactersMin = 80
     private static let tokenCharacters = 64
+    /// A link's secret holds two addresses, and is never longer.
+    private static let linkCharactersMax = 1_024
 
     private static func secrets(in bytes: [UInt8]) -> [Secret] {
         bytes.withUnsafeBufferPointer { bytes in
+            guard let base = bytes.baseAddress else { return [] }
             var found: [Secret] = []
-            var index = 0
-            while index < bytes.count {
-                let byte = bytes[index]
-                index += 1
+            var (index, count) = (0, bytes.count)
+            while index < count {
+                let byte = base[index]
+                index &+= 1
+                // Most of base64 ends here: a "c" before another letter.
+                if byte == 99, index < count, base[index] > 64, base[index] < 123, base[index] != 99
+                {
+                    continue
+                }
                 // "c", or the start of an escape: "%", "&" or "=".
                 guard byte == 99 || byte == 37 || byte == 38 || byte == 61,
                     let secret = secret(at: Cursor(bytes: bytes, position: index - 1))
@@ -78,7 +93,7 @@ package enum LinkSecrets {
         let isLink = kind == UInt8(ascii: "l") || kind == mask
         var count = 0
         var end = cursor.position
-        while isLink || count < tokenCharacters {
+        while count < (isLink ? linkCharactersMax : tokenCharacters) {
             let isWrapped = cursor.skipGap()
             let piece = Piece(&cursor)
             let isShort = count < (isLink ? linkCharactersMin : tokenCharacters)
@@ -103,7 +118,7 @@ package enum LinkSecrets {
 
         init(_ cursor: inout Cursor) {
             var ahead = cursor
-            while let byte = ahead.character() {
+            while count < linkCharactersMax, let byte = ahead.character() {
                 guard ASCII.isLetter(byte) || ASCII.isDigit(byte) || byte == 45 || byte == 95 else {
                     isBeforeWord = byte == 32 && ahead.character().map(ASCII.isLetter) == true
                     return
@@ -221,15 +236,13 @@ package enum LinkSecrets {
             while position < limit {
                 var ahead = self
                 switch ahead.character() {
-                case 9, 10, 13, 32, 62, 124:
+                case 9, 10, 13, 32:
                     isBreak = true
+                case 62 where isBreak, 124 where isBreak:
+                    break  // A quote mark.
                 case 60:
                     let isInvisible = ahead.skip("wbr")
-                    guard
-                        isInvisible || ahead.skip("br") || ahead.skip("span")
-                            || ahead.skip("/span"),
-                        ahead.skip(past: 62, limit: limit)
-                    else { return isBreak }
+                    guard ahead.skipRestOfTag(limit: limit) else { return isBreak }
                     if !isInvisible { isBreak = true }
                 case 63:
                     // The joint of two encoded words in a header: "?= =?utf-8?Q?".
@@ -246,6 +259,17 @@ package enum LinkSecrets {
                 self = ahead
             }
             return isBreak
+        }
+
+        /// Fails at a URL, because that may hold another secret.
+        private mutating func skipRestOfTag(limit: Int) -> Bool {
+            var previous: UInt8 = 0
+            while position < limit, let byte = byte(), byte != 60, byte != 95 {
+                if byte == 62 { return true }
+                if byte == 47, previous == 47 { return false }
+                previous = byte
+            }
+            return false
         }
 
         private mutating func skip(past mark: UInt8, limit: Int) -> Bool {

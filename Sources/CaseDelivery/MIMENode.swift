@@ -79,5 +79,22 @@ struct MIMELeaf {
                 && ASCII.lowercased(fileName ?? "").hasSuffix(".p7m")
     }
 
+    /// Whether the part is a whole mail. Web mail often sends one as an `.eml` file of no type.
+    var isMail: Bool {
+        mediaType == "message/rfc822" || mediaType == "message/global"
+            || ASCII.lowercased(fileName ?? "").hasSuffix(".eml")
+    }
+
+    /// The part with the media type that its first bytes prove, if it is a picture or a PDF. An
+    /// unnamed text stays a text unless it has binary content.
+    var withTrueType: MIMELeaf {
+        guard let type = MailFile.viewableType(of: content),
+            !isBody || content.prefix(32).contains(0)
+        else { return self }
+        var leaf = self
+        leaf.mediaType = type
+        return leaf
+    }
+
     var isHTML: Bool { mediaType == "text/html" || mediaType == "application/xhtml+xml" }
 }

@@ -1,4 +1,5 @@
 import CGMime
+import ClusterPrimitives
 
 /// Wraps GMime to parse the MIME structure into Swift values and decode transfer encodings.
 ///
@@ -21,14 +22,27 @@ enum MIMEReader {
         charset: String? = nil
     ) -> MIMEStructure {
         let isMultipart = headers.keyword("content-type")?.hasPrefix("multipart/") ?? false
-        let isMessage = headers.keyword("content-type")?.hasPrefix("message/") ?? false
         let boundary = isMultipart ? Boundary.inForce(headers, body) : nil
-        var repaired = boundary.map { PartFields.repaired(in: body, boundary: $0)[...] } ?? body
-        guard !isMultipart && !isMessage || StructureGuard.isAffordable(repaired) else {
-            return MIMEStructure(root: .leaf(.plain(Array(body))), isOpaque: true)
+        let unread = {
+            MIMEStructure(
+                root: .leaf(.plain(Array(body.prefix(IntakeLimits.plainBytesMax)))),
+                isOpaque: true
+            )
         }
+        guard WorkBudget.pay(.copiedByte, times: 4 * body.count) else { return unread() }
+        var repaired = boundary.map { PartFields.repaired(in: body, boundary: $0)[...] } ?? body
+        // GMime finds a multipart behind comments and encoded words too, so only a plain type is trusted.
+        let type = headers.keyword("content-type") ?? "text/"
+        let isLeaf = ["text/", "image/", "application/", "audio/", "video/"].contains(
+            where: type.hasPrefix
+        )
+        guard isLeaf || StructureGuard.isAffordable(repaired) else { return unread() }
         var entity: [UInt8] = []
-        if let boundary, boundary != Boundary.declared(headers) {
+        if isMultipart, !Boundary.occurs(in: body) {
+            // A gateway has dropped the parts. As text, the body has its transfer encoding decoded.
+            let declared = HTMLText.declaredCharsets(in: headers.first("content-type") ?? []).first
+            entity += "content-type: text/plain\(declared.map { "; charset=\($0)" } ?? "")\n".utf8
+        } else if let boundary, boundary != Boundary.declared(headers) {
             // Write a Content-Type header with the boundary that the body actually uses, which may
             // differ from the declared boundary.
             let type = headers.first("content-type") ?? []
@@ -44,6 +58,7 @@ enum MIMEReader {
         append("content-disposition", of: headers, to: &entity) { _ in true }
         append("content-id", of: headers, to: &entity) { _ in true }
         entity.append(UInt8(ascii: "\n"))
+        guard StructureGuard.isAffordable(entity[...]) else { return unread() }
         initialize
         let array = g_byte_array_sized_new(UInt32(entity.count + repaired.count))
         for part in [entity[...], repaired] {
@@ -53,8 +68,7 @@ enum MIMEReader {
         }
         // `array` now holds the mail, so free `repaired` to save memory during parsing.
         repaired = []
-        return parse(g_mime_stream_mem_new_with_byte_array(array), charset: charset)
-            ?? MIMEStructure(root: .leaf(.plain(Array(body))), isOpaque: true)
+        return parse(g_mime_stream_mem_new_with_byte_array(array), charset: charset) ?? unread()
     }
 
     private static func append(
@@ -147,7 +161,7 @@ private struct MIMEWalk {
             isFlowed: parameter("format", of: object).map(ASCII.lowercased) == "flowed",
             deletesSpace: parameter("delsp", of: object).map(ASCII.lowercased) == "yes",
             disposition: string(g_mime_object_get_disposition(object)).map(ASCII.lowercased),
-            fileName: fileName(of: object),
+            fileName: fileName(of: object).flatMap { TextHygiene.isBlank($0) ? nil : $0 },
             title: rawField("Content-Description", of: object).map {
                 EncodedWords.decode($0, charset: charset)
             },
@@ -264,7 +278,7 @@ private struct MIMEWalk {
     }
 
     private func string(_ pointer: UnsafePointer<CChar>?) -> String? {
-        pointer.map { String(cString: $0) }
+        pointer.map { GraphemeClusters.shortened(String(cString: $0)) }
     }
 }
 
@@ -286,6 +300,16 @@ enum Boundary {
             candidate = line.starts(with: dashes) && line.count > 3 ? line : nil
         }
         return found ?? declared
+    }
+
+    /// Whether any line of `body` could be a boundary.
+    static func occurs(in body: ArraySlice<UInt8>) -> Bool {
+        var rest = body
+        while !rest.starts(with: dashes) {
+            guard let end = rest.firstIndex(of: 10) else { return false }
+            rest = rest[(end + 1)...]
+        }
+        return true
     }
 
     /// Returns the boundary declared in Content-Type.

@@ -1,4 +1,5 @@
 import CGMime
+import ClusterPrimitives
 
 /// Parses address headers, including malformed ones.
 enum MailAddresses {
@@ -21,6 +22,9 @@ enum MailAddresses {
     /// library shortens it to `ann@home`, which would send a reply to the wrong person.
     private static func withSecondDomain(_ mailbox: Mailbox, in text: String) -> Mailbox {
         guard mailbox.address.contains("@"),
+            mailbox.address.utf8.count <= IntakeLimits.nameBytesMax,
+            text.includes(mailbox.address + "@"),
+            WorkBudget.pay(.splitByte, times: text.utf8.count),
             let range = text.firstRange(of: mailbox.address + "@")
         else { return mailbox }
         let rest = text[range.upperBound...].prefix { $0.utf8.allSatisfy(isAddressByte) }
@@ -78,11 +82,17 @@ enum MailAddresses {
                 output += isQuoted ? String(escaped) : "\"" + String(escaped) + "\""
             }
         }
-        return output
+        return GraphemeClusters.shortened(output)
     }
 
     private static func parse(_ text: String) -> [Mailbox] {
         MIMEReader.initialize
+        // GMime decodes any encoded word that is left, each with a converter of its own.
+        let (bytes, commas) = (text.utf8.count, text.utf8.count { $0 == UInt8(ascii: ",") })
+        guard WorkBudget.pay(.splitByte, times: bytes),
+            WorkBudget.pay(.rescannedByte, times: bytes * commas),
+            WorkBudget.pay(.converter, times: text.utf8.count { $0 == UInt8(ascii: "?") } / 4)
+        else { return [] }
         guard let list = internet_address_list_parse(nil, withoutTraps(text)) else { return [] }
         defer { cgmime_unref(list) }
         var found: [Mailbox] = []

@@ -12,7 +12,8 @@ enum MailCopies {
     ) -> [String] {
         let posts = headers.all("list-post") + headers.all("x-mailing-list")
         let lists = Set(
-            posts.flatMap { MailAddresses.mailboxes(in: $0) }.compactMap { address($0) }
+            posts.prefix(IntakeLimits.addressFieldsMax).flatMap { MailAddresses.mailboxes(in: $0) }
+                .compactMap { address($0) }
         )
         let names = headers.all("list-id").compactMap {
             MailThreading.ids(in: $0).last?.lowercased()

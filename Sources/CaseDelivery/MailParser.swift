@@ -17,16 +17,61 @@ package enum MailParser {
         _ bytes: [UInt8],
         centre: MailCentre = MailCentre()
     ) throws(IntakeError) -> IncomingContact {
+        try parseAndBlank(bytes, centre: centre).contact
+    }
+
+    /// Returns the contact, and the mail with our tokens overwritten. Everything in the contact
+    /// except its key and digest comes from those bytes.
+    private static func parseAndBlank(
+        _ bytes: [UInt8],
+        centre: MailCentre
+    ) throws(IntakeError) -> (contact: IncomingContact, blanked: [UInt8]) {
         guard bytes.count <= IntakeLimits.mailBytesMax else {
             throw .tooLarge(bytes: bytes.count, limit: IntakeLimits.mailBytesMax)
         }
+        let (blanked, digest) = (LinkSecrets.overwritten(bytes), SHA256Digest(hashing: bytes))
+        let units = IntakeLimits.workMax + IntakeLimits.workPerByte * bytes.count
+        var (contact, isSpent) = WorkBudget.limiting(to: units) {
+            (
+                Self.contact(of: blanked, digest: digest, centre: centre, readsBody: true),
+                WorkBudget.isSpent
+            )
+        }
+        if isSpent {
+            contact = WorkBudget.limiting(to: IntakeLimits.workMax / 8) {
+                Self.contact(of: blanked, digest: digest, centre: centre, readsBody: false)
+            }
+        }
+        guard let contact else { throw .noSender }
+        return (contact, blanked)
+    }
+
+    /// Returns nil if the mail has no sender. Without `readsBody`, the raw text becomes an
+    /// attachment. Any step may have been skipped once the budget is spent.
+    private static func contact(
+        of bytes: [UInt8],
+        digest: SHA256Digest,
+        centre: MailCentre,
+        readsBody: Bool
+    ) -> IncomingContact? {
         let headers = HeaderBlock(parsing: bytes)
         let content = bytes[headers.bodyStart...]
         let charset = charset(headers, content)
-        let structure = MIMEReader.read(headers: headers, body: content, charset: charset)
-        let body = BodyText(structure.root)
+        let sender = SenderReader(headers, charset: charset, centre: centre)
+        var structure =
+            readsBody
+            ? MIMEReader.read(headers: headers, body: content, charset: charset)
+            : MIMEStructure(root: .leaf(.plain([])), isOpaque: true)
+        let subject = headers.first("subject").map {
+            EncodedWords.decode(Array($0.prefix(IntakeLimits.headerWordBytesMax)), charset: charset)
+        }
         let recipients = recipients(in: headers)
         let returned = recipients.compactMap { SentMail.messageID(in: $0.value) }
+        if structure.isOpaque { structure.root = unread(bytes, body: content) }
+        // An unread mail has little to read, and must be shown even if its header spent the budget.
+        var body =
+            structure.isOpaque
+            ? WorkBudget.limiting(to: .max) { BodyText(structure.root) } : BodyText(structure.root)
         let report = MailReport(
             headers,
             structure.root,
@@ -35,21 +80,18 @@ package enum MailParser {
             returned: returned
         )
         // Require a sender, except for delivery reports, which sometimes have none.
-        let sender = SenderReader(headers, charset: charset, centre: centre)
-        guard let from = sender ?? report.map({ _ in .mailSystem }) else { throw .noSender }
+        guard let from = sender ?? report.map({ _ in .mailSystem }) else { return nil }
+        // The mail inside a delivery report is our own.
+        if report == nil { body.openAttachedMails() }
         let automatic =
             report == nil ? AutomaticMail.kind(of: headers, body: structure.root) : .bounce
 
-        let digest = SHA256Digest(hashing: bytes)
         let ownID = headers.all("message-id").compactMap(MailThreading.messageID).first
         let key = ownID ?? MailThreading.digestPrefix + digest.description
-        let subject = headers.first("subject").map {
-            EncodedWords.decode(
-                Array($0.prefix(IntakeLimits.headerWordBytesMax)),
-                charset: charset
-            )
-        }
-        let title = TextHygiene.line(subject ?? "", bytesMax: IntakeLimits.titleBytesMax)
+        let title = TextHygiene.line(
+            LinkSecrets.blanked(subject ?? ""),
+            bytesMax: IntakeLimits.titleBytesMax
+        )
         let references = MailThreading.references(
             of: headers,
             further: (report?.thread ?? []) + (report?.mails ?? []) + returned,
@@ -65,6 +107,14 @@ package enum MailParser {
             isForward: !isReply && from.isOnBehalf
                 || MailWords.isForwardSubject(title, text: fullText)
         )
+        func withAttachedMails(_ text: String) -> String {
+            let texts = [text, body.attachedText].filter { !TextHygiene.isBlank($0) }
+            return TextHygiene.truncated(
+                texts.joined(separator: "\n\n"),
+                bytesMax: IntakeLimits.textBytesMax
+            )
+        }
+        let shown = withAttachedMails(reply)
         let contact = IncomingContact(
             channel: .email,
             externalKey: key,
@@ -81,8 +131,8 @@ package enum MailParser {
                 text: reply,
                 name: body.attachments.first?.fileName ?? from.sender.displayName
             ),
-            text: TextHygiene.isBlank(reply) ? IncomingContact.defaultText : reply,
-            fullText: fullText,
+            text: shown.isEmpty ? IncomingContact.defaultText : shown,
+            fullText: withAttachedMails(fullText),
             sentAt: headers.first("date").flatMap {
                 InstantReader.mailDate(String(decoding: $0, as: UTF8.self))
             },
@@ -104,8 +154,19 @@ package enum MailParser {
         return contact
     }
 
-    /// Parses one mail and shrinks it for storage. If the mail is too large, the contents of its
-    /// largest attachments are dropped. The contact's `left-out` detail lists those attachments.
+    /// Returns what is shown of a mail that is too expensive to read: a notice, the beginning of its
+    /// body, and all of it as a file.
+    private static func unread(_ mail: [UInt8], body: ArraySlice<UInt8>) -> MIMENode {
+        let notice = "[This email is too complex to show. Its raw text is attached.]\n\n"
+        var file = MIMELeaf.plain(Array(mail.prefix(CaseLimits.fileBytesMax)))
+        (file.fileName, file.disposition) = ("original-email.txt", "attachment")
+        let text = MIMELeaf.plain(Array(notice.utf8) + body.prefix(IntakeLimits.unreadTextBytesMax))
+        return .multipart(subtype: "mixed", reportType: nil, [.leaf(text), .leaf(file)])
+    }
+
+    /// Parses one mail and prepares it for storage: our tokens are overwritten, and if the mail is
+    /// too large, the contents of its largest attachments are dropped. The contact has all of them
+    /// in `files`, and its `left-out` detail names those that the raw mail lacks.
     ///
     /// - Parameters:
     ///   - bytes: see `parse(_:centre:)`.
@@ -118,15 +179,14 @@ package enum MailParser {
         centre: MailCentre,
         keptBytesMax: Int
     ) throws(IntakeError) -> (contact: IncomingContact, kept: [UInt8]) {
-        var contact = try parse(bytes, centre: centre)
-        guard bytes.count > keptBytesMax else {
-            contact.files = [:]
-            return (contact, bytes)
-        }
-        let kept = LargeMail.reduced(bytes, bytesMax: keptBytesMax)
-        let there = MailFile.contents(in: kept).keys
-        for digest in there { contact.files[digest] = nil }
-        let names = contact.attachments.filter { !there.contains($0.digest) }.map(\.fileName)
+        var (contact, blanked) = try parseAndBlank(bytes, centre: centre)
+        guard bytes.count > keptBytesMax else { return (contact, blanked) }
+        let (kept, smallestBytes) = LargeMail.reduced(blanked, bytesMax: keptBytesMax)
+        blanked = []
+        // Base64 and its line breaks make a file up to 38% larger.
+        let names = contact.attachments.filter { $0.byteCount * 7 / 5 >= smallestBytes }.map(
+            \.fileName
+        )
         contact.details.append(
             ContactDetail(
                 name: "left-out",

@@ -151,7 +151,7 @@ enum MailWords {
         let prefix = prefix(of: subject)
         guard prefix == "vs" else { return forwards.contains(prefix) }
         let text = text.lowercased()
-        return text.contains("fra:") || text.contains("videresendt")
+        return text.includes("fra:") || text.includes("videresendt")
     }
 
     /// Removes reply prefixes and case tags: `Re: SV: Slow line [Case 0123456789ABC]` becomes `Slow
@@ -198,12 +198,12 @@ enum MailWords {
     /// Whether `text` contains "wrote" in a known language.
     static func saysWrote(_ text: some StringProtocol) -> Bool {
         let text = text.lowercased()
-        return wrote.contains { text.contains($0) }
+        return wrote.contains { text.includes($0) }
     }
 
     /// Detects the line that AOL writes above a quote. Its address has no angle brackets: `In a
     /// message dated 3/2/2026 9:30:12 AM, anna@example.com writes:`.
-    static func isAOL(_ text: String) -> Bool { text.lowercased().contains("in a message dated ") }
+    static func isAOL(_ text: String) -> Bool { text.lowercased().includes("in a message dated ") }
 
     /// Whether `line` could start a quote introduction such as "On Monday, Anna wrote:". It must
     /// begin with a number, or with "On" in a known language.
@@ -250,7 +250,7 @@ enum MailWords {
             words.contains { word in
                 // Short stems must match exactly, because too many other words start with them.
                 beginnings.contains { $0.count > 3 ? word.hasPrefix($0) : word == $0 }
-                    || unspaced.contains { word.contains($0) }
+                    || unspaced.contains { word.includes($0) }
             }
         }
         return mentions(places, placesUnspaced) && mentions(answers, answersUnspaced)

@@ -18,7 +18,10 @@ enum ReplyText {
     static func newPart(of text: String, isReply: Bool, isForward: Bool) -> String {
         guard !isForward else { return text }
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
-        guard lines.count <= IntakeLimits.replyLinesMax else { return text }
+        guard lines.count <= IntakeLimits.replyLinesMax,
+            WorkBudget.pay(.headerLine, times: 2 * lines.count),
+            WorkBudget.pay(.splitByte, times: 4 * text.utf8.count)
+        else { return text }
         var kept: [Substring] = []
         var wasCut = false
         /// The index in `kept` of the first line after the last quote.
@@ -143,7 +146,9 @@ enum History {
         return label(of: trimmed).split(separator: "--").contains { piece in
             let words = String(TextHygiene.trimmed(piece.drop { $0 == "-" }))
             return MailWords.forwardedMessage.contains(words)
-                || MailWords.forwardedMessage.contains { words.hasPrefix($0 + " ") }
+                || words.indices.contains {
+                    words[$0] == " " && MailWords.forwardedMessage.contains(String(words[..<$0]))
+                }
         }
     }
 

@@ -1,4 +1,5 @@
 import CaseModel
+import ClusterPrimitives
 
 /// Extracts the content of a delivery report. The status fields and the returned mail may be
 /// separate MIME parts, or they may be inline text that is indented, quoted or wrapped.
@@ -79,12 +80,14 @@ struct ReportContent {
         let part = bytes.prefix(min(bytesLeft, Self.partBytesMax))
         bytesLeft -= part.count
         // Remove CR, because Swift treats CRLF as a single character that does not equal "\n".
-        read(String(decoding: part.filter { $0 != 13 }, as: UTF8.self), isText: false)
+        let text = String(decoding: part.filter { $0 != 13 }, as: UTF8.self)
+        read(GraphemeClusters.shortened(text), isText: false)
     }
 
     /// Finds the headers within a text.
     private mutating func read(_ text: String, isText: Bool) {
         let text = TextHygiene.prefix(of: text, bytesMax: Self.partBytesMax)
+        guard WorkBudget.pay(.splitByte, times: (isText ? 4 : 1) * text.utf8.count) else { return }
         var header: [UInt8] = []
         var isBelow = false
         for line in text.split(separator: "\n", omittingEmptySubsequences: false) {
@@ -124,7 +127,9 @@ struct ReportContent {
     // MARK: Its words
 
     /// Returns the values of all fields called `name`, which must be lowercase.
-    func fields(_ name: String) -> [[UInt8]] { headers.flatMap { $0.all(name) } }
+    func fields(_ name: String) -> [[UInt8]] {
+        headers.flatMap { $0.all(name) }.filter { WorkBudget.pay(.splitByte, times: $0.count) }
+    }
 
     private func texts(_ name: String) -> [String] {
         fields(name).map { TextHygiene.line(String(decoding: $0, as: UTF8.self), bytesMax: 1_024) }
@@ -139,7 +144,7 @@ struct ReportContent {
 
     /// Whether the text contains a typical bounce phrase, such as "unable to deliver". This is weak
     /// evidence, because a customer could write the same about a parcel.
-    var saysFailed: Bool { Self.failures.contains { lowered.contains($0) } }
+    var saysFailed: Bool { Self.failures.contains { lowered.includes($0) } }
 
     var returnsMailOfOurs: Bool {
         returnsMail
@@ -161,7 +166,7 @@ struct ReportContent {
         if let event {
             return ["Bounce": .failed, "DeliveryDelay": .delayed][event] ?? .other
         }
-        return Self.warnings.contains { lowered.contains($0) } ? .delayed : .failed
+        return Self.warnings.contains { lowered.includes($0) } ? .delayed : .failed
     }
 
     /// The addresses that this delivery report may be about. Addresses in the status fields come

@@ -1,9 +1,12 @@
+import CGMime
+import ClusterPrimitives
+
 /// Sanitises untrusted text for storage and display, and truncates it at character boundaries.
 enum TextHygiene {
     /// Sanitises multi-line text. Normalises line endings to `\n`, and removes trailing white space
     /// and surrounding blank lines. Also removes control characters, which are invisible and can
-    /// break storage.
-    static func multiline(_ text: String) -> String {
+    /// break storage. Longer runs of empty lines are shortened to `emptyLinesMax`.
+    static func multiline(_ text: String, emptyLinesMax: Int = .max) -> String {
         var output: [UInt8] = []
         output.reserveCapacity(text.utf8.count)
         var previousWasReturn = false
@@ -17,12 +20,17 @@ enum TextHygiene {
                 output.append(contentsOf: UTF8.encode(scalar) ?? UTF8.encodedReplacementCharacter)
             }
             previousWasReturn = isReturn
+            if output.last == 10, output.count - 2 >= emptyLinesMax,
+                output.suffix(emptyLinesMax + 2).allSatisfy({ $0 == 10 })
+            {
+                output.removeLast()
+            }
         }
         while let last = output.last, isBlank(last) { output.removeLast() }
         // Remove leading blank lines, but keep the first line's indentation.
         let firstText = output.firstIndex { !isBlank($0) } ?? 0
         let start = output[..<firstText].lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? 0
-        return String(decoding: output[start...], as: UTF8.self)
+        return GraphemeClusters.shortened(String(decoding: output[start...], as: UTF8.self))
     }
 
     /// Reduces `text` to one line of at most `limit` bytes. Collapses white space, and removes
@@ -40,7 +48,7 @@ enum TextHygiene {
                 scalars.append(scalar)
             }
         }
-        let line = String(scalars)
+        let line = GraphemeClusters.shortened(String(scalars))
         guard line.utf8.count > limit else { return line }
         return prefix(of: line, bytesMax: limit - 3) + "…"
     }
@@ -97,5 +105,13 @@ enum TextHygiene {
 
     private static func turnsDirection(_ scalar: Unicode.Scalar) -> Bool {
         (0x202A...0x202E).contains(scalar.value) || (0x2066...0x2069).contains(scalar.value)
+    }
+}
+
+extension StringProtocol {
+    /// Whether the bytes of `other` occur before the first NUL. Takes linear time, whereas
+    /// `contains` may compare all of `other` at every character.
+    func includes(_ other: String) -> Bool {
+        utf8.count >= other.utf8.count && withCString { strstr($0, other) != nil }
     }
 }

@@ -141,7 +141,9 @@ struct MailBodyTests {
         let png: [UInt8] = [0x89, 0x50, 0x4E, 0x47, 0x0D, 0x0A, 0x1A, 0x0A]
         #expect(contact.attachments.first?.digest == SHA256Digest(hashing: png))
         #expect(contact.attachments.first?.byteCount == 8)
-        #expect(contact.text == "Hej, var är paketet?")
+        let attached =
+            "---------- Forwarded message ----------\nFrom: x@example.com\nSubject: inner"
+        #expect(contact.text == "Hej, var är paketet?\n\n\(attached)\n\ntext")
         #expect(contact.fullText.contains("> Hej"))
     }
 
