@@ -136,8 +136,8 @@ let shellTargets: [Target] = [
     .target(
         name: "CaseConsole",
         dependencies: [
-            "CaseClient", "HTTP1Transport", "HTTP2Transport", hummingbird, httpTypes, lifecycle,
-            logging, nio, nioPosix,
+            "CaseClient", "ClusterPrimitives", "HTTP1Transport", "HTTP2Transport", hummingbird,
+            httpTypes, lifecycle, logging, nio, nioPosix,
         ],
         resources: [
             "alerts.js", "console.css", "console.js", "drafts.js", "files.js", "keys.js", "list.js",

@@ -70,8 +70,9 @@ extension ConsoleRoutes {
         return MessageBody(phrases: session.phrases, caseID: id, entry: entry)
     }
 
-    /// Streams a file. The browser displays it only if its content shows that it is an image or a
-    /// PDF. Any other file is sent as a download.
+    /// Streams a file. The browser displays it only if its content shows that it is an image. Any
+    /// other file is sent as a download. That includes PDFs: their scripts can prompt in the desk's
+    /// name, and browsers' PDF viewers do not run in a sandbox.
     private func download(_ session: Session, _ path: Parameters) async throws -> Response {
         let (id, entry, index) = try (
             path.require("case"), path.require("entry", as: UInt64.self),
@@ -81,6 +82,7 @@ extension ConsoleRoutes {
         let first = try await client.file(id, entry: entry, index: index, options: options)
         guard let file = first.file else { throw HTTPError(.notFound) }
         let type = first.viewableType
+        let isPicture = type.hasPrefix("image/")
         let name =
             file.fileName.addingPercentEncoding(withAllowedCharacters: .alphanumerics)
             ?? "file"
@@ -89,11 +91,10 @@ extension ConsoleRoutes {
             headers: [
                 .contentType: type.isEmpty ? "application/octet-stream" : type,
                 .contentDisposition:
-                    "\(type.isEmpty ? "attachment" : "inline"); filename*=UTF-8''\(name)",
-                // Sandbox downloads only. For images and PDFs, allow inline styles and omit the
-                // sandbox, because browsers' built-in viewers do not work otherwise.
+                    "\(isPicture ? "inline" : "attachment"); filename*=UTF-8''\(name)",
+                // A browser's built-in image viewer needs inline styles.
                 .contentSecurityPolicy: Self.inert
-                    + (type.isEmpty ? "; sandbox allow-downloads" : "; style-src 'unsafe-inline'"),
+                    + (isPicture ? "; style-src 'unsafe-inline'" : "; sandbox allow-downloads"),
             ],
             body: ResponseBody(contentLength: Int(file.byteCount)) { [client] writer in
                 var chunk = first

@@ -225,9 +225,7 @@ struct ConsoleRoutes: Sendable {
 
     private func values(_ request: Request, upTo bytesMax: Int) async throws -> FormValues {
         let body = try await HTTP1Connection.body(of: request, upTo: bytesMax)
-        return FormValues(
-            try URLEncodedFormDecoder().decode([String: String].self, from: String(buffer: body))
-        )
+        return try FormValues(decoding: Array(body.readableBytesView))
     }
 
     func signedIn(

@@ -1,3 +1,5 @@
+import ClusterPrimitives
+
 /// HTML markup. Interpolated values are escaped unless they are `HTML` themselves.
 ///
 /// The desk uses no template engine, so that each page is a compiler-checked function of its data.
@@ -26,7 +28,7 @@ struct HTML: ExpressibleByStringInterpolation, Sendable {
         mutating func appendInterpolation(_ number: some BinaryInteger) { text += "\(number)" }
 
         mutating func appendInterpolation(_ value: String) {
-            for scalar in value.unicodeScalars {
+            for scalar in GraphemeClusters.shortened(value).unicodeScalars {
                 switch scalar {
                 case "&": text += "&amp;"
                 case "<": text += "&lt;"

@@ -35,7 +35,7 @@ struct FormValues: Sendable {
     private var values: [String: String]
 
     init(_ values: [String: String] = [:]) {
-        self.values = values.mapValues { $0.replacing("\r\n", with: "\n") }
+        self.values = values
     }
 
     subscript(name: String) -> String {

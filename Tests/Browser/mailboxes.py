@@ -118,8 +118,8 @@ def first_answer():
     assert "/trap" not in Provider.requests
     eva.page.get_by_text("Load pictures").click()
     until("the remote picture", lambda: "/trap" in Provider.requests)
-    eva.page.get_by_role("link", name="bill.pdf", exact=True).click()
-    expect(eva.page.locator("#viewer iframe")).to_have_attribute("src", f"{node.address}/cases/{case}/entries/1/files/1#navpanes=0")
+    eva.page.get_by_role("link", name="stain.png", exact=True).click()
+    expect(eva.page.locator("#viewer img")).to_have_attribute("src", f"{node.address}/cases/{case}/entries/1/files/0")
     if wish.pictures:
         eva.page.screenshot(path=wish.pictures / "viewer.png")
     eva.page.locator("#viewer button").click()

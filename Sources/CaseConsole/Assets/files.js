@@ -76,8 +76,7 @@ addEventListener("click", event => {
   document.querySelector("#viewer")?.remove();
   const viewer = make("div", { id: "viewer", popover: "manual" }), title = link.textContent;
   const close = make("button", { textContent: `${title} ×`, onclick: () => viewer.remove() });
-  // `navpanes=0` hides the PDF viewer's page thumbnails, which would take most of the width.
-  viewer.append(close, make(link.querySelector("img") ? "img" : "iframe", { src: `${link.href}#navpanes=0`, title }));
+  viewer.append(close, make("picture" in link.dataset ? "img" : "iframe", { src: link.href, title }));
   document.querySelector("main").append(viewer);
   viewer.showPopover();
   close.focus();

@@ -5,11 +5,12 @@ import Foundation
 /// attachments.
 struct MessageBody {
     private static let pictureTypes = [
-        "image/png", "image/jpeg", "image/jpg", "image/gif", "image/webp",
+        "image/png", "image/jpeg", "image/jpg", "image/gif", "image/webp", "image/bmp",
+        "image/avif",
     ]
-    /// The maximum number of images shown in one message. Further images are listed as files,
-    /// because the node must read the mail once per displayed image.
-    private static let picturesMax = 12
+    /// The maximum number of attachments that get a preview. Further images are listed as files.
+    private static let picturesMax = 50
+    private static let endingCharactersMax = 12
 
     let phrases: Phrases
     let caseID: String
@@ -57,23 +58,38 @@ struct MessageBody {
         return HTML(stringLiteral: text)
     }
 
+    /// The indexes of the attachments that the mail's HTML shows in their places.
+    private var placedPictures: Set<Int> {
+        let start = "img data-file=\"".utf8
+        let tags = entry.html.utf8.split(separator: UInt8(ascii: "<")).filter {
+            $0.starts(with: start)
+        }
+        return Set(
+            tags.compactMap {
+                Int(Substring($0.dropFirst(start.count).prefix { $0 != UInt8(ascii: "\"") }))
+            }
+        )
+    }
+
     private var files: HTML {
         guard !entry.attachments.isEmpty else { return .nothing }
+        let placed = placedPictures
         let items = entry.attachments.enumerated().map { index, file -> HTML in
             let address = "\(path)/files/\(index)"
             let isPicture = Self.pictureTypes.contains(file.mediaType)
-            let isShown =
-                isPicture && index < Self.picturesMax
-                && !entry.html.contains("data-file=\"\(index)\"")
+            let isShown = isPicture && index < Self.picturesMax && !placed.contains(index)
             let picture: HTML =
                 isShown ? #"<img src="\#(address)" alt="" loading="lazy">"# : .nothing
-            let opens = isPicture || file.fileName.lowercased().hasSuffix(".pdf")
+            // The extension decides what opens a saved file, so it stands apart from the sender's name.
+            let ending = file.fileName.split(separator: ".").dropFirst().last.map {
+                "\($0.prefix(Self.endingCharactersMax).uppercased()) · "
+            }
             let size =
                 file.byteCount < 1_000_000
                 ? "\(file.byteCount / 1_000 + 1) kB" : "\(Double(file.byteCount / 100_000) / 10) MB"
             return """
-                <li><a href="\(address)" \(opens ? "data-beside" : "download")>\(picture)<span class="cut">\(file.fileName)</span></a>
-                <a class="link" href="\(address)" download aria-label="\(phrases.save) \(file.fileName)">\(phrases.save) · \(size)</a></li>
+                <li><a href="\(address)" \(isPicture ? "data-beside data-picture" : "download")>\(picture)<span>\(file.fileName)</span></a>
+                <a class="link" href="\(address)" download aria-label="\(phrases.save) \(file.fileName)">\(phrases.save) · \(ending ?? "")\(size)</a></li>
                 """
         }
         return #"<ul class="files">\#(items)</ul>"#

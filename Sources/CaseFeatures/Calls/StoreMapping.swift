@@ -8,19 +8,13 @@ extension PBEntry {
     /// Whether `text` omits part of the mail, such as its quoted history.
     var isFolded: Bool { interaction.contains { $0.name == "folded" } }
 
-    /// Replaces the shortened text with the full text of the raw mail.
-    mutating func unfold(_ raw: [UInt8]) {
-        do {
-            let whole = try MailParser.parse(raw).fullText
-            // Keep the current text unless `whole` is longer. `whole` can be shorter, because a
-            // large raw mail may be truncated when it is stored.
-            guard whole.utf8.count > text.utf8.count else { return }
-            text = whole
-            interaction.removeAll { $0.name == "folded" }
-        } catch {
-            // This software version cannot parse the mail, although the version that stored it
-            // could. Keep the shortened text, still marked as `folded`.
-        }
+    /// Replaces the shortened text with the mail's full text.
+    mutating func unfold(to whole: String) {
+        // Keep the current text unless `whole` is longer. The full text of an older mail can be
+        // shorter, because a large raw mail may be truncated when it is stored.
+        guard whole.utf8.count > text.utf8.count else { return }
+        text = whole
+        interaction.removeAll { $0.name == "folded" }
     }
 
     /// Converts a history entry to its protobuf message. The store has already removed the parts
@@ -39,9 +33,23 @@ extension PBEntry {
                 hasRaw: entry.hasRaw
             )
         )
+        if entry.isOlderMail {
+            text = LinkSecrets.blanked(text)
+            // Overwriting keeps every tag, which blanking may not.
+            html = String(decoding: LinkSecrets.overwritten(Array(html.utf8)), as: UTF8.self)
+            if !LayoutCost.isAffordable(html) { html = "" }
+        }
         if entry.role.isStaff, html.isEmpty, kind == .comment || kind == .note {
             html = AnswerFormat.html(text) ?? ""
         }
+    }
+}
+
+extension HistoryEntry {
+    /// Whether the entry is an incoming mail from before version 5. It may hold our tokens, and HTML
+    /// that is expensive to lay out.
+    var isOlderMail: Bool {
+        hasRaw && event.interaction.map { $0.channel == .email && $0.fullText == nil } == true
     }
 }
 

@@ -1,3 +1,4 @@
+import CaseDelivery
 import CaseModel
 import CaseProtocol
 import CaseStore
@@ -173,10 +174,14 @@ extension GetHistory: CaseRead {
     ) throws -> (PBEntry, bytes: Int) {
         var entry = PBEntry(event)
         if let words = try shard.usualWords(of: event, in: id) { entry.text = words }
-        guard request.wholeTexts, entry.isFolded,
+        guard request.wholeTexts, entry.isFolded else { return (entry, entry.pageBytes) }
+        guard event.isOlderMail,
             let raw = try shard.raw(of: id, entry: event.number, includeStaff: includesStaff)
-        else { return (entry, entry.pageBytes) }
-        entry.unfold(raw)
+        else {
+            entry.unfold(to: event.event.interaction?.fullText ?? "")
+            return (entry, entry.pageBytes)
+        }
+        entry.unfold(to: try OlderMails.mail(raw).fullText)
         return (entry, entry.pageBytes + raw.count)
     }
 }
@@ -214,7 +219,16 @@ extension GetRawMessage: CaseRead {
                 message: "this entry has no raw message"
             )
         }
-        return PBGetRawResponse.with { $0.raw = .init(bytes) }
+        let entry = try shard.entries(
+            of: id,
+            after: request.number - 1,
+            limit: 1,
+            includeStaff: true
+        )
+        let isOlder = entry.first?.isOlderMail == true
+        return PBGetRawResponse.with {
+            $0.raw = .init(isOlder ? LinkSecrets.overwritten(bytes) : bytes)
+        }
     }
 }
 

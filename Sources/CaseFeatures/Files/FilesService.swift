@@ -215,12 +215,11 @@ extension GetFile: CaseRead {
             let file = entry.event.interaction?.attachments.dropFirst(Int(request.index)).first,
             request.chunk < file.chunkCount
         else { throw missing }
-        // If the file is not stored separately, extract it from the raw mail. A small mail's
-        // attachments are stored only there.
+        // A mail from before version 5 may have its attachments only in its raw bytes.
         let content =
             try shard.chunk(UInt64(request.chunk), of: file.sha256)
             ?? shard.raw(of: id, entry: entry.number, includeStaff: isStaff).flatMap {
-                MailFile.contents(in: $0)[file.sha256]?.chunk(Int(request.chunk))
+                try OlderMails.mail($0).files[file.sha256]?.chunk(Int(request.chunk))
             }
         guard let content else { throw missing }
         return .with {

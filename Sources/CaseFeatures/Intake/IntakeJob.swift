@@ -134,7 +134,7 @@ struct IntakeJob: Sendable {
         }
     }
 
-    /// Stores the message's large attachments in a shard, then proposes the command that refers to
+    /// Stores the message's attachments in a shard, then proposes the command that refers to
     /// them.
     func propose(
         _ command: CaseCommand,
@@ -143,7 +143,9 @@ struct IntakeJob: Sendable {
     ) async throws -> ShardResult {
         var command = command
         for file in contact.attachments.prefix(CaseLimits.attachmentsMax).map(Attachment.init) {
-            guard let content = contact.files[file.sha256] else { continue }
+            guard let content = contact.files[file.sha256],
+                !command.files.contains(where: { $0.sha256 == file.sha256 })
+            else { continue }
             try await context.store(content, as: file, in: shard)
             command.files.append(file)
         }

@@ -83,6 +83,7 @@ struct IntakeService: Sendable {
         // the restore, so do not acknowledge it twice.
         if isReread { contact.allowsAutomaticAnswer = false }
         if state.clusterVersion < 3 { (contact.html, contact.files) = ("", [:]) }
+        contact.storesFullText = state.clusterVersion >= 5
         // The attachments were stripped from the raw mail but are stored as separate files. Remove
         // the note that says they were left out.
         if !contact.files.isEmpty { contact.details.removeAll { $0.name == "left-out" } }
@@ -272,7 +273,8 @@ extension IncomingContact {
             info.append(NamedValue("automatic-answer", "no"))
         }
         let lineCounts = [fullText, text].map { $0.utf8.count { $0 == UInt8(ascii: "\n") } }
-        if channel == .email, lineCounts[0] > lineCounts[1] {
+        let isFolded = channel == .email && lineCounts[0] > lineCounts[1]
+        if isFolded {
             info.append(NamedValue("folded", String(lineCounts[0] - lineCounts[1])))
         }
         if let language { info.append(NamedValue("language", language)) }
@@ -283,7 +285,8 @@ extension IncomingContact {
             info: info,
             attachments: attachments.prefix(CaseLimits.attachmentsMax).map(Attachment.init),
             raw: raw,
-            html: html
+            html: html,
+            fullText: channel == .email && storesFullText ? (isFolded ? fullText : "") : nil
         )
     }
 }

@@ -2,7 +2,7 @@
 
 import ClusterPrimitives
 
-/// A file that came with a message. Its bytes are in the raw message.
+/// A file that came with a message.
 public struct Attachment: Hashable, Sendable, ProtoMessage {
     /// The file name given by the sender.
     public var fileName: String
@@ -1403,6 +1403,9 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
     package var sentTo: String
     /// An incoming mail's HTML body, sanitized by `CleanHTML`. Empty if the plain text is sufficient.
     package var html: String
+    /// An incoming mail's text with its quoted history; empty if the message has all of it. Unset for
+    /// a mail that was stored before version 5, whose raw bytes must be parsed instead.
+    package var fullText: String?
 
     package init(
         channel: Channel,
@@ -1412,7 +1415,8 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
         attachments: [Attachment] = [],
         raw: [UInt8] = [],
         sentTo: String = "",
-        html: String = ""
+        html: String = "",
+        fullText: String? = nil
     ) {
         self.channel = channel
         self.externalKey = externalKey
@@ -1422,9 +1426,11 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
         self.raw = raw
         self.sentTo = sentTo
         self.html = html
+        self.fullText = fullText
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(9, self.fullText)
         writer.plain(8, self.html)
         writer.plain(7, self.sentTo)
         writer.plain(6, self.raw)
@@ -1444,6 +1450,7 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
         self.raw = try reader.plain(6)
         self.sentTo = try reader.plain(7)
         self.html = try reader.plain(8)
+        self.fullText = try reader.optional(9)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -1455,12 +1462,14 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
         guard left.raw == right.raw else { return false }
         guard left.sentTo.hasSameBytes(as: right.sentTo) else { return false }
         guard left.html.hasSameBytes(as: right.html) else { return false }
+        guard left.fullText.hasSameBytes(as: right.fullText) else { return false }
         return true
     }
 
     package var versionNeeded: ClusterVersion {
         var needed = ClusterVersion.first
         if !self.html.isProtoDefault { needed = max(needed, 3) }
+        if self.fullText != nil { needed = max(needed, 5) }
         return needed
     }
 }
