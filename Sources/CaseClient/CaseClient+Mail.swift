@@ -5,6 +5,8 @@ import CaseProtocol
 public typealias FileChunk = PBGetFileResponse
 /// A mailbox that the cluster reads and sends from.
 public typealias MailboxEntry = PBMailbox
+/// The number of emails in an inbox: all, unread, and from today.
+public typealias InboxCounts = PBInboxCounts
 /// An OAuth provider of mailboxes.
 public typealias MailProviderEntry = PBMailProvider
 /// The steps that a test mail has passed.
@@ -56,15 +58,36 @@ extension CaseClient {
     }
 
     /// Connects a mailbox by password. If the IMAP server refuses, the error says why and nothing is stored.
+    ///
+    /// Pass `smtpPassword` if sending has a password of its own. The first connection returns the
+    /// number of emails in the inbox; `MailboxEntry.imports` says which of them become cases.
+    @discardableResult
     public func connect(
         _ mailbox: MailboxEntry,
         password: String,
+        smtpPassword: String = "",
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) -> InboxCounts {
+        try await call(
+            MailboxesMethods.put,
+            .with {
+                ($0.mailbox, $0.password, $0.smtpPassword) = (mailbox, password, smtpPassword)
+            },
+            options.slow
+        ).value.inbox
+    }
+
+    /// Chooses which of the emails that were in an inbox at its first connection become cases:
+    /// `all`, `unread` or `today`.
+    public func importMail(
+        _ imports: String,
+        from address: String,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) {
         _ = try await call(
-            MailboxesMethods.put,
-            .with { ($0.mailbox, $0.password) = (mailbox, password) },
-            options.slow
+            MailboxesMethods.chooseImports,
+            .with { ($0.address, $0.imports) = (address, imports) },
+            options
         )
     }
 

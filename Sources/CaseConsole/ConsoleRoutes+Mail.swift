@@ -144,6 +144,12 @@ extension ConsoleRoutes {
                         options: options
                     )
                     return html(try await page.html(form, test: test))
+                case "import":
+                    try await client.importMail(
+                        form["imports"],
+                        from: form["address"],
+                        options: options
+                    )
                 case "remove": try await client.removeMailbox(form["address"], options: options)
                 default:
                     // Redirect with a meta refresh, because the Content Security Policy forbids an

@@ -5,8 +5,8 @@ import Foundation
 /// An authenticated connection to an IMAP server (RFC 9051). Every call blocks its thread.
 ///
 /// libcurl connects and signs in. This class sends the IMAP commands itself, because Debian's
-/// libcurl truncates FETCH responses. Message UIDs are used only on the connection that listed
-/// them, so they all share one UIDVALIDITY value.
+/// libcurl truncates FETCH responses. A message's UID means something only in its
+/// folder, and only while the folder's `uidValidity` stays the same.
 ///
 /// `@unchecked Sendable`: the connection has a single owner, which never makes concurrent calls.
 package final class IMAPConnection: @unchecked Sendable {
@@ -31,10 +31,16 @@ package final class IMAPConnection: @unchecked Sendable {
     private let handle: UnsafeMutableRawPointer
     private let isCancelled: @Sendable () -> Bool
     private var buffer = IMAPBuffer()
-    private var capabilities: [Substring] = []
+    private(set) var capabilities: [Substring] = []
     /// The name prefix of the user's folders, such as `INBOX.` on some servers.
-    private var namespace = ""
+    private(set) var namespace = ""
+    /// The UIDVALIDITY of the open folder.
+    package private(set) var uidValidity: UInt32 = 0
+    /// The server's reason for ending the session, if it gave one.
+    private var farewell = ""
     private var tag = 0
+    /// True if the last response was a continuation request.
+    private var isAwaitingMore = false
     private var budget = (bytes: 0, deadline: ContinuousClock.now)
     /// True if the server has reported new mail since the last search.
     private var hasNewMail = false
@@ -48,9 +54,16 @@ package final class IMAPConnection: @unchecked Sendable {
         handle = Curl.handle(url, secondsMax: MailRelay.connectSecondsMax)
         ccurl_set_number(handle, CURLOPT_CONNECT_ONLY, 1)
         account.signIn(handle)
-        let code = curl_easy_perform(handle)
-        guard code == CURLE_OK else { throw MailServerError(code, at: url) }
+        let (code, words) = Self.signIn(handle)
+        guard code == CURLE_OK else {
+            throw MailServerError(code, at: url, words: account.withoutSecret(words))
+        }
         capabilities = try run("CAPABILITY").lines.flatMap { $0.uppercased().split(separator: " ") }
+        if capabilities.contains("ID") {
+            // Some providers open no folder for a client without a name (RFC 2971). A refusal here
+            // is harmless: such a provider then refuses the folder, and says why.
+            _ = try refusal { try run("ID (\"name\" \"CaseCluster\")") }
+        }
         guard capabilities.contains("NAMESPACE") else { return }
         let mark = "* NAMESPACE ((\""
         let line = try run("NAMESPACE").lines.first { $0.hasPrefix(mark) }
@@ -64,77 +77,150 @@ package final class IMAPConnection: @unchecked Sendable {
         curl_easy_cleanup(handle)
     }
 
-    /// Opens `folder`, or the inbox if `folder` is nil.
-    package func select(_ folder: String? = nil) throws {
-        try run("SELECT \(folder.map(path) ?? "INBOX")")
+    /// Connects and signs in. Also returns the server's last refusal, which libcurl drops.
+    private static func signIn(_ handle: UnsafeMutableRawPointer) -> (CURLcode, words: String) {
+        var words = ""
+        let code = withUnsafeMutablePointer(to: &words) { words in
+            ccurl_listen(
+                handle,
+                { _, kind, bytes, count, context in
+                    guard kind == CURLINFO_HEADER_IN, let bytes, let context else { return 0 }
+                    let line = UnsafeRawBufferPointer(start: bytes, count: count)
+                    let parts = String(decoding: line, as: UTF8.self)
+                        .split(separator: " ", maxSplits: 2)
+                    let words = context.assumingMemoryBound(to: String.self)
+                    if parts.count == 3, ["NO", "BAD", "BYE"].contains(parts[1]),
+                        parts[1] != "BYE" || words.pointee.isEmpty
+                    {
+                        words.pointee = String(parts[2])
+                    }
+                    return 0
+                },
+                words
+            )
+            defer { ccurl_set_number(handle, CURLOPT_VERBOSE, 0) }
+            return curl_easy_perform(handle)
+        }
+        return (code, words)
     }
 
-    /// Creates a folder unless it exists.
-    package func create(_ folder: String) throws {
-        guard
-            try !run("LIST \"\" \(path(folder))").lines.contains(where: { $0.hasPrefix("* LIST") })
-        else { return }
-        try run("CREATE \(path(folder))")
-        try run("SUBSCRIBE \(path(folder))")
+    /// Opens a folder.
+    package func select(_ folder: IMAPFolder = .inbox) throws {
+        let lines = try run("SELECT \(path(folder))").lines
+        uidValidity = Self.number(after: "[UIDVALIDITY ", in: lines) ?? 0
     }
 
     /// Searches the open folder and returns the UIDs of the matching messages, oldest first.
     package func search(_ criteria: String = "UNDELETED") throws -> [UInt32] {
         try run("NOOP")
         hasNewMail = false
-        return try run("UID SEARCH \(criteria)").lines.filter { $0.hasPrefix("* SEARCH") }.flatMap {
+        return try uids(matching: criteria)
+    }
+
+    /// Searches without forgetting that the server has announced new mail.
+    func uids(matching criteria: String) throws -> [UInt32] {
+        try run("UID SEARCH \(criteria)").lines.filter { $0.hasPrefix("* SEARCH") }.flatMap {
             $0.utf8.split(separator: 32).compactMap { UInt32(Substring($0)) }
         }.sorted()
+    }
+
+    /// Returns the messages whose UIDs are above `uid`.
+    package func search(after uid: UInt32) throws -> [UInt32] {
+        // A range that ends in `*` always includes the newest message.
+        try search("UID \(max(uid, 1)):* UNDELETED").filter { $0 > uid }
     }
 
     /// Returns the messages that arrived since `time`. The result may include messages up to two
     /// days older, because IMAP compares only dates, in the server's time zone.
     package func search(since time: Timestamp) throws -> [UInt32] {
-        guard time > .zero else { return try search() }
-        let date = (time - .days(1)).description.prefix(10).split(separator: "-").compactMap {
-            Int($0)
+        try time > .zero ? search("UNDELETED \(Self.since(time - .days(1)))") : search()
+    }
+
+    /// The search criterion for the messages that arrived on or after the date of `time` in UTC.
+    package static func since(_ time: Timestamp) -> String {
+        let date = time.description.prefix(10).split(separator: "-").compactMap { Int($0) }
+        let months = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(separator: " ")
+        return "SINCE \(date[2])-\(months[date[1] - 1])-\(date[0])"
+    }
+
+    /// Fetches a message and its arrival time, without marking it as read. Returns nil if it no
+    /// longer exists. An oversized message is truncated to the size limit plus one byte, so that it
+    /// is still recognized as too large.
+    /// - Throws: `Refusal` also if the server lists the message and withholds its content.
+    package func fetch(
+        _ uid: UInt32,
+        bytesMax: Int = IntakeLimits.mailBytesMax
+    ) throws -> (bytes: [UInt8], arrivedAt: Timestamp?)? {
+        let (lines, literal) = try run(
+            "UID FETCH \(uid) (INTERNALDATE BODY.PEEK[]<0.\(bytesMax + 1)>)"
+        )
+        guard let bytes = literal ?? (lines.contains { $0.contains("<0> \"\"") } ? [] : nil) else {
+            guard try present([uid]).isEmpty else {
+                throw refused("lists it, but sends no content: \(lines.last ?? "no response")")
+            }
+            return nil
         }
-        let month = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(separator: " ")[
-            date[1] - 1
-        ]
-        return try search("SINCE \(date[2])-\(month)-\(date[0])")
+        return (bytes, Self.arrival(in: lines))
     }
 
-    /// Fetches a message without marking it as read. Returns nil if it no longer exists. An
-    /// oversized message is truncated to the size limit plus one byte, so that it is still
-    /// recognized as too large.
-    package func fetch(_ uid: UInt32, bytesMax: Int = IntakeLimits.mailBytesMax) throws -> [UInt8]?
-    {
-        let (lines, literal) = try run("UID FETCH \(uid) (BODY.PEEK[]<0.\(bytesMax + 1)>)")
-        return literal ?? (lines.contains { $0.contains("<0> \"\"") } ? [] : nil)
+    /// Reads a time such as `INTERNALDATE " 7-Jul-2026 02:44:25 -0700"`.
+    static func arrival(in lines: [String]) -> Timestamp? {
+        text(after: "INTERNALDATE \"", in: lines).flatMap { rest in
+            let parts = rest.prefix { $0 != "\"" }.split(separator: "-", maxSplits: 2)
+            return InstantReader.mailDate(parts.joined(separator: " "))
+        }
     }
 
-    /// Moves messages, to the inbox if `folder` is nil. Never sends a plain EXPUNGE, which would also destroy mail that a person marked as deleted.
-    package func move(_ uids: [UInt32], to folder: String?) throws {
-        guard !uids.isEmpty else { return }
-        let set = uids.map(String.init).joined(separator: ",")
-        let canMove = capabilities.contains("MOVE")
-        try run("UID \(canMove ? "MOVE" : "COPY") \(set) \(folder.map(path) ?? "INBOX")")
-        guard !canMove else { return }
-        try run("UID STORE \(set) +FLAGS.SILENT (\\Deleted)")
-        if capabilities.contains("UIDPLUS") { try run("UID EXPUNGE \(set)") }
+    /// Stores a message in a folder, marked as read.
+    package func append(_ mail: [UInt8], to folder: IMAPFolder) throws {
+        try run("APPEND \(path(folder)) (\\Seen) {\(mail.count)}")
+        guard isAwaitingMore else { throw refused("did not ask for the email") }
+        try send(mail)
+        try send("")
+        _ = try response()
     }
 
-    /// Returns after `time`, or as soon as the server announces a change (IDLE, RFC 2177).
-    package func waitForMail(_ time: Duration) throws {
+    /// Returns after `time`, as soon as the server announces a change (IDLE, RFC 2177), or as soon
+    /// as `isWanted` returns true.
+    package func waitForMail(_ time: Duration, isWanted: () -> Bool) throws {
         guard !hasNewMail else { return }
-        let idles = capabilities.contains("IDLE")
-        if idles { try run("IDLE") }
-        if buffer.isEmpty { _ = try receive(within: time) }
-        guard idles else { return }
+        if capabilities.contains("IDLE"), try refusal({ try run("IDLE") }) != nil {
+            capabilities.removeAll { $0 == "IDLE" }  // Poll instead.
+        }
+        let deadline = ContinuousClock.now + time
+        while buffer.isEmpty, deadline > .now, !isWanted() {
+            _ = try receive(within: .milliseconds(Self.pollMilliseconds))
+        }
+        guard capabilities.contains("IDLE") else { return }
         try send("DONE")
         _ = try response()
     }
 
-    private func path(_ folder: String) -> String { "\"\(namespace)\(folder)\"" }
+    func refused(_ words: String) -> Refusal {
+        Refusal(description: MailServerError("\(url) \(words)").description)
+    }
+
+    private static func text(after mark: String, in lines: [String]) -> Substring? {
+        for line in lines {
+            if let found = line.range(of: mark, options: .backwards) {
+                return line[found.upperBound...]
+            }
+        }
+        return nil
+    }
+
+    static func number(after mark: String, in lines: [String]) -> UInt32? {
+        text(after: mark, in: lines).flatMap { UInt32($0.prefix(while: \.isNumber)) }
+    }
+
+    /// Runs commands, and returns the server's refusal of one, if any.
+    func refusal(_ commands: () throws -> Void) throws -> Refusal? {
+        do { try commands() } catch let refusal as Refusal { return refusal }
+        return nil
+    }
 
     @discardableResult
-    private func run(_ command: String) throws -> (lines: [String], literal: [UInt8]?) {
+    func run(_ command: String) throws -> (lines: [String], literal: [UInt8]?) {
         tag += 1
         try send("c\(tag) \(command)")
         return try response()
@@ -146,13 +232,10 @@ package final class IMAPConnection: @unchecked Sendable {
         var (lines, literal): ([String], [UInt8]?) = ([], nil)
         while true {
             let line = try line()
-            if line.hasPrefix("+") || line.hasPrefix("c\(tag) OK") { return (lines, literal) }
-            if line.hasPrefix("c\(tag) ") {
-                throw Refusal(
-                    description: MailServerError("\(url) says:\(line.drop { $0 != " " })")
-                        .description
-                )
-            }
+            isAwaitingMore = line.hasPrefix("+")
+            if isAwaitingMore || line.hasPrefix("c\(tag) OK") { return (lines, literal) }
+            if line.hasPrefix("* BYE") { farewell = ":\(line.dropFirst("* BYE".count))" }
+            if line.hasPrefix("c\(tag) ") { throw refused("says:\(line.drop { $0 != " " })") }
             if line.hasSuffix(" EXISTS") { hasNewMail = true }
             lines.append(line)
             guard line.hasSuffix("}"), let start = line.lastIndex(of: "{"),
@@ -183,23 +266,28 @@ package final class IMAPConnection: @unchecked Sendable {
         guard
             try retry(POLLIN, for: time, { curl_easy_recv(handle, &piece, Self.readBytes, &count) })
         else { return false }
-        guard count > 0 else { throw MailServerError("\(url): the server closed the connection") }
+        guard count > 0 else {
+            throw MailServerError("\(url): the server closed the connection\(farewell)")
+        }
         buffer.append(piece[..<count])
         budget.bytes -= count
         return true
     }
 
-    private func send(_ line: String) throws {
-        var (rest, count) = (Array("\(line)\r\n".utf8), 0)
+    private func send(_ line: String) throws { try send(Array("\(line)\r\n".utf8)) }
+
+    private func send(_ bytes: [UInt8]) throws {
+        var (rest, count) = (bytes[...], 0)
         while !rest.isEmpty {
+            let piece = Array(rest.prefix(Self.readBytes))
             guard
                 try retry(
                     POLLOUT,
                     for: Self.timeout,
-                    { curl_easy_send(handle, rest, rest.count, &count) }
+                    { curl_easy_send(handle, piece, piece.count, &count) }
                 )
             else { throw MailServerError(CURLE_OPERATION_TIMEDOUT, at: url) }
-            rest.removeFirst(count)
+            rest = rest.dropFirst(count)
         }
     }
 
@@ -216,7 +304,7 @@ package final class IMAPConnection: @unchecked Sendable {
             let code = transfer()
             if code == CURLE_OK { return true }
             guard code == CURLE_AGAIN else {
-                throw MailServerError("\(url): the connection was lost")
+                throw MailServerError("\(url): the connection was lost\(farewell)")
             }
             var socket = pollfd(fd: ccurl_socket(handle), events: Int16(event), revents: 0)
             poll(&socket, 1, Self.pollMilliseconds)

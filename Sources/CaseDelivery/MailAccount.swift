@@ -5,12 +5,16 @@ import Foundation
 /// contains a secret.
 package struct MailServerError: Error, CustomStringConvertible {
     package let description: String
+    /// True if the server refused the sign-in. Servers ban a client that repeats it often.
+    package let isDenied: Bool
 
-    package init(_ text: String) {
+    package init(_ text: String, isDenied: Bool = false) {
         description = TextHygiene.line(text, bytesMax: MailRelay.wordsBytesMax)
+        self.isDenied = isDenied
     }
 
-    package init(_ code: CURLcode, at url: String) {
+    /// `words` is the server's own response, or empty.
+    package init(_ code: CURLcode, at url: String, words: String = "") {
         let reason =
             switch code {
             case CURLE_COULDNT_RESOLVE_HOST: "no server has this name"
@@ -24,7 +28,11 @@ package struct MailServerError: Error, CustomStringConvertible {
                 "the server offers no TLS on this port"
             default: String(cString: curl_easy_strerror(code))
             }
-        self.init("\(url): \(reason)")
+        self.init(
+            "\(url): \(reason)\(words.isEmpty ? "" : ": ")\(words)",
+            // With this code the server says that it could not check the password (RFC 5530).
+            isDenied: code == CURLE_LOGIN_DENIED && !words.contains("[UNAVAILABLE]")
+        )
     }
 }
 
@@ -38,6 +46,16 @@ package struct MailAccount: Sendable {
 
     package init(user: String, secret: String, options: String? = nil) {
         (self.user, self.secret, self.options) = (user, secret, options)
+    }
+
+    /// Signs in with an OAuth access token.
+    package init(user: String, token: String) {
+        self.init(user: user, secret: token, options: "AUTH=XOAUTH2")
+    }
+
+    /// Removes the secret from the words of a server that repeats what it was sent.
+    func withoutSecret(_ words: String) -> String {
+        secret.isEmpty ? words : words.replacingOccurrences(of: secret, with: "…")
     }
 
     func signIn(_ handle: UnsafeMutableRawPointer) {
@@ -126,9 +144,15 @@ package struct OAuthTokens: Sendable {
             // token.
             switch fields["error"] as? String {
             case "invalid_grant":
-                throw MailServerError("the sign-in has expired or was revoked: sign in again")
+                throw MailServerError(
+                    "the sign-in has expired or was revoked: sign in again",
+                    isDenied: true
+                )
             case "invalid_client":
-                throw MailServerError("the provider refused the application's id or secret")
+                throw MailServerError(
+                    "the provider refused the application's id or secret",
+                    isDenied: true
+                )
             case let error:
                 throw MailServerError(
                     "the provider refused: \(error?.prefix(40) ?? "no reason given")"

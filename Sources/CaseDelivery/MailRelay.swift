@@ -18,6 +18,8 @@ package struct MailRelay: Sendable {
         /// The relay is unreachable or currently accepts no mail, for the given reason. Retry
         /// later.
         case unavailable(String)
+        /// The relay refused the sign-in, for the given reason. Retry only after minutes.
+        case denied(String)
     }
 
     /// The timeouts for sending one mail and for connecting, in seconds.
@@ -33,6 +35,9 @@ package struct MailRelay: Sendable {
 
     private let url: String
     private let account: MailAccount?
+
+    /// Whether the relay wants a user name and a password or token.
+    package var signsIn: Bool { account != nil }
 
     package init(url: String, account: MailAccount) { (self.url, self.account) = (url, account) }
 
@@ -144,9 +149,9 @@ package struct MailRelay: Sendable {
         case "MAIL" where exchange.words.hasPrefix("552"): return .refused(exchange.words)
         default: break
         }
-        let reason =
-            MailServerError(result, at: url).description
-        return .unavailable(exchange.words.isEmpty ? reason : "\(reason): \(exchange.words)")
+        let words = account?.withoutSecret(exchange.words) ?? exchange.words
+        let error = MailServerError(result, at: url, words: words)
+        return error.isDenied ? .denied(error.description) : .unavailable(error.description)
     }
 
     /// A UTF-8 locale, which libcurl needs to convert non-ASCII domains to Punycode (`xn--…`). It

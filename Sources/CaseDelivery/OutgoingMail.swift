@@ -42,6 +42,8 @@ package struct OutgoingMail: Equatable, Sendable {
     /// An optional HTML version, sent together with the plain text.
     package var html: String?
     package var files: [MailFile] = []
+    /// The indexes of the `files` that `html` shows as pictures.
+    package var pictures: Set<Int> = []
     /// The address for replies, if it is not the sender's.
     package var replyTo: String?
 
@@ -139,9 +141,19 @@ package struct OutgoingMail: Equatable, Sendable {
         }
         var texts = [cgmime_text_part("plain", text)]
         if let html { texts.append(cgmime_text_part("html", html)) }
-        let parts =
-            [cgmime_join("alternative", texts, texts.count)]
-            + files.map { cgmime_file_part($0.name, $0.mediaType, $0.content, $0.content.count) }
+        var shown = [cgmime_join("alternative", texts, texts.count)]
+        var attached = shown.prefix(0)
+        for (index, file) in files.enumerated() {
+            let part = cgmime_file_part(file.name, file.mediaType, file.content, file.content.count)
+            guard pictures.contains(index) else {
+                attached.append(part)
+                continue
+            }
+            g_mime_object_set_content_id(part, Self.contentID(ofFile: index))
+            g_mime_object_set_disposition(part, "inline")
+            shown.append(part)
+        }
+        let parts = [cgmime_join("related", shown, shown.count)] + Array(attached)
         let part = cgmime_join("mixed", parts, parts.count)
         g_mime_message_set_mime_part(message, part)
         cgmime_unref(part)

@@ -23,6 +23,7 @@ package final class Features: Sendable {
     private let cluster: ClusterService
     private let watch: WatchService
     private let mail: MailSender
+    private let sentCopies: SentCopies
     private let accounts: MailAccounts
     private let intake: IntakeService
     private let mailboxes: MailboxReaders
@@ -53,7 +54,7 @@ package final class Features: Sendable {
         self.cluster = cluster
         assignments = Assignments(context: context, coordinator: coordinator)
         watch = WatchService(context: context)
-        accounts = MailAccounts(context)
+        accounts = MailAccounts(context, relaySecretPath: mailSecretPath)
         intake = IntakeService(context: context)
         backup = BackupJobs(accounts: accounts, scratchPath: scratchPath, log: SparseLog(logger))
         mailboxes = MailboxReaders(
@@ -62,11 +63,12 @@ package final class Features: Sendable {
             meters: meters,
             log: SparseLog(logger)
         )
-        coordinator.awaitsMail.withLock { [mailboxes] in $0 = { mailboxes.awaitsMail } }
+        coordinator.mailboxes.withLock { [mailboxes] in $0 = mailboxes }
+        sentCopies = SentCopies(accounts: accounts, log: SparseLog(logger))
         mail = MailSender(
             context: context,
             accounts: accounts,
-            secretPath: mailSecretPath,
+            sentCopies: sentCopies,
             meters: meters,
             logger: logger
         )
@@ -124,11 +126,14 @@ package final class Features: Sendable {
         absent.start()
         async let spreading: Void = upgrades.run()
         async let reading: Void = mailboxes.run()
+        async let filing: Void = sentCopies.run()
         async let shipping: Void = backup.run()
         await rules.run()
         _ = await (spreading, reading, shipping)
         absent.stop()
         await mail.stop()
+        await filing
+        await sentCopies.flush()
     }
 
     /// Ends all watch streams. Their clients resume on other nodes.

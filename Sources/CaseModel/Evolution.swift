@@ -65,7 +65,8 @@ extension CaseRecord {
             setCopies(new.firstMessage.interaction?.copies ?? [], byStaff: false)
             // An agent who creates a case as its owner is already talking to the customer, so the
             // customer is not waiting.
-            waitsSince = new.asOwner ? nil : at
+            waitsSince = new.asOwner ? nil : new.firstMessage.arrival(before: at) ?? at
+            workedOnSince = new.firstMessage.arrival(before: at)
             // The first message counts as the customer's, even if staff typed it on their behalf.
             // Its author is then left empty.
             let from = actor.role.isStaff ? PrincipalID("") : new.requester.principal
@@ -117,7 +118,7 @@ extension CaseRecord {
                 if action == .acceptSolution {
                     isUnread = true
                 } else {
-                    waitsSince = waitsSince ?? at
+                    waitsSince = waitsSince ?? message.arrival(before: at) ?? at
                 }
             }
             // The help desk's automatic messages do not update `lastMessage`.

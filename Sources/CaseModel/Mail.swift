@@ -99,6 +99,9 @@ package struct SentMail: Hashable, Sendable {
         return SentMail(messageID: id) == nil ? nil : id
     }
 
+    /// Whether the ID has a signature, valid or not. Every ID that has left a cluster has one.
+    package var isSigned: Bool { !mark.isEmpty }
+
     /// Whether the signature is valid, which proves that a sender who quotes this ID received our
     /// mail.
     package func isGenuine(secret: [UInt8]) -> Bool {
@@ -115,6 +118,17 @@ package struct SentMail: Hashable, Sendable {
         let message = Array("message-id \(name)".utf8)
         let digest = SHA256Digest(authenticating: message, key: secret)
         return Hex.encode(digest.bytes.prefix(markDigits / 2))
+    }
+}
+
+extension CaseMessage {
+    /// The furthest that an SLA's start is set back. It bounds the walk through business hours.
+    private static let arrivalAgeMax = TimeSpan.days(90)
+
+    /// The time from which SLAs count for an email that waited in a mailbox until `now`, or nil.
+    func arrival(before now: Timestamp) -> Timestamp? {
+        guard let at = interaction?.arrivedAt, at > .zero, at < now else { return nil }
+        return max(at, now - Self.arrivalAgeMax)
     }
 }
 

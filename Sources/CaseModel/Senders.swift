@@ -97,6 +97,8 @@ extension CaseCommand {
         first.interaction?.info.removeAll {
             [Interaction.copy, Interaction.answersOurs].contains($0.name)
         }
+        // The new case's SLAs start now: the message has had its own on the old case.
+        first.interaction?.arrivedAt = .zero
         let channel = message.interaction?.channel ?? .api
         let new = NewCase(
             requester: record.author(of: message),

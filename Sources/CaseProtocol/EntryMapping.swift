@@ -173,12 +173,16 @@ extension PBEntry {
     private mutating func set(_ found: Interaction) {
         html = found.html
         attachments = found.attachments
+        arrivedAt = found.arrivedAt.rawValue
         interaction = [NamedValue("channel", found.channel.label)]
         if !found.externalKey.isEmpty {
             interaction.append(NamedValue("key", found.externalKey))
         }
         if found.sentAt != .zero {
             interaction.append(NamedValue("sent-at", found.sentAt.description))
+        }
+        if found.arrivedAt != .zero {
+            interaction.append(NamedValue("arrived-at", found.arrivedAt.description))
         }
         if !found.sentTo.isEmpty {
             interaction.append(NamedValue("to", found.sentTo))

@@ -21,6 +21,10 @@ extension ShardWriter {
         case .sweepAfterRestore(let epoch, let asOf, let limit, let held):
             guard admit(epoch) else { return .refused(.staleEpoch) }
             return try sweep(asOf: asOf, limit: limit, hold: .afterRestore(through: held), &changes)
+        case .sweepReadMail(let epoch, let asOf, let limit, let held, let reads):
+            guard admit(epoch) else { return .refused(.staleEpoch) }
+            let hold = TimerTable.Hold.afterRestore(through: held)
+            return try sweep(asOf: asOf, limit: limit, hold: hold, reads: reads, &changes)
         case .putChunk(let file, let number, let bytes):
             try files?.put(bytes, as: number, of: file, at: memory.state.shardTime)
             try files?.expire(at: memory.state.shardTime, limit: 1)
@@ -92,6 +96,7 @@ extension ShardWriter {
         asOf: Timestamp,
         limit: UInt32,
         hold: TimerTable.Hold = .nothing,
+        reads: [MailboxRead] = [],
         _ changes: inout [FeedItem]
     ) throws(StoreError) -> ShardResult {
         guard let limit = pageLimit(limit) else { return Self.badLimit }
@@ -105,7 +110,9 @@ extension ShardWriter {
         #else
         let horizon = asOf
         #endif
-        for (timer, id) in try timers.due(asOf: horizon, limit: limit, hold: hold) {
+        var unread = TimerTable.UnreadMail(reads, now: asOf)
+        let due = try timers.due(asOf: horizon, limit: limit, hold: hold, unread: &unread)
+        for (timer, id) in due {
             try timers.remove(timer, of: id)
             if timer.kind.isByQueue { try renewTimes(of: id) }
             guard let record = try load(id)?.record else { continue }
@@ -131,7 +138,8 @@ extension ShardWriter {
                 nextDueAt: memory.state.shardTime + .seconds(1)
             )
         }
-        let next = try timers.due(asOf: .distantFuture, limit: 1, hold: hold).first?.timer.at
+        let first = try timers.due(asOf: .distantFuture, limit: 1, hold: hold, unread: &unread)
+        let next = [first.first?.timer.at, unread.retryAt].compactMap { $0 }.min()
         // Report more work only if this pass made progress. Otherwise a timer whose action is
         // always refused would cause an endless loop.
         let more = count > 0 && next.map { $0 <= asOf } ?? false

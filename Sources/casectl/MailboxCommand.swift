@@ -6,14 +6,15 @@ struct MailboxCommand: AsyncParsableCommand {
         commandName: "mailbox",
         abstract: "Mailboxes that the cluster reads and sends from.",
         discussion: """
-            Every mail in the inbox becomes a case or a comment, and then moves to the folder \
-            "Cases". Signing in with Google or Microsoft needs a browser: use "Mailboxes" on the desk.
+            Every new email in the inbox becomes a case or a comment, and then moves to the folder \
+            "Cases". You choose which of the emails that were there before do. Signing in with Google or Microsoft needs a browser: use "Mailboxes" on the desk.
 
             EXAMPLES
               casectl mailbox add help@example.com --imap imap.example.com --smtp smtp.example.com --password-file secret.txt
+              casectl mailbox import help@example.com unread
               casectl mailbox test help@example.com --reply-to me@example.com
             """,
-        subcommands: [Add.self, List.self, Test.self, Remove.self, Provider.self]
+        subcommands: [Add.self, Import.self, List.self, Test.self, Remove.self, Provider.self]
     )
 
     struct Add: SessionCommand {
@@ -24,10 +25,19 @@ struct MailboxCommand: AsyncParsableCommand {
         @Argument(help: "The mailbox's address.") var address: String
         @Option(help: "HOST (port 993), imaps://HOST:PORT, or imap://HOST:PORT for STARTTLS.")
         var imap: String
-        @Option(help: "HOST (port 587), smtps://HOST:PORT, or smtp://HOST:PORT for STARTTLS.")
-        var smtp: String
+        @Option(
+            help: """
+                HOST (port 587), smtps://HOST:PORT, or smtp://HOST:PORT for STARTTLS. Without it, \
+                replies leave through the setting mail-relay.
+                """
+        )
+        var smtp = ""
         @Option(help: "The user name, if it is not the address.") var user = ""
         @Option(help: "A file with the password, or - for standard input.") var passwordFile: String
+        @Option(help: "The user name for sending, if it is another.") var smtpUser = ""
+        @Option(help: "A file with the password for sending, if it is another.")
+        var smtpPasswordFile: String?
+        @Option(name: .customLong("import"), help: Import.help) var imports: Import.Choice?
         @Option(help: "The queue that gets its mail. Default: the default queue.") var queue = ""
         @OptionGroup var global: GlobalOptions
 
@@ -36,11 +46,55 @@ struct MailboxCommand: AsyncParsableCommand {
                 ($0.address, $0.imap, $0.smtp, $0.user, $0.queue) = (
                     address, imap, smtp, user, queue
                 )
+                ($0.smtpUser, $0.imports) = (smtpUser, imports?.rawValue ?? "")
             }
-            try await session.client.connect(mailbox, password: Files.secret(in: passwordFile))
+            let inbox = try await session.client.connect(
+                mailbox,
+                password: Files.secret(in: passwordFile),
+                smtpPassword: smtpPasswordFile.map(Files.secret) ?? ""
+            )
+            let stored = try await session.client.mailboxes().mailboxes
+                .first { $0.address == address.lowercased() }
+            var text = "\(address) is connected; check sending with casectl mailbox test\n"
+            if inbox.all > 0 {
+                text +=
+                    "emails in its inbox: \(inbox.all), of them \(inbox.unread) unread and \(inbox.today) from today\n"
+            }
+            let isAsked = stored?.imports.isEmpty == true && stored?.inbox.all != 0
+            let question = """
+                Which of the emails that are there become cases? Until you choose, only the unread \
+                ones since yesterday do: casectl mailbox import \(address) all|unread|today
+                """
             try session.show(
-                .object([.init("address", .string(address))]),
-                "\(address) is connected; check sending with casectl mailbox test\n"
+                .object([
+                    .init("address", .string(address)), .init("inbox", inbox.json),
+                    .init("question", .optional(isAsked ? question : "")),
+                ]),
+                isAsked ? text + question + "\n" : text
+            )
+        }
+    }
+
+    struct Import: SessionCommand {
+        enum Choice: String, CaseIterable, ExpressibleByArgument { case all, unread, today }
+
+        static let configuration = CommandConfiguration(
+            abstract: "Choose which of the emails from before the connection become cases."
+        )
+        static let help: ArgumentHelp =
+            "The emails from before the connection that become cases. The others stay in the inbox."
+
+        @Argument(help: "The mailbox's address.") var address: String
+        @Argument(help: Import.help) var emails: Choice
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            try await session.client.importMail(emails.rawValue, from: address)
+            try session.show(
+                .object([
+                    .init("address", .string(address)), .init("imports", .string(emails.rawValue)),
+                ]),
+                "\(address) imports: \(emails.rawValue)\n"
             )
         }
     }
@@ -60,6 +114,7 @@ struct MailboxCommand: AsyncParsableCommand {
                 "imap",
                 "provider",
                 "takes_tags",
+                "imports",
                 "problem"
             )
         }
@@ -163,7 +218,18 @@ extension MailboxEntry: ListRow {
             .init("imap", .string(imap)), .init("smtp", .string(smtp)),
             .init("user", .string(user)), .init("provider", .optional(provider)),
             .init("connected_at", Times.json(connectedAt)), .init("takes_tags", .bool(takesTags)),
-            .init("problem", .optional(problem)),
+            .init("smtp_user", .optional(smtpUser)), .init("uses_relay", .bool(usesRelay)),
+            .init("imports", .string(imports.isEmpty && inbox.all > 0 ? "undecided" : imports)),
+            .init("inbox", inbox.json), .init("problem", .optional(problem)),
+        ])
+    }
+}
+
+extension InboxCounts {
+    fileprivate var json: JSONValue {
+        .object([
+            .init("all", .unsigned(UInt64(all))), .init("unread", .unsigned(UInt64(unread))),
+            .init("today", .unsigned(UInt64(today))),
         ])
     }
 }

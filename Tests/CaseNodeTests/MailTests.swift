@@ -109,7 +109,7 @@ import Testing
             #expect(mails.count == 2)
             let acknowledgement = try #require(mails.first { $0.automatic == .autoReply })
             #expect(acknowledgement.text.hasPrefix("Tack för ditt meddelande"))
-            #expect(acknowledgement.title.hasPrefix("Vi har tagit emot ditt meddelande [Case "))
+            #expect(acknowledgement.title == "Vi har tagit emot ditt meddelande")
             let answer = try #require(mails.first { $0.automatic == .none })
             #expect(answer.text.contains("Byt glödlampan.") && answer.text.contains("Lampor AB"))
             // The mail asks the customer whether the solution works. The case can be reopened for 7
@@ -124,7 +124,8 @@ import Testing
                 #expect(answer.text.contains(words), "\(answer.text)")
                 #expect(!acknowledgement.text.contains(words))
             }
-            #expect(answer.title == "Re: Lampan [Case \(made.caseID)]")
+            #expect(answer.title == "Re: Lampan")
+            #expect(answer.fullText.split(separator: "\n").last == "[Case \(made.caseID)]")
             #expect(answer.sender.displayName == "Hjälpen")
             #expect(answer.references.contains("1@kund.example"))
             #expect(answer.references.contains(acknowledgement.externalKey))
@@ -263,7 +264,7 @@ import Testing
             let other = try await submit(scene, "2@kund.example", text: "Something else")
             _ = try await awaitDeliveries(scene, made.caseID, 1)
             let mail = try scene.mails()
-                .first { $0.title.contains(made.caseID) }
+                .first { $0.fullText.contains(made.caseID) }
             let words = try #require(mail).text.split(whereSeparator: \.isWhitespace)
             let link = try #require(words.last { $0.hasPrefix("https://desk.example.com/case#") })
             let code = String(link.drop { $0 != "#" }.dropFirst())

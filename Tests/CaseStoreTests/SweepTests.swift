@@ -39,6 +39,36 @@ import Testing
         #expect(try fixture.record(solved).status == .closed)
     }
 
+    @Test func closingWaitsForItsQueuesMailboxForThreeDaysAtMost() throws {
+        func status(
+            of id: CaseID,
+            at time: Timestamp,
+            _ queue: QueueFacts,
+            readAt: Timestamp
+        ) throws -> CaseStatus {
+            fixture.log.now = time
+            let reads = [MailboxRead(queue: queue.id, at: readAt)]
+            try fixture.apply(
+                .sweepReadMail(
+                    epoch: firstEpoch,
+                    asOf: time,
+                    limit: 9,
+                    heldThrough: .zero,
+                    reads: reads
+                )
+            )
+            return try fixture.record(id).status
+        }
+        var (id, due) = (try resolve(), noon + window)
+        #expect(try status(of: id, at: due, People.queue, readAt: due - .seconds(1)) == .resolved)
+        #expect(try status(of: id, at: due, People.queue, readAt: due) == .closed)
+        (id, due) = (try resolve(), due + window)
+        #expect(try status(of: id, at: due, People.otherQueue, readAt: .zero) == .closed)
+        (id, due) = (try resolve(), due + window)
+        #expect(try status(of: id, at: due + .days(2), People.queue, readAt: .zero) == .resolved)
+        #expect(try status(of: id, at: due + .days(3), People.queue, readAt: .zero) == .closed)
+    }
+
     @Test func restoreDelaysOnlyAlreadyOverdueAutoCloses() throws {
         let overdue = try resolve()
         let parked = try fixture.succeed(People.anna, newCase(asOwner: true)).id

@@ -71,7 +71,7 @@ struct NaiveShard {
         expire()
         version = max(version, command.clusterVersion ?? .first)
         switch command {
-        case .putChunk, .sweepBeforeMail, .erasePage, .sweepAfterRestore:
+        case .putChunk, .sweepBeforeMail, .erasePage, .sweepAfterRestore, .sweepReadMail:
             preconditionFailure("neither the random log nor a simulation sends this")
         case .raiseVersion: return swept(0, false)
         case .onCase(let command, let scope): return once(command, scope)

@@ -115,12 +115,13 @@ class Mailroom(contextlib.ExitStack):
         path.unlink()
         return found
 
-    def put(self, user, number, raw):
-        """Stores a mail in an inbox, faster than SMTP would."""
+    def put(self, user, number, raw, arrived=None):
+        """Stores a mail in an inbox, faster than SMTP would. `user` may name a folder, as in help/.Junk."""
         path = self.work / f"mail/{user}/tmp/{1_700_000_000 + number}.test"
         for part in ("tmp", "new", "cur"):
             (path.parents[1] / part).mkdir(parents=True, exist_ok=True)
         path.write_bytes(raw)
+        os.utime(path, arrived and (arrived, arrived))
         owner = (self.work / "mail").stat()
         for made in (path, path.parents[1], *(path.parents[1] / part for part in ("tmp", "new", "cur"))):
             os.chown(made, owner.st_uid, owner.st_gid)

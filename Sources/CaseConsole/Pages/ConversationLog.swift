@@ -95,7 +95,7 @@ struct ConversationLog {
         let author = author(entry)
         let body = MessageBody(phrases: phrases, caseID: record.id, entry: entry)
         return """
-            <li class="entry\(side.looks)">\(Frame.face(author, isOurs: side != .theirs))<header><b>\(author)</b>\(Frame.time(entry.at))
+            <li class="entry\(side.looks)">\(Frame.face(author, isOurs: side != .theirs))<header><b>\(author)</b>\(Frame.time(entry.arrivedAt > 0 ? entry.arrivedAt : entry.at))
             \(channel(of: entry))<span>\(remarks(entry, side).joined(separator: " · "))</span>\(warning(entry))\(delivery(of: entry, hasArrived))</header>
             \(body.html)\(senders?.html(below: entry) ?? .nothing)</li>
             """

@@ -3,6 +3,8 @@ import Foundation
 
 /// The admin's page for connecting and testing mailboxes.
 struct MailboxPage: Sendable {
+    private static let refusedShownMax: UInt32 = 10
+
     let client: CaseClient
     let session: Session
     /// The address to which an OAuth provider sends the browser back.
@@ -17,9 +19,16 @@ struct MailboxPage: Sendable {
         let mailbox = MailboxEntry.with {
             ($0.address, $0.queue, $0.user) = (form["address"], form["queue"], form["user"])
             ($0.imap, $0.smtp, $0.provider) = (form["imap"], form["smtp"], form["provider"])
+            ($0.smtpUser, $0.usesRelay) = (form["smtp-user"], !form["relay"].isEmpty)
+            $0.imports = form["imports"]
         }
         guard !mailbox.provider.isEmpty else {
-            try await client.connect(mailbox, password: form["password"], options: options)
+            try await client.connect(
+                mailbox,
+                password: form["password"],
+                smtpPassword: form["smtp-password"],
+                options: options
+            )
             return nil
         }
         let provider = MailProviderEntry.with {
@@ -39,14 +48,17 @@ struct MailboxPage: Sendable {
         test: TestMailProgress? = nil
     ) async throws -> HTML {
         let (mailboxes, providers) = try await client.mailboxes(options: options)
-        let usual = try await client.settings(options: options).first {
-            $0.name == "default-queue"
-        }?.value
+        let settings = try await client.settings(options: options)
+        let usual = settings.first { $0.name == "default-queue" }?.value
+        let hasRelay = settings.contains { $0.name == "mail-relay" && !$0.value.isEmpty }
+        let refused = try await refusedSection()
         let queues = try await client.queues(options: options).map {
             #"<option value="\#($0.name)"\#($0.name == typed.given("queue") ?? usual ? " selected" : "")>\#($0.title)</option>"#
                 as HTML
         }
-        let forms = (providers + [nil, MailProviderEntry()]).map { form($0, queues, typed) }
+        let forms = (providers + [nil, MailProviderEntry()]).map {
+            form($0, queues, typed, hasRelay: hasRelay)
+        }
         let title = phrases("Mailboxes", "Brevlådor")
         return Frame.page(
             phrases,
@@ -57,11 +69,56 @@ struct MailboxPage: Sendable {
                 """
                 <main class="page narrow"><header><h1>\(title)</h1></header>\(Frame.alert(problem))
                 \(mailboxes.map { section($0, typed, $0.address == typed["address"] ? test : nil) })
-                <section><h2>\(phrases("Connect a mailbox", "Anslut en brevlåda"))</h2><p>\(phrases("Every mail in the inbox becomes a case, old ones too, and then moves to the folder “Cases”. Nothing is deleted.", "Varje mejl i inkorgen blir ett ärende, även gamla, och flyttas sedan till mappen ”Cases”. Inget raderas."))</p>
-                \(forms)</section></main>
+                <section><h2>\(phrases("Connect a mailbox", "Anslut en brevlåda"))</h2><p>\(phrases("Every new email becomes a case, and then moves to the folder “Cases”. If the inbox holds older emails, you choose which to import. Nothing is deleted.", "Varje nytt mejl blir ett ärende och flyttas sedan till mappen ”Cases”. Om inkorgen har äldre mejl väljer du vilka som importeras. Inget raderas."))</p>
+                \(forms)</section>\(refused)</main>
                 """
             )
         )
+    }
+
+    /// Lists the latest emails that became no case.
+    private func refusedSection() async throws -> HTML {
+        let mails: [RefusedContact]
+        do {
+            mails = try await client.refusedMails(limit: Self.refusedShownMax, options: options)
+        } catch {
+            // The list needs every shard. Mailboxes must stay manageable while one is down.
+            return Frame.alert(error.message)
+        }
+        guard !mails.isEmpty else { return .nothing }
+        let rows = mails.map { "<li>\(Frame.time($0.at)) \($0.from) \($0.reason)</li>" as HTML }
+        return """
+            <section><h2>\(phrases("Refused emails", "Avvisade mejl"))</h2><p class="soft">\(phrases("These became no case. Move one from the folder “Refused” to the inbox to try it again.", "De här blev inte ärenden. Flytta ett från mappen ”Refused” till inkorgen för att försöka igen."))</p>
+            <ul>\(rows)</ul></section>
+            """
+    }
+
+    /// Asks which of the emails from before the connection become cases. After an answer, only the
+    /// wider choices remain, folded away.
+    private func backlog(of mailbox: MailboxEntry) -> HTML {
+        let inbox = mailbox.inbox
+        guard inbox.all > 0 else { return .nothing }
+        let choices = [
+            ("today", phrases("From today", "Från i dag"), inbox.today),
+            ("unread", phrases("Unread", "Olästa"), inbox.unread),
+            ("all", phrases("All", "Alla"), inbox.all),
+        ]
+        let buttons = choices.filter { $0.0 != mailbox.imports }.map {
+            #"<button name="imports" value="\#($0)">\#($1) (\#($2))</button>"# as HTML
+        }
+        let form: HTML =
+            #"<form method="post" action="/mailboxes/import" class="line" data-plain>\#(Frame.hidden("address", mailbox.address))\#(buttons)</form>"#
+        guard mailbox.imports.isEmpty else {
+            return
+                #"<details><summary class="link">\#(phrases("Import older emails", "Importera äldre mejl"))</summary>\#(form)</details>"#
+        }
+        let question = phrases(
+            "Emails in the inbox: \(inbox.all). Which of them should become cases?",
+            "Mejl i inkorgen: \(inbox.all). Vilka av dem ska bli ärenden?"
+        )
+        return """
+            <p><b>\(question)</b><br>\(phrases("Until you choose, only new emails and the unread ones since yesterday do. The others stay in the inbox.", "Tills du väljer blir bara nya mejl och de olästa sedan i går ärenden. De andra ligger kvar i inkorgen."))</p>\(form)
+            """
     }
 
     private func section(
@@ -77,7 +134,7 @@ struct MailboxPage: Sendable {
         let isRunning = test?.done == false
         return """
             <section><h2>\(mailbox.address)</h2><p class="soft">\(mailbox.provider.isEmpty ? mailbox.imap : mailbox.provider.capitalized) · \(phrases.queue) \(mailbox.queue) ·
-            \(phrases("connected", "ansluten")) \(Frame.time(mailbox.connectedAt))</p>\(Frame.alert(mailbox.problem))
+            \(phrases("connected", "ansluten")) \(Frame.time(mailbox.connectedAt))</p>\(Frame.alert(mailbox.problem))\(backlog(of: mailbox))
             <form method="post" action="/mailboxes/test" class="line" data-plain \(isRunning ? "data-poll" : "")>\(Frame.hidden("address", mailbox.address))
             \(Frame.hidden("key", isRunning ? typed["key"] : client.makeKey()))<label>\(phrases("Your own address", "Din egen adress"))<input name="me" type="email" value="\(typed["me"])" required></label>
             <button>\(isRunning ? phrases("Testing …", "Testar …") : phrases("Send me a test mail", "Skicka ett testmejl"))</button>
@@ -88,8 +145,12 @@ struct MailboxPage: Sendable {
 
     /// Renders the form for connecting a mailbox. `provider` is an existing OAuth provider, an
     /// empty entry to add a provider, or nil to sign in with a password.
-    private func form(_ provider: MailProviderEntry?, _ queues: [HTML], _ typed: FormValues) -> HTML
-    {
+    private func form(
+        _ provider: MailProviderEntry?,
+        _ queues: [HTML],
+        _ typed: FormValues,
+        hasRelay: Bool
+    ) -> HTML {
         let title =
             provider.map {
                 $0.name.isEmpty
@@ -113,7 +174,11 @@ struct MailboxPage: Sendable {
         if provider?.name.isEmpty ?? true {
             fields += [
                 field("imap", phrases("IMAP server", "IMAP-server")),
-                field("smtp", phrases("SMTP server", "SMTP-server")),
+                field(
+                    "smtp",
+                    phrases("SMTP server", "SMTP-server"),
+                    isRequired: !hasRelay || provider != nil
+                ),
             ]
         }
         if let provider {
@@ -138,6 +203,31 @@ struct MailboxPage: Sendable {
                 ), field("password", phrases("Password", "Lösenord"), "password"),
             ]
         }
+        var sending = [
+            field(
+                "smtp-user",
+                provider == nil
+                    ? phrases("User name for sending", "Användarnamn för att skicka")
+                    : phrases(
+                        "For a shared mailbox: the person who signs in and sends",
+                        "För en delad brevlåda: den som loggar in och skickar"
+                    ),
+                isRequired: false
+            )
+        ]
+        if provider == nil {
+            let label = phrases("Password for sending", "Lösenord för att skicka")
+            sending.append(field("smtp-password", label, "password", isRequired: false))
+        }
+        if hasRelay {
+            let isChosen = isTyped && !typed["relay"].isEmpty
+            sending.append(
+                #"<label class="row"><input type="checkbox" name="relay" value="yes" \#(isChosen ? "checked" : "")>\#(phrases("Send through the mail relay", "Skicka via e-postreläet"))</label>"#
+            )
+        }
+        fields.append(
+            #"<h3>\#(phrases("If sending needs another sign-in (optional)", "Om utskick kräver en annan inloggning (valfritt)"))</h3>\#(sending)"#
+        )
         return """
             <details name="connect" \(isTyped ? "open" : "")><summary class="button">\(title)</summary><form method="post" action="/mailboxes/connect" class="sheet" data-plain>
             \(Frame.hidden("form", title))\(fields)<footer><button class="primary">\(provider == nil ? phrases("Connect", "Anslut") : phrases.signIn)</button></footer></form></details>

@@ -548,6 +548,10 @@ package struct Letter: Hashable, Sendable, ProtoMessage {
     package var language: String?
     /// The forwarded message, if this mail forwards one to a third party.
     package var forwarded: ForwardedMessage?
+    /// The subject of the customer's first email. Empty if the case's title serves.
+    package var subject: String
+    /// The earlier messages that a new Cc recipient gets, newest first.
+    package var history: [ForwardedMessage]
 
     package init(
         record: CaseRecord,
@@ -561,7 +565,9 @@ package struct Letter: Hashable, Sendable, ProtoMessage {
         notice: String? = nil,
         solves: Bool = false,
         language: String? = nil,
-        forwarded: ForwardedMessage? = nil
+        forwarded: ForwardedMessage? = nil,
+        subject: String = "",
+        history: [ForwardedMessage] = []
     ) {
         self.record = record
         self.text = text
@@ -575,9 +581,13 @@ package struct Letter: Hashable, Sendable, ProtoMessage {
         self.solves = solves
         self.language = language
         self.forwarded = forwarded
+        self.subject = subject
+        self.history = history
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(14, self.history)
+        writer.plain(13, self.subject)
         writer.optional(12, self.forwarded)
         writer.optional(11, self.language)
         writer.plain(10, self.solves)
@@ -605,6 +615,8 @@ package struct Letter: Hashable, Sendable, ProtoMessage {
         self.solves = try reader.plain(10)
         self.language = try reader.optional(11)
         self.forwarded = try reader.optional(12)
+        self.subject = try reader.plain(13)
+        self.history = try reader.repeated(14)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -620,6 +632,8 @@ package struct Letter: Hashable, Sendable, ProtoMessage {
         guard left.solves == right.solves else { return false }
         guard left.language.hasSameBytes(as: right.language) else { return false }
         guard left.forwarded == right.forwarded else { return false }
+        guard left.subject.hasSameBytes(as: right.subject) else { return false }
+        guard left.history == right.history else { return false }
         return true
     }
 
@@ -717,18 +731,36 @@ package struct ForwardedMessage: Hashable, Sendable, ProtoMessage {
     package var entry: UInt64
     package var text: String
     package var files: [Attachment]
+    /// The sanitized HTML, or empty.
+    package var html: String
+    /// The author's name and address. Empty if staff wrote the message.
+    package var from: String
+    package var by: PrincipalID
+    package var at: Timestamp
 
     package init(
         entry: UInt64 = 0,
         text: String = "",
-        files: [Attachment] = []
+        files: [Attachment] = [],
+        html: String = "",
+        from: String = "",
+        by: PrincipalID = PrincipalID(""),
+        at: Timestamp = .zero
     ) {
         self.entry = entry
         self.text = text
         self.files = files
+        self.html = html
+        self.from = from
+        self.by = by
+        self.at = at
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.at)
+        writer.plain(6, self.by)
+        writer.plain(5, self.from)
+        writer.plain(4, self.html)
         writer.repeated(3, self.files)
         writer.plain(2, self.text)
         writer.plain(1, self.entry)
@@ -738,12 +770,20 @@ package struct ForwardedMessage: Hashable, Sendable, ProtoMessage {
         self.entry = try reader.plain(1)
         self.text = try reader.plain(2)
         self.files = try reader.repeated(3)
+        self.html = try reader.plain(4)
+        self.from = try reader.plain(5)
+        self.by = try reader.plain(6)
+        self.at = try reader.plain(7)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
         guard left.entry == right.entry else { return false }
         guard left.text.hasSameBytes(as: right.text) else { return false }
         guard left.files == right.files else { return false }
+        guard left.html.hasSameBytes(as: right.html) else { return false }
+        guard left.from.hasSameBytes(as: right.from) else { return false }
+        guard left.by == right.by else { return false }
+        guard left.at == right.at else { return false }
         return true
     }
 }

@@ -40,7 +40,9 @@ extension IntakeJob {
                     phone: address.kind == .phone ? address.value : ""
                 ),
             channel: contact.modelChannel,
-            channelInfo: contact.recipients.prefix(8).map { NamedValue("to", $0.value) }
+            channelInfo: contact.recipients.prefix(Self.recipientsMax).map {
+                NamedValue("to", $0.value)
+            }
                 + (customer == nil ? answersTo : [])
                 + contact.details.map { NamedValue($0.name, $0.value) },
             firstMessage: CaseMessage(text: text, interaction: interaction),

@@ -8,6 +8,9 @@ import ShardRuntime
 
 /// Routes one incoming mail, chat or call (a "contact") to a new or existing case.
 struct IntakeJob: Sendable {
+    /// The number of an email's recipients that a case keeps.
+    static let recipientsMax = 8
+
     let context: ServiceContext
     let contact: IncomingContact
     let raw: [UInt8]
@@ -19,6 +22,10 @@ struct IntakeJob: Sendable {
     var key: String
     /// True if the mail is read a second time, after a restore.
     var isReread = false
+    /// False if the caller chose the queue.
+    var isRoutedByAddress = true
+    /// Another queue's case with the same email. If set, the email creates a case that links to it.
+    var sibling: CaseRecord?
     /// A call or chat can arrive in several parts with the same ID. For a later part, this is the
     /// case that received the earlier part.
     private var begun: CaseID?
@@ -78,6 +85,7 @@ struct IntakeJob: Sendable {
             let cases = try await withFollowUps(record)
             return try await join(cases, saying: try await added(to: cases))
         }
+        if let sibling { return try await create(after: sibling, by: .correspondent) }
         guard let target = try await target() else {
             guard contact.report == nil else { return try await refuseReport() }
             return try await create()
@@ -107,7 +115,8 @@ struct IntakeJob: Sendable {
     ///   or a duplicate.
     private func createInOneCommand() async throws -> PBSubmitResponse? {
         guard context.system.machine.version.state.clusterVersion >= 3, contact.references.isEmpty,
-            contact.caseIDHint == nil, contact.report == nil
+            contact.caseIDHint == nil, contact.report == nil, sibling == nil,
+            contact.quotedCaseIDs.isEmpty
         else { return nil }
         // Check for a duplicate first. A duplicate must not count against the acknowledgement limit
         // or store its files again.
@@ -240,7 +249,10 @@ struct IntakeJob: Sendable {
     /// the same case. This works even if the help desk joined the thread late and never received
     /// the first mail.
     private func recordThread(_ id: CaseID) async throws {
-        guard let root = contact.references.first, SentMail(messageID: root) == nil else { return }
+        // Another CaseCluster's IDs have our format too, and their thread is remembered.
+        guard let root = contact.references.first,
+            SentMail(messageID: root)?.isGenuine(secret: secret) != true
+        else { return }
         let shard = context.shard(of: scope(root))
         let claim = ShardCommand.claim(key: root, channel: Self.threads, contentHash: .zero)
         guard case .claimed(nil) = try await context.propose(claim, to: shard) else { return }
@@ -268,11 +280,13 @@ struct IntakeJob: Sendable {
             let claim = ReadClaim(key: reference, channel: channel)
             let found = try await context.query(claim, of: context.shard(of: scope(reference)))
             if let found, let record = try await read(found) { return record }
-            // The Message-ID has our format but no valid signature. Treat it only as a hint, like a
-            // case ID in the subject.
-            if let sent, let record = try await read(sent.caseID) { return record }
         }
-        if let hint = contact.caseIDHint { return try await read(hint) }
+        // A Message-ID in our format without a valid signature is only a hint, like a case's tag.
+        // Either may come from another CaseCluster, and then names no case of ours.
+        let unsigned = contact.references.reversed().compactMap { SentMail(messageID: $0)?.caseID }
+        for hint in unsigned + [contact.caseIDHint].compactMap(\.self) + contact.quotedCaseIDs {
+            if let record = try await read(hint) { return record }
+        }
         if let root = contact.references.first {
             let claim = ReadClaim(key: root, channel: Self.threads)
             let found = try await context.query(claim, of: context.shard(of: scope(root)))

@@ -87,6 +87,12 @@ struct IntakeService: Sendable {
         // The attachments were stripped from the raw mail but are stored as separate files. Remove
         // the note that says they were left out.
         if !contact.files.isEmpty { contact.details.removeAll { $0.name == "left-out" } }
+        // A case keeps only the first recipients, and ours must be among them.
+        if contact.recipients.count > IntakeJob.recipientsMax {
+            let own = contact.recipients.filter { state.isOwn(address: $0.value) }
+            contact.recipients = own + contact.recipients.filter { !own.contains($0) }
+        }
+        let isRoutedByAddress = queue.isEmpty
         let (queue, alsoFor) = try queues(queue, contact)
         var job = IntakeJob(
             context: context,
@@ -97,9 +103,10 @@ struct IntakeService: Sendable {
             origin: "\(contact.channel.rawValue) via \(origin)"
         )
         job.isReread = isReread
+        job.isRoutedByAddress = isRoutedByAddress
         await gate.enter(contact.externalKey)
         defer { gate.leave(contact.externalKey) }
-        let response = try await job.run()
+        let response = try await job.runForAllQueues()
         if contact.channel != .email { await job.noteTalk(on: response.caseID) }
         return response
     }
@@ -265,7 +272,7 @@ extension IncomingContact {
                 NamedValue(Interaction.forwardedSubject, forwarded.subject),
             ]
         }
-        info += recipients.prefix(8).map { NamedValue("to", $0.value) }
+        info += recipients.prefix(IntakeJob.recipientsMax).map { NamedValue("to", $0.value) }
         info += copies.prefix(CaseLimits.copiesMax).map { NamedValue(Interaction.copy, $0) }
         info += details.map { NamedValue($0.name, $0.value) }
         if automatic != .none { info.append(NamedValue("automatic", automatic.rawValue)) }
@@ -286,7 +293,8 @@ extension IncomingContact {
             attachments: attachments.prefix(CaseLimits.attachmentsMax).map(Attachment.init),
             raw: raw,
             html: html,
-            fullText: channel == .email && storesFullText ? (isFolded ? fullText : "") : nil
+            fullText: channel == .email && storesFullText ? (isFolded ? fullText : "") : nil,
+            arrivedAt: arrivedAt ?? .zero
         )
     }
 }

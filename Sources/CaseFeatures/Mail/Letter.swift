@@ -12,8 +12,11 @@ extension Letter {
         return copy <= mail.copies.count ? mail.copies[Int(copy) - 1] : ""
     }
 
+    /// The subject without a prefix of ours.
+    var topic: String { subject.isEmpty ? record.publicTitle : subject }
+
     /// Builds the outgoing mail. It is sent from the case's queue, in the customer's thread, with
-    /// the case ID in the subject.
+    /// the case ID in the last line.
     /// - Parameters:
     ///   - state: provides the queues and settings.
     ///   - link: the URL of the case's page, or an empty string.
@@ -34,13 +37,12 @@ extension Letter {
             solves ? lastDay.map(question.until) ?? "" : "",
             signature.isEmpty ? "" : "-- \n" + signature.joined(separator: "\n"),
         ]
-        let subject = references.isEmpty ? record.title : OutgoingMail.reply(to: record.title)
         let thread = SentMail(caseID: record.id, entry: 0, incarnation: cluster.incarnation)
         var composed = OutgoingMail(
             sender: OutgoingMail.Mailbox(name: queue.title, address: address),
             recipient: OutgoingMail.Mailbox(name: record.requester.name, address: mail.sentTo),
             copies: mail.copies,
-            subject: "\(subject) [Case \(record.id)]",
+            subject: references.isEmpty ? topic : OutgoingMail.reply(to: topic),
             text: parts.filter { !$0.isEmpty }.joined(separator: "\n\n") + "\n",
             messageID: Self.marked(mail.externalKey, cluster.secret, copy: copy),
             references: references.map { Self.marked($0, cluster.secret) },
@@ -48,14 +50,12 @@ extension Letter {
             date: mail.sentAt,
             isAutomatic: isAutomatic
         )
-        if let forwarded {
+        if forwarded != nil {
             // A mail forwarded to a third party starts a new thread, separate from the customer's.
             composed.recipient.name = ""
             composed.thread = composed.messageID
-            composed.subject = "Fwd: \(record.title) [Case \(record.id)]"
+            composed.subject = "Fwd: \(topic)"
             composed.references = []
-            for line in forwarded.text.split(separator: "\n", omittingEmptySubsequences: false)
-            where forwarded.entry > 0 { composed.text += "\n> \(line)" }
         }
         if isAnswer, AnswerFormat.html(text) != nil {
             composed.html = AnswerFormat.html(composed.text)
@@ -63,16 +63,23 @@ extension Letter {
         if !isAnswer {
             // The sender's address may be forged, so the acknowledgement could reach an unrelated
             // person. It therefore repeats nothing from the incoming mail, not even the Message-ID.
+            // Another CaseCluster's ID is the exception: without it, that cluster opens a new case.
             composed.recipient.name = ""
-            composed.subject = "\(Acknowledgement.subject(of: text)) [Case \(record.id)]"
-            composed.references = []
+            composed.subject = Acknowledgement.subject(of: text)
+            composed.references = references.filter { SentMail(messageID: $0)?.isSigned == true }
         }
+        composed.finish(
+            quoting: quotes(state, team: queue.title.isEmpty ? address : queue.title),
+            firstFile: mail.attachments.count,
+            caseID: record.id
+        )
         return composed
     }
 
-    /// Adds the unguessable signature to one of our Message-IDs. Returns other IDs unchanged.
+    /// Adds the unguessable signature to one of our Message-IDs. Returns other IDs unchanged,
+    /// also those of another CaseCluster, which have their own signature.
     private static func marked(_ id: String, _ secret: [UInt8], copy: UInt32 = 0) -> String {
-        guard var sent = SentMail(messageID: id) else { return id }
+        guard var sent = SentMail(messageID: id), !sent.isSigned else { return id }
         sent.copy = copy
         return sent.messageID(domain: domain(of: id), secret: secret)
     }
@@ -85,7 +92,7 @@ extension Letter {
 extension ReadLetter: ShardQuery {
     /// The number of earlier history entries to search for Message-IDs for the References header.
     /// Real mail threads are shorter than this.
-    private static let entriesMax: UInt64 = 400
+    static let entriesMax: UInt64 = 400
 
     /// The maximum number of IDs in References. The thread's first mail and the latest mails are
     /// kept.
@@ -110,7 +117,7 @@ extension ReadLetter: ShardQuery {
                 limit: 1,
                 includeStaff: false
             ).first : nil
-        return Letter(
+        var letter = Letter(
             record: record,
             text: try shard.usualWords(of: found, in: id) ?? text,
             mail: mail,
@@ -122,23 +129,21 @@ extension ReadLetter: ShardQuery {
             notice: found.role == .aiAgent ? ProgramNotice.text(in: language) : nil,
             solves: solution?.number == entry,
             language: language,
-            forwarded: try forwarded(by: mail, shard)
+            forwarded: try forwarded(by: mail, of: record, shard),
+            subject: try subject(of: record, shard)
         )
+        if copy > 0 { letter.history = try history(for: letter.recipient, of: record, shard) }
+        return letter
     }
 
-    private func forwarded(by mail: Interaction, _ shard: ShardReader) throws -> ForwardedMessage? {
-        guard let mark = mail.info.first(where: { $0.name == Interaction.forwards }) else {
-            return nil
-        }
-        guard let number = UInt64(mark.value), number > 0,
-            let found = try shard.entries(of: id, after: number - 1, limit: 1, includeStaff: true)
-                .first
-        else { return ForwardedMessage() }
-        return ForwardedMessage(
-            entry: number,
-            text: found.event.message,
-            files: found.event.interaction?.attachments ?? []
-        )
+    /// Returns the subject of the present customer's first email, which staff's renaming of the
+    /// case does not change. Empty if the case did not begin with an email of theirs.
+    private func subject(of record: CaseRecord, _ shard: ShardReader) throws -> String {
+        let first = try shard.entries(of: id, limit: 1, includeStaff: false).first
+        guard let first, first.role == .intake, case .created(let new) = first.event,
+            new.channel == .email, new.requester.principal == record.requester.principal
+        else { return "" }
+        return new.title
     }
 
     /// Returns the recipients of the customer's last mail before this entry.
@@ -160,8 +165,8 @@ extension ReadLetter: ShardQuery {
     /// Returns the Message-IDs in a range of earlier history entries. Skips mails that have only a
     /// digest instead of a Message-ID.
     ///
-    /// Also skips incoming mails whose Message-ID imitates our format. IDs in our format are signed
-    /// when our reply refers to them, so the forger would receive a valid signature.
+    /// Also skips incoming mails whose Message-ID imitates our format and has no signature. Our
+    /// reply signs such IDs, so the forger would receive a valid signature.
     private func mails(
         _ shard: ShardReader,
         after number: UInt64,
@@ -171,7 +176,7 @@ extension ReadLetter: ShardQuery {
             .filter { $0.number < entry }
             .compactMap { $0.event.interaction }
             .filter { $0.channel == .email && $0.externalKey.contains("@") }
-            .filter { !$0.sentTo.isEmpty || SentMail(messageID: $0.externalKey) == nil }
+            .filter { !$0.sentTo.isEmpty || SentMail(messageID: $0.externalKey)?.isSigned != false }
             .map(\.externalKey)
     }
 }

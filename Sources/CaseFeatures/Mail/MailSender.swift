@@ -4,7 +4,6 @@ import CaseProtocol
 import CaseStore
 import ClusterPrimitives
 import CoordinatorCore
-import Foundation
 import Logging
 import NIOCore
 import NIOPosix
@@ -21,7 +20,7 @@ final class MailSender: ShardListener, MailCarrier {
     static let tryTime = TimeSpan.seconds(Int64(MailRelay.secondsMax) + 20)
 
     private let context: ServiceContext
-    private let secretPath: String
+    private let sentCopies: SentCopies
     private let accounts: MailAccounts
     /// The total size of the attachments being sent, in bytes. Sending a mail needs about four
     /// times the size of its attachments in memory.
@@ -34,13 +33,13 @@ final class MailSender: ShardListener, MailCarrier {
     init(
         context: ServiceContext,
         accounts: MailAccounts,
-        secretPath: String,
+        sentCopies: SentCopies,
         meters: NodeMeters,
         logger: Logger
     ) {
         self.context = context
         self.accounts = accounts
-        self.secretPath = secretPath
+        self.sentCopies = sentCopies
         self.meters = meters
         log = SparseLog(logger)
     }
@@ -219,34 +218,30 @@ final class MailSender: ShardListener, MailCarrier {
         let mailbox = state.mailbox(mail.sender.address)
         let outcome: MailRelay.Outcome
         do {
-            let relay = try await relay(of: mailbox, state)
-            outcome = try await senders.runIfActive { [mail] in
-                // Give up if the mail has waited too long for a sender thread. This delivery
-                // attempt could otherwise time out while the mail is still being sent.
-                guard NIODeadline.now() < deadline else {
-                    return .unavailable("this node was too busy")
+            outcome = try await accounts.sending(from: mailbox) { [mail] relay in
+                try await senders.runIfActive {
+                    // Give up if the mail has waited too long for a sender thread. This delivery
+                    // attempt could otherwise time out while the mail is still being sent.
+                    guard NIODeadline.now() < deadline else {
+                        return .unavailable("this node was too busy")
+                    }
+                    let takesTags = mailbox?.takesTags ?? state.settings.mailReturnTags
+                    let signsIn = mailbox?.usesRelay == false
+                    return Self.send(
+                        mail,
+                        letter,
+                        by: relay,
+                        takesTags: takesTags,
+                        signsIn: signsIn
+                    )
                 }
-
-                // Automatic acknowledgements have no return address, to prevent loops between
-                // autoresponders. An AI agent's reply does have a return address, so that a bounce
-                // can be added to the case.
-                let address = OutgoingMail.ascii(mail.sender.address)
-                let comesBackTo =
-                    mailbox?.takesTags ?? state.settings.mailReturnTags
-                    ? SentMail.returnAddress(address, messageID: mail.messageID) : address
-                return relay.send(
-                    mail.bytes,
-                    // When sending through a mailbox account, always set a return address. SMTP
-                    // servers may reject an empty one from an authenticated user.
-                    from: letter.isAnswer ? comesBackTo : mailbox == nil ? "" : address,
-                    orFrom: address,
-                    to: letter.recipient,
-                    domain: address.split(separator: "@").last.map(String.init) ?? ""
-                )
             }
+        } catch let error as MailServerError where error.isDenied {
+            outcome = .denied(error.description)
         } catch {
             outcome = .unavailable("\(error)")
         }
+        if let mailbox { await note(outcome, of: mail, letter, sentFrom: mailbox) }
         switch outcome {
         case .taken:
             meters.mailsTaken.add()
@@ -257,7 +252,7 @@ final class MailSender: ShardListener, MailCarrier {
         case .postponed(let words):
             meters.mailsPostponed.add()
             return (.postponed(words, pause: Self.pause(after: attempt)), false)
-        case .unavailable(let reason):
+        case .unavailable(let reason), .denied(let reason):
             meters.mailsPostponed.add()
             meters.relayFailures.add()
             log.notice("the mail relay takes no mail just now: it is tried again")
@@ -266,9 +261,11 @@ final class MailSender: ShardListener, MailCarrier {
             if let mailbox {
                 accounts.forget(mailbox.address)
                 if state.mailboxes.count > 1 || !state.settings.mailRelay.isEmpty {
-                    return (
-                        .postponed(reason, pause: .seconds(min(8 << min(attempt, 7), 600))), false
-                    )
+                    // After a refused sign-in, attempts do not reach the server. They stay frequent,
+                    // so that the mail leaves soon after the password is corrected.
+                    let backoff = TimeSpan.seconds(min(8 << min(attempt, 7), 600))
+                    let pause = outcome == .denied(reason) ? Self.pause(after: attempt) : backoff
+                    return (.postponed(reason, pause: pause), false)
                 }
             }
             return Self.closed(reason)
@@ -284,21 +281,48 @@ final class MailSender: ShardListener, MailCarrier {
         return (ZoneFiles.rules(named: zone) ?? .utc).days(2, through: closes).first?.name
     }
 
-    /// The mailbox's own SMTP server, or else the cluster's relay.
-    private func relay(of mailbox: Mailbox?, _ state: SystemState) async throws -> MailRelay {
-        if let mailbox {
-            return MailRelay(url: mailbox.smtp, account: try await accounts.account(of: mailbox))
+    /// Passes a mail to an SMTP server. Blocks the calling thread.
+    private static func send(
+        _ mail: OutgoingMail,
+        _ letter: Letter,
+        by relay: MailRelay,
+        takesTags: Bool,
+        signsIn: Bool
+    ) -> MailRelay.Outcome {
+        // Quoted text, or a file, may hold the customer's link, which is for the customer alone.
+        let isForCustomer = letter.copy == 0 && letter.forwarded == nil
+        let address = OutgoingMail.ascii(mail.sender.address)
+        let comesBackTo =
+            takesTags ? SentMail.returnAddress(address, messageID: mail.messageID) : address
+        return relay.send(
+            (isForCustomer ? mail : mail.withoutLinkSecrets()).bytes,
+            // Automatic acknowledgements have no return address, to prevent loops between
+            // autoresponders, except at a mailbox's server, which may demand one. An AI agent's
+            // reply does have one, so that a bounce can be added to the case.
+            from: letter.isAnswer ? comesBackTo : signsIn ? address : "",
+            orFrom: address,
+            to: letter.recipient,
+            domain: address.split(separator: "@").last.map(String.init) ?? ""
+        )
+    }
+
+    /// Files a sent reply in Sent, and shows a refused sign-in as the mailbox's problem.
+    private func note(
+        _ outcome: MailRelay.Outcome,
+        of mail: OutgoingMail,
+        _ letter: Letter,
+        sentFrom mailbox: Mailbox
+    ) async {
+        if outcome == .taken, letter.isAnswer, letter.copy == 0 {
+            sentCopies.add(mail, sentFrom: mailbox)
         }
-        do {
-            let secret =
-                secretPath.isEmpty ? "" : try String(contentsOfFile: secretPath, encoding: .utf8)
-            return MailRelay(
-                url: state.settings.mailRelay,
-                secret: secret.trimmingCharacters(in: .whitespacesAndNewlines)
-            )
-        } catch {
-            throw MailServerError("--mail-secret-file can't be read: \(error)")
+        var words = ""
+        switch outcome {
+        case .denied(let reason) where !mailbox.usesRelay: words = "no email is sent: \(reason)"
+        case .denied, .unavailable: return
+        case .taken, .refused, .postponed: break
         }
+        await accounts.report(words, as: \.sendingProblem, of: mailbox.address, log)
     }
 
     /// Returns the outcome for a mail when the relay is unavailable: retry in five seconds. The

@@ -25,6 +25,8 @@ struct MailboxService: Sendable {
                 $0.mailboxes = state.mailboxes.map { mailbox in
                     var shown = PBMailbox(mailbox)
                     shown.queue = state.queueID(ofMailbox: mailbox.address).rawValue
+                    shown.imports = mailbox.backlog?.imports ?? InboxSelection.Choice.all.rawValue
+                    if let backlog = mailbox.backlog { shown.inbox = PBInboxCounts(backlog) }
                     return shown
                 }
                 $0.providers = state.mailProviders.map(PBMailProvider.init)
@@ -33,6 +35,7 @@ struct MailboxService: Sendable {
         serve(&router, MailboxesMethods.put, put)
         serve(&router, MailboxesMethods.authorize, authorize)
         serve(&router, MailboxesMethods.putProvider, putProvider)
+        context.serveAdmin(&router, MailboxesMethods.chooseImports, since: 5, chooseImports)
         let tests = TestMails(accounts)
         serve(&router, MailboxesMethods.test) { request, _ in
             guard !state.isClosed else {
@@ -77,7 +80,7 @@ struct MailboxService: Sendable {
             }
             return try await connect(
                 mailbox,
-                for: request.mailbox.queue,
+                as: request,
                 MailAccount(user: mailbox.user, secret: request.password),
                 keeping: request.password,
                 by: actor
@@ -101,7 +104,10 @@ struct MailboxService: Sendable {
         let query = OAuthTokens.query([
             "response_type": "code", "client_id": provider.clientID,
             "redirect_uri": request.redirectUri, "scope": provider.scopes,
-            "login_hint": mailbox.user, "state": PageToken.encode(sealed),
+            "state": PageToken.encode(sealed),
+            // A shared mailbox has no sign-in of its own: the person who sends for it signs in.
+            "login_hint": mailbox.smtpUser.isEmpty || !request.smtpPassword.isEmpty
+                ? mailbox.user : mailbox.smtpUser,
             "code_challenge_method": "S256",
             "code_challenge": PageToken.encode(
                 SHA256Digest(hashing: Array(pending.verifier.utf8)).bytes
@@ -126,7 +132,7 @@ struct MailboxService: Sendable {
             )
         }
         let mailbox = try mailbox(pending.request.mailbox)
-        let (account, tokens) = try await accounts.grant(
+        let tokens = try await accounts.grant(
             [
                 "grant_type": "authorization_code", "code": request.code,
                 "code_verifier": pending.verifier, "redirect_uri": pending.request.redirectUri,
@@ -140,27 +146,68 @@ struct MailboxService: Sendable {
         }
         return try await connect(
             mailbox,
-            for: pending.request.mailbox.queue,
-            account,
+            as: pending.request,
+            MailAccount(user: mailbox.user, token: tokens.access),
             keeping: refresh,
             by: actor
         )
     }
 
-    /// Checks that signing in to the mailbox works, then stores the mailbox.
+    /// Checks that signing in to the mailbox works, creates its folders, and stores it.
     private func connect(
         _ mailbox: Mailbox,
-        for queue: String,
+        as request: PBPutMailboxRequest,
         _ account: MailAccount,
         keeping secret: String,
         by actor: Actor
     ) async throws -> PBPutMailboxResponse {
-        try await blocking { _ = try MailboxReaders.connect(mailbox, account) }
+        let choice = try InboxSelection.Choice(field: request.mailbox.imports)
+        let known = state.mailbox(mailbox.address)
+        let selection = InboxSelection(connectedAt: mailbox.connectedAt, context)
+        let survey = try await blocking {
+            let connection = try IMAPConnection(url: mailbox.imap, account: account)
+            for folder in [IMAPFolder.cases, .refused] { try connection.create(folder) }
+            try connection.select()
+            return known == nil ? try selection.survey(connection, choice: choice) : nil
+        }
         var sealed = mailbox
         sealed.secret = try context.secretKeys.seal(secret)
-        let queue = queue.isEmpty ? state.queueID(ofMailbox: mailbox.address) : QueueID(queue)
+        if !request.smtpPassword.isEmpty {
+            sealed.smtpSecret = try context.secretKeys.seal(request.smtpPassword)
+        }
+        // Below version 5 every email is imported, and an explicit other choice is refused.
+        if let survey, survey.leavesAny, state.clusterVersion >= 5 || choice != .undecided {
+            sealed.backlog = survey.backlog
+        }
+        sealed.choose(choice)
+        let name = request.mailbox.queue
+        let queue = name.isEmpty ? state.queueID(ofMailbox: mailbox.address) : QueueID(name)
         try await context.proposeSystem(.putMailbox(sealed, queue: queue), by: actor)
-        return PBPutMailboxResponse()
+        if known != nil { retryWaitingMail() }
+        return .with { if let survey { $0.inbox = PBInboxCounts(survey.backlog) } }
+    }
+
+    /// Sends the replies that waited for a corrected sign-in. If this fails, their own next attempt
+    /// sends them.
+    private func retryWaitingMail() {
+        for shard in context.shards {
+            context.propose(.retryDeliveries(of: nil, limit: MailService.retriesMax), to: shard) {
+                _ in
+            }
+        }
+    }
+
+    @Sendable private func chooseImports(
+        _ request: PBImportMailboxRequest,
+        _ actor: Actor
+    ) async throws -> PBDirectoryReceipt {
+        let choice = try InboxSelection.Choice(field: request.imports)
+        guard choice != .undecided else { throw WireError.invalid("imports", "is required") }
+        guard let mailbox = state.mailbox(request.address.lowercased()) else {
+            throw WireError.invalid("address", "is not a connected mailbox")
+        }
+        try await accounts.update(mailbox.address) { $0.choose(choice) }
+        return .with { $0.directoryVersion = state.directoryVersion }
     }
 
     private func mailbox(_ given: PBMailbox) throws -> Mailbox {
@@ -168,14 +215,26 @@ struct MailboxService: Sendable {
         else { throw WireError.invalid("address", "is not a mail address") }
         let provider = given.provider.isEmpty ? nil : try accounts.provider(given.provider)
         let known = state.mailbox(address)
+        let smtp = provider?.smtp ?? given.smtp
+        let usesRelay = given.usesRelay || smtp.isEmpty
+        guard !usesRelay || !state.settings.mailRelay.isEmpty else {
+            throw given.usesRelay
+                ? WireError.invalid("uses_relay", "needs the setting mail-relay, which is empty")
+                : WireError.invalid("smtp", "is required, unless the setting mail-relay is set")
+        }
+        _ = try InboxSelection.Choice(field: given.imports)
         return Mailbox(
             address: address,
             imap: try Self.server(provider?.imap ?? given.imap, "imap"),
-            smtp: try Self.server(provider?.smtp ?? given.smtp, "smtp"),
+            smtp: usesRelay ? "" : try Self.server(smtp, "smtp"),
             user: given.user.isEmpty ? address : given.user,
             provider: given.provider,
             connectedAt: known?.connectedAt ?? context.clock.now(),
-            takesTags: known?.takesTags ?? false
+            takesTags: known?.takesTags ?? false,
+            smtpUser: given.smtpUser,
+            usesRelay: usesRelay,
+            signedInAt: state.clusterVersion >= 5 ? context.clock.now() : .zero,
+            backlog: known?.backlog
         )
     }
 

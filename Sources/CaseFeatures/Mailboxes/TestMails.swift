@@ -57,26 +57,30 @@ final class TestMails: Sendable {
             let time = UInt32((ContinuousClock.now - start) / .milliseconds(1))
             note(mailbox) { $0.steps.append(.with { ($0.name, $0.milliseconds) = (name, time) }) }
         }
-        let account = try await accounts.account(of: mailbox)
-        let connection = try await blocking { try MailboxReaders.connect(mailbox, account) }
+        accounts.endPauses(of: mailbox)
+        let connection = try await accounts.connect(to: mailbox)
+        try await blocking { try connection.create(.cases) }
         done("signed-in")
         // First send the test mail to `name+tag@domain`. If it arrives, the mailbox works and also
         // accepts such tagged addresses.
         for isTagged in [true, false] {
             let mark = Hex.encode(ServiceContext.randomBytes(4))
             switch try await send(mark, mailbox, isTagged: isTagged, replyTo: replyTo) {
-            case .taken: done("sent")
+            case .taken:
+                done("sent")
+                try await accounts.noteWorkingSignIn(of: mailbox.address)
             case .refused where isTagged: continue
-            case .refused(let reason), .postponed(let reason), .unavailable(let reason):
+            case .refused(let reason), .postponed(let reason), .unavailable(let reason),
+                .denied(let reason):
                 throw MailServerError("sending failed: \(reason)")
             }
-            guard try await appears(mark, in: [nil, MailboxReaders.casesFolder], connection) else {
+            guard try await appears(mark, in: [.inbox, .cases], connection) else {
                 continue
             }
             done("arrived")
             try await accounts.update(mailbox.address) { $0.takesTags = isTagged }
             done(isTagged ? "tags" : "no-tags")
-            guard try await appears(mark, in: [MailboxReaders.casesFolder], connection) else {
+            guard try await appears(mark, in: [.cases], connection) else {
                 throw MailServerError(
                     "the mail is no case yet: older mail may be ahead of it in the inbox"
                 )
@@ -106,11 +110,12 @@ final class TestMails: Sendable {
             date: accounts.context.clock.now()
         )
         mail.replyTo = replyTo
-        let relay = MailRelay(url: mailbox.smtp, account: try await accounts.account(of: mailbox))
-        return try await blocking { [mail] in
+        return try await accounts.sending(from: mailbox) { [mail] relay in
             // Send the mail both from and to the tested address. Real replies are sent from a
             // `+tag` address, which some servers refuse even though they accept mail to it.
-            relay.send(mail.bytes, from: recipient, to: recipient, domain: domain)
+            try await blocking {
+                relay.send(mail.bytes, from: recipient, to: recipient, domain: domain)
+            }
         }
     }
 
@@ -118,7 +123,7 @@ final class TestMails: Sendable {
     /// the same subject.
     private func appears(
         _ mark: String,
-        in folders: [String?],
+        in folders: [IMAPFolder],
         _ connection: IMAPConnection
     ) async throws -> Bool {
         let deadline = ContinuousClock.now + Self.timeout
@@ -127,7 +132,9 @@ final class TestMails: Sendable {
                 try folders.contains { folder in
                     try connection.select(folder)
                     return try connection.search("SUBJECT \(mark)").contains { uid in
-                        try connection.fetch(uid).map { try MailParser.parse($0).report == nil }
+                        try connection.fetch(uid).map {
+                            try MailParser.parse($0.bytes).report == nil
+                        }
                             ?? false
                     }
                 }

@@ -1406,6 +1406,8 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
     /// An incoming mail's text with its quoted history; empty if the message has all of it. Unset for
     /// a mail that was stored before version 5, whose raw bytes must be parsed instead.
     package var fullText: String?
+    /// The time at which our mail server received the email. Zero if unknown.
+    package var arrivedAt: Timestamp
 
     package init(
         channel: Channel,
@@ -1416,7 +1418,8 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
         raw: [UInt8] = [],
         sentTo: String = "",
         html: String = "",
-        fullText: String? = nil
+        fullText: String? = nil,
+        arrivedAt: Timestamp = .zero
     ) {
         self.channel = channel
         self.externalKey = externalKey
@@ -1427,9 +1430,11 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
         self.sentTo = sentTo
         self.html = html
         self.fullText = fullText
+        self.arrivedAt = arrivedAt
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(10, self.arrivedAt)
         writer.optional(9, self.fullText)
         writer.plain(8, self.html)
         writer.plain(7, self.sentTo)
@@ -1451,6 +1456,7 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
         self.sentTo = try reader.plain(7)
         self.html = try reader.plain(8)
         self.fullText = try reader.optional(9)
+        self.arrivedAt = try reader.plain(10)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -1463,6 +1469,7 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
         guard left.sentTo.hasSameBytes(as: right.sentTo) else { return false }
         guard left.html.hasSameBytes(as: right.html) else { return false }
         guard left.fullText.hasSameBytes(as: right.fullText) else { return false }
+        guard left.arrivedAt == right.arrivedAt else { return false }
         return true
     }
 
@@ -1470,6 +1477,7 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
         var needed = ClusterVersion.first
         if !self.html.isProtoDefault { needed = max(needed, 3) }
         if self.fullText != nil { needed = max(needed, 5) }
+        if !self.arrivedAt.isProtoDefault { needed = max(needed, 5) }
         return needed
     }
 }

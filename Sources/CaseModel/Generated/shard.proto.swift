@@ -34,6 +34,30 @@ package struct StampedShardCommand: Hashable, Sendable, ProtoMessage {
     }
 }
 
+/// A time before which all email to one of a queue's mailboxes has been imported.
+package struct MailboxRead: Hashable, Sendable, ProtoMessage {
+    package var queue: QueueID
+    package var at: Timestamp
+
+    package init(
+        queue: QueueID,
+        at: Timestamp
+    ) {
+        self.queue = queue
+        self.at = at
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.at)
+        writer.plain(1, self.queue)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.queue = try reader.plain(1)
+        self.at = try reader.plain(2)
+    }
+}
+
 /// A command of a shard's log.
 package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// A command on one case. Its result is stored under its idempotency key.
@@ -102,6 +126,9 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// `held_through`. The restore may have lost a change that cancelled them, such as a customer's
     /// reply.
     case sweepAfterRestore(epoch: Epoch, asOf: Timestamp, limit: UInt32, heldThrough: Timestamp)
+    /// Like `sweep_after_restore`, but also skips the closings and reminders of a queue whose
+    /// mailboxes have not been read since those fell due, for three days at most.
+    case sweepReadMail(epoch: Epoch, asOf: Timestamp, limit: UInt32, heldThrough: Timestamp, reads: [MailboxRead])
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -128,6 +155,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case .sweepBeforeMail: 20
         case .erasePage: 21
         case .sweepAfterRestore: 22
+        case .sweepReadMail: 23
         }
     }
 
@@ -255,6 +283,14 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(22, since: end)
+        case .sweepReadMail(let value1, let value2, let value3, let value4, let value5):
+            let end = writer.count
+            writer.repeated(5, value5)
+            writer.plain(4, value4)
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(23, since: end)
         }
     }
 
@@ -364,6 +400,11 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             self = .sweepAfterRestore(epoch: try reader.plain(1), asOf: try reader.plain(2), limit: try reader.plain(3), heldThrough: try reader.plain(4))
             try reader.leave(outer)
             try reader.advance()
+        case 23:
+            let outer = try reader.enter()
+            self = .sweepReadMail(epoch: try reader.plain(1), asOf: try reader.plain(2), limit: try reader.plain(3), heldThrough: try reader.plain(4), reads: try reader.repeated(5))
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -393,6 +434,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case (.sweepBeforeMail(let left1, let left2, let left3), .sweepBeforeMail(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         case (.erasePage(let left1, let left2, let left3), .erasePage(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         case (.sweepAfterRestore(let left1, let left2, let left3, let left4), .sweepAfterRestore(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
+        case (.sweepReadMail(let left1, let left2, let left3, let left4, let left5), .sweepReadMail(let right1, let right2, let right3, let right4, let right5)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4 && left5 == right5
         default: return true
         }
     }
@@ -444,6 +486,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             needed = 4
         case .sweepAfterRestore(_, _, _, _):
             needed = 4
+        case .sweepReadMail(_, _, _, _, _):
+            needed = 5
         }
         return needed
     }

@@ -79,6 +79,8 @@ extension PBMailbox {
         self.connectedAt = value.connectedAt.rawValue
         self.problem = value.problem
         self.takesTags = value.takesTags
+        self.smtpUser = value.smtpUser
+        self.usesRelay = value.usesRelay
     }
 }
 

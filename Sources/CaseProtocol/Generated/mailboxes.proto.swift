@@ -13,7 +13,8 @@ public struct PBMailbox: Hashable, Sendable, CallMessage {
     public var queue: String = ""
     /// `imaps://HOST[:PORT]`, or `imap://` for STARTTLS. A bare host means port 993.
     public var imap: String = ""
-    /// `smtps://HOST[:PORT]`, or `smtp://` for STARTTLS. A bare host means port 587.
+    /// `smtps://HOST[:PORT]`, or `smtp://` for STARTTLS. A bare host means port 587. Empty, for a
+    /// mailbox with a password, sets `uses_relay`.
     public var smtp: String = ""
     /// The user name for signing in. If empty, the mail address is used.
     public var user: String = ""
@@ -22,15 +23,32 @@ public struct PBMailbox: Hashable, Sendable, CallMessage {
     public var provider: String = ""
     /// The time at which the mailbox was first connected, in milliseconds since 1970. Output only.
     public var connectedAt: Int64 = 0
-    /// The reason why the mailbox cannot be read, or empty if reading works. Output only.
+    /// The reasons why the mailbox cannot read, send or keep copies, in the server's own words. Empty
+    /// if all of that works. Output only.
     public var problem: String = ""
     /// True if a test mail showed that the mailbox receives mail sent to `name+tag@domain`. Output
     /// only.
     public var takesTags: Bool = false
+    /// The user name for sending, if it is not `user`. With OAuth, this person signs in. A shared
+    /// mailbox at Microsoft needs it.
+    public var smtpUser: String = ""
+    /// True if email leaves through the cluster's `mail-relay` and not through `smtp`.
+    public var usesRelay: Bool = false
+    /// Which of the emails that were in the inbox at the first connection become cases: `all`,
+    /// `unread` or `today`. Empty while the admin has not chosen: then only the unread ones since
+    /// the day before do. Later emails always become cases.
+    public var imports: String = ""
+    /// The emails that were in the inbox at the first connection. All zero if none was left out.
+    /// Output only.
+    public var inbox: PBInboxCounts = .init()
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.unlessEmpty(13, self.inbox)
+        writer.plain(12, self.imports)
+        writer.plain(11, self.usesRelay)
+        writer.plain(10, self.smtpUser)
         writer.plain(9, self.takesTags)
         writer.plain(8, self.problem)
         writer.plain(7, self.connectedAt)
@@ -52,9 +70,61 @@ public struct PBMailbox: Hashable, Sendable, CallMessage {
         self.connectedAt = try reader.plain(7)
         self.problem = try reader.plain(8)
         self.takesTags = try reader.plain(9)
+        self.smtpUser = try reader.plain(10)
+        self.usesRelay = try reader.plain(11)
+        self.imports = try reader.plain(12)
+        if let value: PBInboxCounts = try reader.optional(13) { self.inbox = value }
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "address", 2: "queue", 3: "imap", 4: "smtp", 5: "user", 6: "provider", 7: "connected_at", 8: "problem", 9: "takes_tags"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "address", 2: "queue", 3: "imap", 4: "smtp", 5: "user", 6: "provider", 7: "connected_at", 8: "problem", 9: "takes_tags", 10: "smtp_user", 11: "uses_relay", 12: "imports", 13: "inbox"] }
+}
+
+/// The number of emails that each value of `Mailbox.imports` selects.
+public struct PBInboxCounts: Hashable, Sendable, CallMessage {
+    /// All emails in the inbox.
+    public var all: UInt32 = 0
+    /// The unread ones.
+    public var unread: UInt32 = 0
+    /// Those that arrived on the day of the connection.
+    public var today: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.today)
+        writer.plain(2, self.unread)
+        writer.plain(1, self.all)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.all = try reader.plain(1)
+        self.unread = try reader.plain(2)
+        self.today = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "all", 2: "unread", 3: "today"] }
+}
+
+/// The admin's choice about the emails that were in an inbox when it was connected.
+public struct PBImportMailboxRequest: Hashable, Sendable, CallMessage {
+    /// The mailbox. Required.
+    public var address: String = ""
+    /// See `Mailbox.imports`. Required.
+    public var imports: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.imports)
+        writer.plain(1, self.address)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.address = try reader.plain(1)
+        self.imports = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "address", 2: "imports"] }
 }
 
 /// An OAuth 2 provider, and the application that the admin registered there.
@@ -141,10 +211,13 @@ public struct PBPutMailboxRequest: Hashable, Sendable, CallMessage {
     public var password: String = ""
     /// The URL to which the OAuth provider redirects the browser after sign-in. Used only with OAuth.
     public var redirectUri: String = ""
+    /// The password for sending, if it differs from `password`.
+    public var smtpPassword: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.smtpPassword)
         writer.plain(3, self.redirectUri)
         writer.plain(2, self.password)
         writer.unlessEmpty(1, self.mailbox)
@@ -154,27 +227,32 @@ public struct PBPutMailboxRequest: Hashable, Sendable, CallMessage {
         if let value: PBMailbox = try reader.optional(1) { self.mailbox = value }
         self.password = try reader.plain(2)
         self.redirectUri = try reader.plain(3)
+        self.smtpPassword = try reader.plain(4)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mailbox", 2: "password", 3: "redirect_uri"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mailbox", 2: "password", 3: "redirect_uri", 4: "smtp_password"] }
 }
 
 /// The result of connecting a mailbox. It says whether an OAuth sign-in is still needed.
 public struct PBPutMailboxResponse: Hashable, Sendable, CallMessage {
     /// The address at which the admin signs in; empty once the mailbox is connected.
     public var authorizeURL: String = ""
+    /// The emails in the inbox, if the mailbox was connected for the first time.
+    public var inbox: PBInboxCounts = .init()
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.unlessEmpty(2, self.inbox)
         writer.plain(1, self.authorizeURL)
     }
 
     public init(fields reader: inout ProtoReader) throws(DecodingFault) {
         self.authorizeURL = try reader.plain(1)
+        if let value: PBInboxCounts = try reader.optional(2) { self.inbox = value }
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "authorize_url"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "authorize_url", 2: "inbox"] }
 }
 
 /// The parameters that the provider added to the redirect address.
@@ -301,6 +379,7 @@ package enum MailboxesMethods {
     package static let list = ProtocolMethod<PBListMailboxesRequest, PBListMailboxesResponse>(path: "/casecluster.v1.Mailboxes/List")
     package static let put = ProtocolMethod<PBPutMailboxRequest, PBPutMailboxResponse>(path: "/casecluster.v1.Mailboxes/Put")
     package static let authorize = ProtocolMethod<PBAuthorizeRequest, PBPutMailboxResponse>(path: "/casecluster.v1.Mailboxes/Authorize")
+    package static let chooseImports = ProtocolMethod<PBImportMailboxRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Mailboxes/ChooseImports")
     package static let remove = ProtocolMethod<PBNameRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Mailboxes/Remove")
     package static let putProvider = ProtocolMethod<PBPutProviderRequest, PBDirectoryReceipt>(path: "/casecluster.v1.Mailboxes/PutProvider")
     package static let test = ProtocolMethod<PBTestMailboxRequest, PBTestMailboxResponse>(path: "/casecluster.v1.Mailboxes/Test")

@@ -494,10 +494,13 @@ public struct PBEntry: Hashable, Sendable, CallMessage {
     /// The text as HTML that is safe to embed. Empty for a plain-text message. Instead of `src`, each
     /// `img` element has `data-file` (an index into `attachments`) or `data-src` (a remote URL).
     public var html: String = ""
+    /// The time at which an email reached the mailbox, in milliseconds since 1970. 0 if unknown.
+    public var arrivedAt: Int64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(28, self.arrivedAt)
         writer.plain(27, self.html)
         writer.repeated(26, self.chat)
         writer.plain(25, self.linkSentTo)
@@ -539,9 +542,10 @@ public struct PBEntry: Hashable, Sendable, CallMessage {
         self.linkSentTo = try reader.plain(25)
         self.chat = try reader.repeated(26)
         self.html = try reader.plain(27)
+        self.arrivedAt = try reader.plain(28)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 5: "actor", 6: "role", 7: "action", 8: "staff_only", 9: "text", 10: "field", 11: "from", 12: "to", 13: "attachments", 14: "interaction", 15: "has_raw", 16: "actor_name", 25: "link_sent_to", 26: "chat", 27: "html"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 5: "actor", 6: "role", 7: "action", 8: "staff_only", 9: "text", 10: "field", 11: "from", 12: "to", 13: "attachments", 14: "interaction", 15: "has_raw", 16: "actor_name", 25: "link_sent_to", 26: "chat", 27: "html", 28: "arrived_at"] }
 }
 
 /// A line of a chat.

@@ -21,11 +21,41 @@ struct TimerTable {
         var mask: Int64 { kinds.reduce(0) { $0 | 1 << $1.rawValue } }
     }
 
+    /// Holds the closings and reminders that fell due after their queue's mailboxes were last read.
+    struct UnreadMail {
+        /// The longest wait. A mailbox that nobody repairs must not keep cases open for ever.
+        static let waitMax = TimeSpan.days(3)
+        /// A mailbox that was read this recently works, and is read again at once.
+        private static let workingAge = TimeSpan.seconds(60)
+
+        private let reads: [MailboxRead]
+        private let now: Timestamp
+        /// The time to look at the skipped timers again. Nil if none was skipped.
+        private(set) var retryAt: Timestamp?
+
+        init(_ reads: [MailboxRead], now: Timestamp) { (self.reads, self.now) = (reads, now) }
+
+        fileprivate func mayHold(_ timer: CaseTimer) -> Bool {
+            !reads.isEmpty && Hold.beforeMail.kinds.contains(timer.kind) && timer.at <= now
+                && timer.at + Self.waitMax > now
+        }
+
+        fileprivate mutating func holds(_ timer: CaseTimer, in queue: String) -> Bool {
+            let own = reads.lazy.filter { $0.queue.rawValue.hasSameBytes(as: queue) }
+            guard let readAt = own.map(\.at).min(), readAt < timer.at else { return false }
+            let works = readAt + Self.workingAge > now
+            let next = now + TimeSpan(milliseconds: works ? 400 : 5_000)
+            retryAt = min(retryAt ?? next, next)
+            return true
+        }
+    }
+
     static let firstSQL = "SELECT min(at) FROM timers"
     private let insert: PreparedStatement
     private let delete: PreparedStatement
     private let selectDue: PreparedStatement
     private let selectFirst: PreparedStatement
+    private let selectQueue: PreparedStatement
 
     init(_ db: Database) throws(StoreError) {
         insert = try PreparedStatement(
@@ -39,11 +69,12 @@ struct TimerTable {
         selectDue = try PreparedStatement(
             db,
             """
-            SELECT at, case_id, kind FROM timers WHERE at <= ?1 AND (at > ?4 OR (1 << kind) & ?3 = 0)
-            ORDER BY at, case_id, kind LIMIT ?2
+            SELECT at, case_id, kind FROM timers WHERE at <= ?1 AND (at > ?3 OR (1 << kind) & ?2 = 0)
+            ORDER BY at, case_id, kind
             """
         )
         selectFirst = try PreparedStatement(db, Self.firstSQL)
+        selectQueue = try PreparedStatement(db, "SELECT queue FROM cases WHERE id = ?")
     }
 
     /// Replaces a case's timers.
@@ -76,23 +107,32 @@ struct TimerTable {
     func due(
         asOf instant: Timestamp,
         limit: Int,
-        hold: Hold
+        hold: Hold,
+        unread: inout UnreadMail
     ) throws(StoreError) -> [(timer: CaseTimer, id: CaseID)] {
+        defer { selectDue.reset() }
         selectDue.bind(1, instant)
-        selectDue.bind(2, Int64(limit))
         // Skip the timers selected by `hold`. They assume that the customer has not replied, but a
         // reply may still be unread in a mailbox.
-        selectDue.bind(3, hold.mask)
-        selectDue.bind(4, hold.through)
+        selectDue.bind(2, hold.mask)
+        selectDue.bind(3, hold.through)
         var found: [(timer: CaseTimer, id: CaseID)] = []
-        while try selectDue.step() {
+        while found.count < limit, try selectDue.step() {
             guard let kind = CaseTimer.Kind(rawValue: UInt8(clamping: selectDue.integer(2))) else {
                 throw .corrupt(detail: "a timer of an unknown kind")
             }
             let timer = CaseTimer(at: selectDue.instant(0), kind: kind)
-            found.append((timer, try selectDue.caseID(1)))
+            let id = try selectDue.caseID(1)
+            if unread.mayHold(timer), unread.holds(timer, in: try queue(of: id)) { continue }
+            found.append((timer, id))
         }
         return found
+    }
+
+    private func queue(of id: CaseID) throws(StoreError) -> String {
+        defer { selectQueue.reset() }
+        selectQueue.bind(1, id)
+        return try selectQueue.step() ? selectQueue.text(0) : ""
     }
 
     /// Returns the due time of the earliest timer.

@@ -1657,6 +1657,22 @@ package struct Mailbox: Hashable, Sendable, ProtoMessage {
     /// True after a restore from backup, until the mail that arrived since `emptied_at` has been
     /// imported again.
     package var needsRereading: Bool
+    package var smtpUser: String
+    /// The password for sending, encrypted like `secret`. Empty if `secret` serves for sending too.
+    package var smtpSecret: [UInt8]
+    package var usesRelay: Bool
+    /// The last time at which an admin proved the sign-in. A change ends the pause after a refusal.
+    package var signedInAt: Timestamp
+    /// Nil if every email in the inbox is imported.
+    package var backlog: InboxBacklog?
+    /// The emails whose import was begun and has not ended.
+    package var begun: [BegunMail]
+    /// The last time at which an email was refused because its import never finished.
+    package var gaveUpAt: Timestamp
+    /// The parts of `problem`. Different nodes report and clear them.
+    package var readingProblem: String
+    package var sendingProblem: String
+    package var sentFolderProblem: String
 
     package init(
         address: String = "",
@@ -1669,7 +1685,17 @@ package struct Mailbox: Hashable, Sendable, ProtoMessage {
         problem: String = "",
         takesTags: Bool = false,
         emptiedAt: Timestamp = .zero,
-        needsRereading: Bool = false
+        needsRereading: Bool = false,
+        smtpUser: String = "",
+        smtpSecret: [UInt8] = [],
+        usesRelay: Bool = false,
+        signedInAt: Timestamp = .zero,
+        backlog: InboxBacklog? = nil,
+        begun: [BegunMail] = [],
+        gaveUpAt: Timestamp = .zero,
+        readingProblem: String = "",
+        sendingProblem: String = "",
+        sentFolderProblem: String = ""
     ) {
         self.address = address
         self.imap = imap
@@ -1682,9 +1708,29 @@ package struct Mailbox: Hashable, Sendable, ProtoMessage {
         self.takesTags = takesTags
         self.emptiedAt = emptiedAt
         self.needsRereading = needsRereading
+        self.smtpUser = smtpUser
+        self.smtpSecret = smtpSecret
+        self.usesRelay = usesRelay
+        self.signedInAt = signedInAt
+        self.backlog = backlog
+        self.begun = begun
+        self.gaveUpAt = gaveUpAt
+        self.readingProblem = readingProblem
+        self.sendingProblem = sendingProblem
+        self.sentFolderProblem = sentFolderProblem
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(21, self.sentFolderProblem)
+        writer.plain(20, self.sendingProblem)
+        writer.plain(19, self.readingProblem)
+        writer.plain(18, self.gaveUpAt)
+        writer.repeated(17, self.begun)
+        writer.optional(16, self.backlog)
+        writer.plain(15, self.signedInAt)
+        writer.plain(14, self.usesRelay)
+        writer.plain(13, self.smtpSecret)
+        writer.plain(12, self.smtpUser)
         writer.plain(11, self.needsRereading)
         writer.plain(10, self.emptiedAt)
         writer.plain(9, self.takesTags)
@@ -1710,6 +1756,16 @@ package struct Mailbox: Hashable, Sendable, ProtoMessage {
         self.takesTags = try reader.plain(9)
         self.emptiedAt = try reader.plain(10)
         self.needsRereading = try reader.plain(11)
+        self.smtpUser = try reader.plain(12)
+        self.smtpSecret = try reader.plain(13)
+        self.usesRelay = try reader.plain(14)
+        self.signedInAt = try reader.plain(15)
+        self.backlog = try reader.optional(16)
+        self.begun = try reader.repeated(17)
+        self.gaveUpAt = try reader.plain(18)
+        self.readingProblem = try reader.plain(19)
+        self.sendingProblem = try reader.plain(20)
+        self.sentFolderProblem = try reader.plain(21)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -1724,6 +1780,16 @@ package struct Mailbox: Hashable, Sendable, ProtoMessage {
         guard left.takesTags == right.takesTags else { return false }
         guard left.emptiedAt == right.emptiedAt else { return false }
         guard left.needsRereading == right.needsRereading else { return false }
+        guard left.smtpUser.hasSameBytes(as: right.smtpUser) else { return false }
+        guard left.smtpSecret == right.smtpSecret else { return false }
+        guard left.usesRelay == right.usesRelay else { return false }
+        guard left.signedInAt == right.signedInAt else { return false }
+        guard left.backlog == right.backlog else { return false }
+        guard left.begun == right.begun else { return false }
+        guard left.gaveUpAt == right.gaveUpAt else { return false }
+        guard left.readingProblem.hasSameBytes(as: right.readingProblem) else { return false }
+        guard left.sendingProblem.hasSameBytes(as: right.sendingProblem) else { return false }
+        guard left.sentFolderProblem.hasSameBytes(as: right.sentFolderProblem) else { return false }
         return true
     }
 
@@ -1731,7 +1797,102 @@ package struct Mailbox: Hashable, Sendable, ProtoMessage {
         var needed = ClusterVersion.first
         if !self.emptiedAt.isProtoDefault { needed = max(needed, 4) }
         if !self.needsRereading.isProtoDefault { needed = max(needed, 4) }
+        if !self.smtpUser.isProtoDefault { needed = max(needed, 5) }
+        if !self.smtpSecret.isProtoDefault { needed = max(needed, 5) }
+        if !self.usesRelay.isProtoDefault { needed = max(needed, 5) }
+        if !self.signedInAt.isProtoDefault { needed = max(needed, 5) }
+        if self.backlog != nil { needed = max(needed, 5) }
+        if !self.begun.isEmpty { needed = max(needed, 5) }
+        if !self.gaveUpAt.isProtoDefault { needed = max(needed, 5) }
+        if !self.readingProblem.isProtoDefault { needed = max(needed, 5) }
+        if !self.sendingProblem.isProtoDefault { needed = max(needed, 5) }
+        if !self.sentFolderProblem.isProtoDefault { needed = max(needed, 5) }
         return needed
+    }
+}
+
+/// The emails that were in an inbox when it was connected.
+package struct InboxBacklog: Hashable, Sendable, ProtoMessage {
+    /// The inbox's UIDVALIDITY, and its highest UID.
+    package var uidValidity: UInt32
+    package var lastUid: UInt32
+    /// The admin's answer; see `v1.Mailbox.imports`.
+    package var imports: String
+    package var all: UInt32
+    package var unread: UInt32
+    package var today: UInt32
+
+    package init(
+        uidValidity: UInt32 = 0,
+        lastUid: UInt32 = 0,
+        imports: String = "",
+        all: UInt32 = 0,
+        unread: UInt32 = 0,
+        today: UInt32 = 0
+    ) {
+        self.uidValidity = uidValidity
+        self.lastUid = lastUid
+        self.imports = imports
+        self.all = all
+        self.unread = unread
+        self.today = today
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.today)
+        writer.plain(5, self.unread)
+        writer.plain(4, self.all)
+        writer.plain(3, self.imports)
+        writer.plain(2, self.lastUid)
+        writer.plain(1, self.uidValidity)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.uidValidity = try reader.plain(1)
+        self.lastUid = try reader.plain(2)
+        self.imports = try reader.plain(3)
+        self.all = try reader.plain(4)
+        self.unread = try reader.plain(5)
+        self.today = try reader.plain(6)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.uidValidity == right.uidValidity else { return false }
+        guard left.lastUid == right.lastUid else { return false }
+        guard left.imports.hasSameBytes(as: right.imports) else { return false }
+        guard left.all == right.all else { return false }
+        guard left.unread == right.unread else { return false }
+        guard left.today == right.today else { return false }
+        return true
+    }
+}
+
+/// An email whose import was begun. The record outlives a crash or a change of coordinator.
+package struct BegunMail: Hashable, Sendable, ProtoMessage {
+    package var uidValidity: UInt32
+    package var uid: UInt32
+    package var attempts: UInt32
+
+    package init(
+        uidValidity: UInt32 = 0,
+        uid: UInt32 = 0,
+        attempts: UInt32 = 0
+    ) {
+        self.uidValidity = uidValidity
+        self.uid = uid
+        self.attempts = attempts
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.attempts)
+        writer.plain(2, self.uid)
+        writer.plain(1, self.uidValidity)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.uidValidity = try reader.plain(1)
+        self.uid = try reader.plain(2)
+        self.attempts = try reader.plain(3)
     }
 }
 

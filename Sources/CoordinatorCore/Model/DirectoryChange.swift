@@ -137,7 +137,8 @@ extension SystemState {
         case .token: token(name).map { .token($0) }
         // Remove all secrets, even encrypted ones, because the audit trail is kept after a
         // mailbox's credentials are deleted.
-        case .mailbox: mailbox(name).map { .mailbox(Self.without(\.secret, $0)) }
+        case .mailbox:
+            mailbox(name).map { .mailbox(Self.without(\.smtpSecret, Self.without(\.secret, $0))) }
         case .provider: providerTable[TextKey(name)].map { .provider(Self.without(\.secret, $0)) }
         case .backup:
             backup.map {

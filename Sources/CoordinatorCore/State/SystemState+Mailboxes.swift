@@ -74,6 +74,11 @@ extension SystemState {
     }
 
     mutating func update(_ old: Mailbox, to new: Mailbox) throws(SystemRefusal) -> String {
+        var (old, new) = (old, new)
+        // The reader changes `begun` for each email. That must not defeat other nodes' updates.
+        if old.begun == new.begun, let begun = mailbox(new.address)?.begun {
+            (old.begun, new.begun) = (begun, begun)
+        }
         guard mailbox(new.address) == old else {
             throw .directoryChanged(current: meta.directoryVersion)
         }

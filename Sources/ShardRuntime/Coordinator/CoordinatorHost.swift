@@ -7,6 +7,18 @@ import RaftCore
 import ReplicaDriver
 import Synchronization
 
+/// Tells the coordinator how far the mailboxes have been read. A customer's reply that waits there
+/// would cancel a closing or a reminder.
+package protocol MailboxProgress: Sendable {
+    /// Below cluster version 5: true while a new coordinator waits for its first read of every
+    /// mailbox.
+    var awaitsMail: Bool { get }
+    /// One item for each mailbox.
+    var reads: [MailboxRead] { get }
+    /// Reads the working mailboxes at once, because a timer may be waiting for that.
+    func readNow()
+}
+
 /// Runs the coordinator while this node leads the system group. `Coordinator` itself does no I/O,
 /// so this class sends it ticks, proposes its commands and gives it the results. Confined to the
 /// system replica's event loop.
@@ -46,9 +58,8 @@ package final class CoordinatorHost: ShardListener {
     private let eventLoop: any EventLoop
     private let state: NIOLoopBoundBox<LoopState>
 
-    /// Returns true while mailboxes may hold unread customer replies. The coordinator closes no
-    /// cases and sends no reminders during that time.
-    package let awaitsMail = Mutex<@Sendable () -> Bool>({ false })
+    /// The mailboxes that closings and reminders wait for.
+    package let mailboxes = Mutex<(any MailboxProgress)?>(nil)
 
     /// - Parameters:
     ///   - node: This node's ID.
@@ -287,7 +298,17 @@ package final class CoordinatorHost: ShardListener {
     /// not been fetched yet, or after a restore. The command then skips the timers that such a
     /// reply could have cancelled.
     private func sweep(_ epoch: Epoch, asOf: Timestamp, limit: UInt32) -> ShardCommand {
-        let awaitsMail = awaitsMail.withLock { $0 }()
+        let mailboxes = mailboxes.withLock { $0 }
+        if system.machine.state.clusterVersion >= 5, let reads = mailboxes?.reads, !reads.isEmpty {
+            return .sweepReadMail(
+                epoch: epoch,
+                asOf: asOf,
+                limit: limit,
+                heldThrough: system.machine.state.recentOpening(at: asOf) ?? .zero,
+                reads: reads
+            )
+        }
+        let awaitsMail = mailboxes?.awaitsMail == true
         if let opened = system.machine.state.recentOpening(at: asOf) {
             return .sweepAfterRestore(
                 epoch: epoch,
@@ -309,7 +330,13 @@ package final class CoordinatorHost: ShardListener {
         guard case .page(let count, _, let next) = answer else { return meters.sweepsFailed.add() }
         meters.sweepsTold.add()
         meters.sweptCases.add(UInt64(count))
-        guard case .sweep = command else { return }
+        switch command {
+        case .sweep: break
+        case .sweepReadMail(_, let asOf, _, _, _):
+            // A shard asks to be swept again this soon if a timer waits for a working mailbox.
+            if let next, next < asOf + .seconds(1) { mailboxes.withLock { $0 }?.readNow() }
+        default: return
+        }
         if count > 0, let due = state.value.due[shard] {
             let late = max(0, clock.now().rawValue - due.rawValue)
             meters.sweepLateness.observe(nanoseconds: UInt64(late) * 1_000_000)

@@ -346,7 +346,7 @@ extension ShardCommand {
             epoch
         case .onCase, .claim, .recordClaim, .closeQueue, .beginDelivery, .endDelivery,
             .allowAutomatic, .refuseMail, .setService, .retryDeliveries, .raiseVersion, .putChunk,
-            .sweepBeforeMail, .sweepAfterRestore:
+            .sweepBeforeMail, .sweepAfterRestore, .sweepReadMail:
             nil
         }
     }
