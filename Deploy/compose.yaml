@@ -42,7 +42,7 @@ x-node: &node
     context: ..
     dockerfile: Deploy/Containerfile
   extra_hosts: *hosts
-  # The script waits for `init`; see its comment for the reason.
+  # The script waits for `init`, and gives casectl the new admin token after a restore.
   entrypoint: ["start-node"]
   # A node that exits is restarted with all acknowledged data. A node that is damaged (65), removed
   # (77) or misconfigured (78) keeps exiting: read its log and see Deploy/runbooks.
@@ -98,6 +98,8 @@ services:
       - data-1:/var/lib/casenode
       - tls-1:/etc/casecluster/tls:ro
       - backups:/var/backups/casecluster
+      - keys:/etc/casecluster/keys:ro
+      - client:/etc/casecluster/client
     ports:
       - "127.0.0.1:${CASECLUSTER_PORT_1:-7401}:7400"
       - "127.0.0.1:${CASECLUSTER_DESK_1:-7481}:7480"
@@ -116,6 +118,8 @@ services:
       - data-2:/var/lib/casenode
       - tls-2:/etc/casecluster/tls:ro
       - backups:/var/backups/casecluster
+      - keys:/etc/casecluster/keys:ro
+      - client:/etc/casecluster/client
     ports:
       - "127.0.0.1:${CASECLUSTER_PORT_2:-7402}:7400"
       - "127.0.0.1:${CASECLUSTER_DESK_2:-7482}:7480"
@@ -134,6 +138,8 @@ services:
       - data-3:/var/lib/casenode
       - tls-3:/etc/casecluster/tls:ro
       - backups:/var/backups/casecluster
+      - keys:/etc/casecluster/keys:ro
+      - client:/etc/casecluster/client
     ports:
       - "127.0.0.1:${CASECLUSTER_PORT_3:-7403}:7400"
       - "127.0.0.1:${CASECLUSTER_DESK_3:-7483}:7480"
@@ -158,6 +164,8 @@ services:
       - data-4:/var/lib/casenode
       - tls-4:/etc/casecluster/tls:ro
       - backups:/var/backups/casecluster
+      - keys:/etc/casecluster/keys:ro
+      - client:/etc/casecluster/client
     ports:
       - "127.0.0.1:${CASECLUSTER_PORT_4:-7404}:7400"
 
@@ -185,6 +193,11 @@ services:
     profiles:
       - tools
     entrypoint: ["casectl"]
+    # The container is removed after each command. Files that casectl writes, such as a backup's key,
+    # therefore go to a volume, and /tmp takes none.
+    working_dir: /etc/casecluster/keys
+    tmpfs:
+      - /tmp:ro,size=1m
     extra_hosts: *hosts
     environment:
       CASECTL_SERVER: node1:7400,node2:7400,node3:7400
@@ -192,6 +205,7 @@ services:
       CASECTL_TOKEN_FILE: /etc/casecluster/client/admin.token
     volumes:
       - client:/etc/casecluster/client:ro
+      - keys:/etc/casecluster/keys
     healthcheck:
       disable: true
 
@@ -212,5 +226,7 @@ volumes:
   tls-4:
   # A backup target that all nodes see. It is on the same machine, so copy it elsewhere or use S3.
   backups:
+  # The backup's key. Keep a copy on another machine: see Deploy/backup.md.
+  keys:
   authority:
   client:

@@ -62,7 +62,7 @@ struct NodeCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             let address = NodeFolder.address(peerAddress)
-            let authority = try to.map { _ in try signingDirectory() }
+            let authority = try to.map { _ in try global.signingDirectory() }
             let added = try await session.client.addNode(id, peerAddress: address)
             let entry = NodeEntry(id: id, lost: nil, added: added, folder: to)
             if let to, let authority {
@@ -73,30 +73,6 @@ struct NodeCommand: AsyncParsableCommand {
             let runs = added.nodes.contains { $0.nodeID == id && $0.alive }
             if !runs || session.format == .json { try await entry.show(session) }
             if !noWait { try await NodeFollower(session: session, node: id).run() }
-        }
-
-        /// Returns the directory of the CA that will sign the new node's certificate. Throws if the
-        /// CA's key is missing, so call this before adding the node to the cluster.
-        ///
-        /// If a node on this machine has created its own peer certificate (`peer.pem`), that node's
-        /// CA is used. Otherwise the CA that casectl trusts is used.
-        private func signingDirectory() throws -> String {
-            let own = global.dataDirectory() + "/tls"
-            let files = FileManager.default
-            let isOwn = files.fileExists(atPath: own + "/peer.pem")
-            let roots = isOwn ? own + "/ca.pem" : global.trustedRoots() ?? own + "/ca.pem"
-            let directory = URL(filePath: roots).deletingLastPathComponent().path
-            guard files.isReadableFile(atPath: directory + "/ca.key") else {
-                throw Failure(
-                    .badInput,
-                    """
-                    --to: there is no ca.key in \(directory) to sign the node's certificate: run \
-                    this where the first node was started, or omit --to and create a certificate \
-                    with casectl tls node
-                    """
-                )
-            }
-            return directory
         }
     }
 
@@ -131,6 +107,15 @@ struct NodeCommand: AsyncParsableCommand {
         )
         var peerAddress: String
 
+        @Option(
+            help: ArgumentHelp(
+                "Write the new node's configuration and certificates to this folder, as `node join` does.",
+                valueName: "folder"
+            ),
+            completion: .directory
+        )
+        var to: String?
+
         @Flag(help: "Do not wait until it has taken over.")
         var noWait = false
 
@@ -143,15 +128,43 @@ struct NodeCommand: AsyncParsableCommand {
         }
 
         func run(_ session: Session) async throws {
-            let added = try await session.client.addNode(
-                id,
-                peerAddress: NodeFolder.address(peerAddress),
-                replacing: lost
-            )
-            let entry = NodeEntry(id: id, lost: lost, added: added, folder: nil)
+            let address = NodeFolder.address(peerAddress)
+            let authority = try to.map { _ in try global.signingDirectory() }
+            let added = try await session.client.addNode(id, peerAddress: address, replacing: lost)
+            let entry = NodeEntry(id: id, lost: lost, added: added, folder: to)
+            if let to, let authority {
+                try NodeFolder(path: to, id: id)
+                    .write(added, join: entry.join, address: address, authority: authority)
+            }
             try await entry.show(session)
             if !noWait { try await NodeFollower(session: session, node: id).run() }
         }
+    }
+}
+
+extension GlobalOptions {
+    /// Returns the directory of the CA that will sign the new node's certificate. Throws if the
+    /// CA's key is missing, so call this before adding the node to the cluster.
+    ///
+    /// If a node on this machine has created its own peer certificate (`peer.pem`), that node's
+    /// CA is used. Otherwise the CA that casectl trusts is used.
+    fileprivate func signingDirectory() throws -> String {
+        let own = dataDirectory() + "/tls"
+        let files = FileManager.default
+        let isOwn = files.fileExists(atPath: own + "/peer.pem")
+        let roots = isOwn ? own + "/ca.pem" : trustedRoots() ?? own + "/ca.pem"
+        let directory = URL(filePath: roots).deletingLastPathComponent().path
+        guard files.isReadableFile(atPath: directory + "/ca.key") else {
+            throw Failure(
+                .badInput,
+                """
+                --to: there is no ca.key in \(directory) to sign the node's certificate: run \
+                this where the first node was started, or omit --to and create a certificate \
+                with casectl tls node
+                """
+            )
+        }
+        return directory
     }
 }
 
