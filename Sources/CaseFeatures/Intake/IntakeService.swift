@@ -19,6 +19,7 @@ struct IntakeService: Sendable {
 
     let context: ServiceContext
     let gate = KeyedLock()
+    let parsers = ParserThreads()
 
     func register(in router: inout RPCRouter) {
         context.serve(&router, IntakeMethods.submit, submit)
@@ -136,7 +137,7 @@ struct IntakeService: Sendable {
         return try await parseOnThread(Array(given), as: way)
     }
 
-    /// Parses on a reader thread: a large mail takes milliseconds.
+    /// Parses on the threads for parsing, so that slow input holds up no read.
     private func parseOnThread(
         _ bytes: [UInt8],
         as way: IncomingContact.Way
@@ -149,7 +150,7 @@ struct IntakeService: Sendable {
             forms: state.settings.mailForms
         )
         do {
-            return try await context.readers.runIfActive {
+            return try await parsers.run(bytes: bytes.count) {
                 switch way {
                 case .email:
                     return try MailParser.parse(
@@ -163,6 +164,8 @@ struct IntakeService: Sendable {
                     return (try CallParser.parse(bytes, countryCode: code), bytes)
                 }
             }
+        } catch let full as ParserThreads.Full {
+            throw WireError(ReplicaFailure.overloaded(inFlight: full.waiting, limit: full.waiting))
         } catch let error as IntakeError {
             throw WireError(
                 code: WireError.Code.invalidArgument,
