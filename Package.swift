@@ -114,7 +114,7 @@ let shellTargets: [Target] = [
         name: "CaseFeatures",
         dependencies: [
             "ClusterPrimitives", "CaseModel", "CoordinatorCore", "CaseProtocol", "CaseStore", "RPC",
-            "ShardRuntime", "CaseDelivery", "CaseBackup", nio, nioPosix, logging,
+            "ShardRuntime", "CaseDelivery", "CaseBackup", "HTTP2Transport", nio, nioPosix, logging,
         ]
     ),
     .target(

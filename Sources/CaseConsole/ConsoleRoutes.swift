@@ -173,6 +173,9 @@ struct ConsoleRoutes: Sendable {
                 form
             )
         }
+        page(router, "problems") { session, _, _ in
+            html(ProblemBanner.html(session.me.problems, session))
+        }
         page(router, "events") { session, request, _ in events(session, request) }
         addFiles(to: router)
         addMailboxes(to: router)
@@ -250,7 +253,9 @@ struct ConsoleRoutes: Sendable {
     /// Asks the cluster which user the token belongs to, and marks the HTTP connection as a
     /// customer or staff connection.
     private func identify(_ token: String) async throws -> Principal {
-        try await HTTP1Connection.identify(as: { $0.role == .requester ? .customer : .staff }) {
+        try await HTTP1Connection.identify { (me: Principal) in
+            .init(me.role == .requester ? .customer : .staff, name: me.quotaName)
+        } _: {
             try await client.me(options: CaseCallOptions(token: token))
         }
     }

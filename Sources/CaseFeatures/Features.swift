@@ -1,6 +1,7 @@
 import CaseDelivery
 import CaseModel
 import CaseProtocol
+import CoordinatorCore
 import Logging
 import RPC
 import ShardRuntime
@@ -29,6 +30,7 @@ package final class Features: Sendable {
     private let mailboxes: MailboxReaders
     private let rules: ServiceRules
     private let upgrades: Upgrades
+    private let problems: ProblemReports
     package let backup: BackupJobs
     private let absent: AbsentOwners<ShardMachine>
 
@@ -39,6 +41,7 @@ package final class Features: Sendable {
     ///   - mailSecretPath: the file with the mail relay's password or token. Empty if there is
     ///     none.
     ///   - scratchPath: the directory for temporary copies of stores.
+    ///   - machineProblems: returns the problems of this node's disk and certificates.
     ///   - meters: the metrics that count sent mail.
     ///   - logger: receives messages for the operator.
     package init(
@@ -47,6 +50,7 @@ package final class Features: Sendable {
         cluster: ClusterService,
         mailSecretPath: String,
         scratchPath: String,
+        machineProblems: @escaping @Sendable () -> [Problem],
         meters: NodeMeters,
         logger: Logger
     ) {
@@ -74,6 +78,12 @@ package final class Features: Sendable {
         )
         rules = ServiceRules(context: context, log: SparseLog(logger))
         upgrades = Upgrades(context: context, log: SparseLog(logger))
+        problems = ProblemReports(
+            context: context,
+            backup: backup,
+            machine: machineProblems,
+            log: SparseLog(logger)
+        )
         absent = AbsentOwners(
             context.shards,
             presence: context.presence,
@@ -128,8 +138,9 @@ package final class Features: Sendable {
         async let reading: Void = mailboxes.run()
         async let filing: Void = sentCopies.run()
         async let shipping: Void = backup.run()
+        async let reporting: Void = problems.run()
         await rules.run()
-        _ = await (spreading, reading, shipping)
+        _ = await (spreading, reading, shipping, reporting)
         absent.stop()
         await mail.stop()
         await filing

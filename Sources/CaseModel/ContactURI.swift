@@ -66,6 +66,12 @@ package enum ContactURI {
         return "mailto:" + address[..<plus] + address[at...]
     }
 
+    /// Returns the name under which a principal counts toward limits. All plus addresses of one
+    /// mailbox share it, because they cost their owner nothing.
+    package static func quotaName(_ principal: String) -> String {
+        withoutTag(principal) ?? principal
+    }
+
     /// Returns the URI of a recipient. Depending on the channel, `text` is a mail address, a phone
     /// number or a widget name.
     package static func recipient(_ text: String, on channel: Channel) -> String? {

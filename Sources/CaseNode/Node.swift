@@ -219,6 +219,7 @@ package final class Node: Service, Sendable {
             ),
             mailSecretPath: configuration.mailSecretPath,
             scratchPath: parts.directory.scratchPath,
+            machineProblems: { parts.machineProblems },
             meters: parts.meters,
             logger: parts.logger
         )
@@ -271,9 +272,11 @@ package final class Node: Service, Sendable {
         reconciler.start()
         work = Task { [features] in await features.work() }
         let livenessCheck = LivenessCheck(loops: group, log: log, meters: parts.meters)
+        let readerCheck = LivenessCheck(readers: parts.readers)
         operations.health.started(
             NodeHealth.Running(
                 livenessCheck: livenessCheck,
+                readerCheck: readerCheck,
                 context: context,
                 metrics: MetricSources(
                     meters: parts.meters,
@@ -294,7 +297,7 @@ package final class Node: Service, Sendable {
                 )
             )
         )
-        operations.watch(livenessCheck)
+        operations.watch([livenessCheck, readerCheck])
     }
 
     /// Returns whether a token is valid. Even the initial admin token may have been revoked.

@@ -68,6 +68,18 @@ enum ShardSchema {
             4,
             "CREATE INDEX archived_kept ON archived (closed_at, id) WHERE status = 9 AND closed_at IS NOT NULL"
         ),
+        (
+            5,
+            """
+            CREATE TABLE uploads (
+                case_id INTEGER NOT NULL, holder BLOB NOT NULL, file BLOB NOT NULL,
+                bytes INTEGER NOT NULL, at INTEGER NOT NULL, customers INTEGER NOT NULL,
+                attached INTEGER NOT NULL,
+                PRIMARY KEY (case_id, holder, file)
+            ) WITHOUT ROWID;
+            CREATE INDEX uploads_unattached ON uploads (file) WHERE attached = 0
+            """
+        ),
     ]
 
     /// The tables of the first version.
@@ -226,5 +238,6 @@ enum ShardSchema {
         ("service", "id"),
         ("figures", "quarter, queue, team, agent, channel"),
         ("chunks", "file, number"), ("file_uses", "case_id, file"),
+        ("uploads", "case_id, holder, file"),
     ]
 }

@@ -25,7 +25,13 @@ extension ShardWriter {
             guard admit(epoch) else { return .refused(.staleEpoch) }
             let hold = TimerTable.Hold.afterRestore(through: held)
             return try sweep(asOf: asOf, limit: limit, hold: hold, reads: reads, &changes)
-        case .putChunk(let file, let number, let bytes):
+        case .putChunk(let file, let number, let bytes, let upload):
+            if let id = upload?.caseID, try load(id)?.record.isErased != false {
+                return .refused(.notFound)
+            }
+            if let upload, try files?.admit(upload, of: file, at: memory.state.shardTime) != true {
+                return try answer(count: 0, more: false)
+            }
             try files?.put(bytes, as: number, of: file, at: memory.state.shardTime)
             try files?.expire(at: memory.state.shardTime, limit: 1)
             return try answer(count: 1, more: false)

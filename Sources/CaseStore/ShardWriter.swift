@@ -73,7 +73,10 @@ final class ShardWriter {
     let service: ServiceTable
     let tallies: TallyTable
     private let states: StateTable
-    var files: FileTable? { memory.state.version >= 3 ? FileTable(db: db) : nil }
+    var files: FileTable? {
+        guard memory.state.version >= 3 else { return nil }
+        return FileTable(db: db, uploads: memory.state.version >= 5 ? UploadTable(db: db) : nil)
+    }
 
     init(
         _ db: Database,

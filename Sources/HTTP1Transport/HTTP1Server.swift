@@ -106,7 +106,7 @@ package final class HTTP1Server: Sendable {
         _ logger: Logger
     ) -> HTTP1Channel.Responder {
         let pages = router.buildResponder()
-        let memory = MemoryBudget(bytesMax: HTTP1Connection.bodyBytesMax)
+        let memory = HTTP1Connection.Budgets()
         return { (request: Request, writer: consuming ResponseWriter, channel: any Channel) in
             let source = ApplicationRequestContextSource(channel: channel, logger: logger)
             let connection = HTTP1Connection(

@@ -5,7 +5,7 @@ import "./keys.js";
 import { findPlace, searchOn } from "./list.js";
 import { begin as tellPresence } from "./presence.js";
 import "./sending.js";
-import { follow } from "./stream.js";
+import { follow, pollProblems } from "./stream.js";
 import { arrive } from "./visits.js";
 
 // A sign-in link carries its token in the URL fragment, which browsers never send to a server.
@@ -22,8 +22,10 @@ arrive(document);
 showKept();
 findPlace();
 searchOn();
-if (document.querySelector("#me .switch")) tellPresence();
-if (document.querySelector("#cases, #log, #board")) {
+const [takesCases, isLive] = ["#me .switch", "#cases, #log, #board"].map(part => document.querySelector(part));
+if (takesCases) tellPresence();
+if (isLive) {
   watch();
   follow();
 }
+if (document.querySelector("#problems") && !(takesCases && isLive)) pollProblems();

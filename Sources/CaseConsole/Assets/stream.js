@@ -21,6 +21,7 @@ whenOver(() => {
 
 function take(kind, data) {
   if (kind === "page") return refresh();
+  if (kind === "problems") return showProblems(data);
   // During a page load, remember the latest event per element, to apply it again afterwards. The map key is the HTML
   // fragment's first attribute, which is its ID.
   if (isUnderWay()) repeated.set(data.split(" ", 2)[1], [kind, data]);
@@ -56,7 +57,7 @@ function listen(steal) {
   const tell = (kind, data) => { take(kind, data); tabs.postMessage([kind, data]); };
   const open = () => {
     source = new EventSource("/events");
-    for (const kind of ["case", "count", "page"]) source.addEventListener(kind, event => tell(kind, event.data));
+    for (const kind of ["case", "count", "page", "problems"]) source.addEventListener(kind, event => tell(kind, event.data));
     source.addEventListener("came", event => alertOf(parseOne(event.data)));
     // Refresh the whole page after a reconnect. The random delay spreads the load from many browsers.
     source.onopen = () => { if (isLost) timer = setTimeout(tell, Math.random() * 5000, "page"); isLost = false; };
@@ -85,4 +86,16 @@ export function follow() {
   // viewing the case.
   const check = () => setTimeout(() => { refresh(); check(); }, 45000 + Math.random() * 10000);
   check();
+}
+
+function showProblems(text) {
+  const [old, fresh] = [document, parse(text)].map(page => page.querySelector("#problems"));
+  if (fresh && old?.outerHTML !== fresh.outerHTML) old?.replaceWith(fresh);
+}
+
+// Keeps the banner of problems current on a page whose event stream does not.
+export function pollProblems() {
+  const ask = () => document.hidden || fetch("/problems").then(answer => answer.text()).then(showProblems, () => {});
+  setInterval(ask, 15000);
+  document.addEventListener("visibilitychange", ask);
 }

@@ -65,6 +65,7 @@ struct LiveUpdates: Sendable {
             .makeAsyncIterator()
         var hasMissed = place.isEmpty
         var news: [WatchEvent] = []
+        var problems: [ClusterProblem]?
         do {
             while let event = try await changes.next() {
                 guard event.heartbeat else {
@@ -74,6 +75,12 @@ struct LiveUpdates: Sendable {
                 }
                 places.note(event.resumeToken)
                 var text = try await tell(news, session)
+                // Only the heartbeats of agents and supervisors carry the problems.
+                if problems != event.problems, [.agent, .supervisor].contains(session.me.role) {
+                    problems = event.problems
+                    let banner = ProblemBanner.html(event.problems, session)
+                    text.writeImmutableBuffer(ServerEvent("problems", banner).bytes)
+                }
                 if hasMissed { text.writeImmutableBuffer(ServerEvent("page").bytes) }
                 text.writeImmutableBuffer(ServerEvent(place: event.resumeToken).bytes)
                 (news, hasMissed) = ([], false)

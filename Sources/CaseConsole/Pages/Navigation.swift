@@ -16,6 +16,8 @@ struct Navigation {
     var queues: [QueueEntry] = []
     var counts: [DeskView: UInt64] = [:]
     var isPromising = false
+    /// Newer problems than the session's, for a page that has just changed them.
+    var problems: [ClusterProblem]?
 
     private var phrases: Phrases { session.phrases }
     private var role: PrincipalRole? { session.me.role }
@@ -24,7 +26,7 @@ struct Navigation {
     /// be a single element.
     func body(_ bar: String, _ content: HTML, isReading: Bool = false) -> HTML {
         """
-        <body class="app\(isReading ? " reading" : "")">\(html)
+        <body class="app\(isReading ? " reading" : "")">\(ProblemBanner.html(problems ?? session.me.problems, session))\(html)
         <header class="bar"><a class="button icon bare" href="#nav" aria-label="\(phrases.views)">\(Icon.menu.html())</a>
         <b class="cut">\(bar)</b></header>\(content)</body>
         """

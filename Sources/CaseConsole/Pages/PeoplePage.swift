@@ -3,7 +3,10 @@ import Foundation
 
 /// The admin page for staff and queues. It also guides the initial setup of a new cluster.
 struct PeopleDesk: Sendable {
+    /// The name of the samples' queue, and of the first team that is set up at the desk.
     static let team = "support"
+    /// The team that every cluster begins with.
+    private static let builtInTeam = "default"
 
     let client: CaseClient
     let session: Session
@@ -29,7 +32,7 @@ struct PeopleDesk: Sendable {
         case "silence": try await changeSilence(form)
         case "agent":
             let role = PrincipalRole(label: form["role"]) ?? .agent
-            try await addAgent(name, role, title: title)
+            try await addAgent(name, role, title: title, team: form.given("team"))
             people = [name]
         case "link": people = [form["name"]]
         case "centre": try await client.setSetting("centre-name", to: title, options: options)
@@ -93,10 +96,10 @@ struct PeopleDesk: Sendable {
     }
 
     private func addQueue(_ name: String, title: String = "", address: String) async throws {
-        try await addTeam()
+        let team = try await usualTeam()
         let queue = QueueEntry.with {
             $0.name = name
-            $0.team = Self.team
+            $0.team = team
             $0.displayName = title
             $0.addresses = address.isEmpty ? [] : [address]
         }
@@ -118,24 +121,66 @@ struct PeopleDesk: Sendable {
         try await client.put(queue, if: .directoryVersion(version), options: options)
     }
 
-    private func addAgent(_ name: String, _ role: PrincipalRole, title: String = "") async throws {
-        try await addTeam()
+    private func addAgent(
+        _ name: String,
+        _ role: PrincipalRole,
+        title: String = "",
+        team chosen: String? = nil
+    ) async throws {
+        let team = if let chosen, !chosen.isEmpty { chosen } else { try await usualTeam() }
         // AI agents belong to queues instead of teams. Admins and channels belong to neither.
         let queues = role == .aiAgent ? try await client.queues(options: options) : []
         let agent = Principal.with {
             $0.name = name
             $0.displayName = title
             $0.role = role
-            $0.teams = [.agent, .supervisor, .reviewer].contains(role) ? [Self.team] : []
+            $0.teams = [.agent, .supervisor, .reviewer].contains(role) ? [team] : []
             $0.queues = queues.map(\.name)
         }
         try await client.put(agent, if: .isNew, options: options)
     }
 
-    private func addTeam() async throws {
-        guard try await !client.teams(options: options).contains(where: { $0.name == Self.team })
-        else { return }
-        try await client.put(TeamEntry.with { $0.name = Self.team }, if: .isNew, options: options)
+    /// Returns the team that new people and queues join: that of the default queue.
+    ///
+    /// If that is still the built-in team and has no members, the team `support` first takes its
+    /// queues over. Earlier releases put everyone who was added at the desk into that team.
+    private func usualTeam() async throws -> String {
+        let queues = try await client.queues(options: options)
+        let usual = try await defaultTeam(of: queues)
+        guard usual == Self.builtInTeam,
+            try await !client.principals(options: options).contains(where: {
+                $0.teams.contains(usual)
+            })
+        else { return usual }
+        if try await !client.teams(options: options).contains(where: { $0.name == Self.team }) {
+            try await client.put(
+                TeamEntry.with { $0.name = Self.team },
+                if: .isNew,
+                options: options
+            )
+        }
+        for var queue in queues where queue.team == usual {
+            queue.team = Self.team
+            try await client.put(queue, options: options)
+        }
+        return Self.team
+    }
+
+    private func defaultTeam(of queues: [QueueEntry]) async throws -> String {
+        let setting = try await client.settings(options: options).first {
+            $0.name == "default-queue"
+        }
+        return queues.first { $0.name == setting?.value }?.team ?? Self.builtInTeam
+    }
+
+    /// Renders the choice of a new person's team, or nothing if all queues belong to one team.
+    private func teamChoice(_ queues: [QueueEntry]) async throws -> HTML {
+        guard try await client.soleTeam(options: options) == nil else { return .nothing }
+        let usual = try await defaultTeam(of: queues)
+        let teams = Set(queues.map(\.team)).sorted().map {
+            #"<option\#($0 == usual ? " selected" : "")>\#($0)</option>"# as HTML
+        }
+        return #"<label>\#(phrases.team)<select name="team">\#(teams)</select></label>"#
     }
 
     /// Adds two sample staff members and some typical cases.
@@ -172,6 +217,7 @@ struct PeopleDesk: Sendable {
         let isNew = people.allSatisfy { $0.role == .admin }
         let onDisk = try await tokensOnDisk()
         let status = try await client.clusterStatus(options: options)
+        let teams = try await teamChoice(queues)
         let roles = [PrincipalRole.agent, .supervisor, .aiAgent, .reviewer, .intake, .admin].map {
             #"<option value="\#($0.label)">\#(phrases.word(for: $0))</option>"# as HTML
         }
@@ -179,7 +225,7 @@ struct PeopleDesk: Sendable {
             phrases,
             title: phrases.people,
             reader: session.me,
-            body: Navigation(session: session, place: .people).body(
+            body: Navigation(session: session, place: .people, problems: status.problems).body(
                 phrases.people,
                 """
                 <main class="page narrow"><header><h1>\(phrases.people)</h1></header>\(status.clockStep.map { clock($0) } ?? .nothing)
@@ -195,7 +241,7 @@ struct PeopleDesk: Sendable {
                 \(people.map { person($0) })</table></div>
                 <form method="post" action="/people/agent" class="line"><h3>\(phrases.addAgent)</h3>
                 <label>\(phrases.name)<input name="name" required></label>
-                <label>\(phrases.role)<select name="role">\(roles)</select></label><button>\(phrases.add)</button></form></section>
+                <label>\(phrases.role)<select name="role">\(roles)</select></label>\(teams)<button>\(phrases.add)</button></form></section>
                 <form method="post" action="/people/centre" class="line"><h2>\(phrases.centre)</h2>
                 <label>\(phrases.name)<input name="name" value="\(session.me.centre)"></label><button>\(phrases.save)</button></form></main>
                 """

@@ -106,6 +106,11 @@ extension Phrases {
                 "Nothing can be saved just now: tell your admin. What you have typed is kept here.",
                 "Inget kan sparas just nu: säg till administratören. Det du har skrivit finns kvar här."
             )
+        case .noRoomForFiles:
+            (
+                "There is no room for this attachment just now. Send your message without it.",
+                "Det finns inte plats för bilagan just nu. Skicka meddelandet utan den."
+            )
         case .keyReused:
             (
                 "That was sent before. Open the page again.",

@@ -96,6 +96,9 @@ extension ServiceContext {
             now: Int64(NodeMeters.now())
         )
         if let wait { throw .tooManyCalls(retryAfterMilliseconds: wait) }
+        if actor.role == .requester {
+            call.countRequest(in: customerRequests, for: ContactURI.quotaName(actor.id.rawValue))
+        }
     }
 }
 

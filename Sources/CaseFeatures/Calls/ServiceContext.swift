@@ -3,6 +3,7 @@ import CaseProtocol
 import CaseStore
 import ClusterPrimitives
 import CoordinatorCore
+import HTTP2Transport
 import NIOCore
 import NIOPosix
 import RPC
@@ -26,6 +27,9 @@ package final class ServiceContext: Sendable {
     let readJobs = Atomic(0)
     let callers = KnownCallers()
     let rates = CallRates()
+    /// The memory for customers' requests while they arrive: a quarter of that for all connections.
+    let customerRequests = ArrivalBudget(bytesMax: 64 << 20, shareBytes: Features.contactBytesMax)
+    let nodeProblems = NodeProblems()
     let seal: TokenSeal
     let secretKeys: SecretKeys
     /// True if the node serves a read-only copy of the data, restored from a backup.

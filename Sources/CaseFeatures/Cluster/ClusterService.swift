@@ -111,6 +111,7 @@ package struct ClusterService: Sendable {
             $0.coordinator = context.system.replica.leadership.leader?.rawValue ?? 0
             $0.incarnation = state.cluster?.incarnation ?? 0
             $0.restoreStage = state.restoreStage
+            $0.problems = context.problems
             $0.version = ProgramVersion.text
             $0.clusterVersion = state.clusterVersion.rawValue
             $0.shardCount = UInt32(context.shards.count)

@@ -68,6 +68,7 @@ struct DirectoryService: Sendable {
                     var answer = PBPrincipal(me, state, context.presence)
                     answer.centre = state.settings.centreName
                     answer.restoreStage = state.restoreStage
+                    if me.role != .requester { answer.problems = context.problems }
                     answer.draftKey = .init(context.seal.draftKey(of: me.id))
                     return reply.complete(answer)
                 }

@@ -9,11 +9,23 @@ import ShardRuntime
 /// will be attached to.
 struct FilesService: Sendable {
     /// The upload rate limit per customer and node, about 100 MiB an hour. A customer may use the
-    /// hourly amount in one burst.
+    /// hourly amount in one burst. All plus addresses of a mailbox are one customer.
     private static let customerKibibytesPerSecond: Int64 = 29
     /// The maximum number of waiting uploads, counted separately for staff and customers. Each
     /// waiting upload holds its whole file in memory.
     private static let waitingMax = 2
+    /// The limit for one customer's unattached uploads to one case: the files of two messages.
+    private static let unattachedBytesMax = 2 * UInt64(CaseLimits.fileBytesMax)
+    /// The limit for everything that customers upload to one case.
+    private static let caseBytesMax: UInt64 = 250 << 20
+    /// The limit for all customers' unattached uploads. The shards have equal parts of it, but each
+    /// at least `unattachedBytesMax`.
+    private static let clusterBytesMax: UInt64 = 256 << 20
+    /// Staff's unattached uploads have a budget of their own, this many times as large.
+    private static let staffFactor: UInt64 = 8
+    /// A smaller file counts as this many bytes, so that the budgets also limit the number of
+    /// files.
+    private static let countedBytesMin = 64 << 10
 
     let cases: CasesService
     private let turns = KeyedLock()
@@ -31,22 +43,29 @@ struct FilesService: Sendable {
             throw WireError.filesTooLarge
         }
         let shard = try await shard(for: request, actor)
-        let turn = actor.role.isStaff ? "staff" : "customers"
-        guard await turns.enter(turn, waitingMax: Self.waitingMax) else {
-            throw WireError(
-                ReplicaFailure.overloaded(inFlight: Self.waitingMax, limit: Self.waitingMax)
-            )
+        let (isCustomer, holder) = (!actor.role.isStaff, ContactURI.quotaName(actor.id.rawValue))
+        if isCustomer, context.isShortOfSpace {
+            throw WireError.noRoomForFiles("no files can be accepted just now: try again later")
         }
+        // A customer has one upload in line at a time, so that they can't fill the line.
+        if isCustomer { try await enter("customer \(holder)", waitingMax: 0) }
+        defer { if isCustomer { turns.leave("customer \(holder)") } }
+        let turn = isCustomer ? "customers" : "staff"
+        try await enter(turn, waitingMax: Self.waitingMax)
         defer { turns.leave(turn) }
-        if actor.role == .requester,
+        if isCustomer,
             let wait = allowances.take(
-                actor.id,
+                PrincipalID(holder),
                 cost: Int64(request.content.count >> 10) + 1,
                 perSecond: Self.customerKibibytesPerSecond,
                 now: Int64(NodeMeters.now())
             )
         {
-            throw WireError.tooManyCalls(retryAfterMilliseconds: wait)
+            // Clients don't retry this error. The desk would hold the file in memory while it
+            // waits.
+            throw WireError.noRoomForFiles(
+                "too many files in a short time: try again in \(wait / 60_000 + 1) min"
+            )
         }
         let file = MailFile(name: request.fileName, content: [UInt8](request.content))
         guard !file.name.isEmpty else { throw WireError.invalid("file_name", "is required") }
@@ -56,9 +75,38 @@ struct FilesService: Sendable {
             byteCount: UInt64(file.content.count),
             sha256: SHA256Digest(hashing: file.content)
         )
-        try await context.store(file.content, as: stored, in: shard)
+        let upload = try budgets(for: request, of: holder, isCustomer: isCustomer)
+        try await context.store(file.content, as: stored, in: shard, upload: upload)
         let bytes = stored.encodedBytes
         return .with { $0.token = PageToken.encode(context.proof(of: bytes, actor, shard) + bytes) }
+    }
+
+    private func enter(_ turn: String, waitingMax: Int) async throws {
+        guard await turns.enter(turn, waitingMax: waitingMax) else {
+            throw WireError(
+                ReplicaFailure.overloaded(inFlight: waitingMax + 1, limit: waitingMax + 1)
+            )
+        }
+    }
+
+    /// Returns nil below cluster version 5, whose shards keep no budgets.
+    private func budgets(
+        for request: PBUploadRequest,
+        of holder: String,
+        isCustomer: Bool
+    ) throws -> Upload? {
+        let context = cases.context
+        guard context.system.machine.state.clusterVersion >= 5 else { return nil }
+        let part = max(Self.clusterBytesMax / UInt64(context.shards.count), Self.unattachedBytesMax)
+        return Upload(
+            caseID: request.caseID.isEmpty ? nil : try cases.locate(request.caseID).0,
+            holder: context.derivedKey("uploader \(holder)"),
+            isCustomers: isCustomer,
+            byteCount: UInt64(max(request.content.count, Self.countedBytesMin)),
+            shardBytesMax: isCustomer ? part : part * Self.staffFactor,
+            unattachedBytesMax: Self.unattachedBytesMax,
+            caseBytesMax: Self.caseBytesMax
+        )
     }
 
     private func shard(
@@ -93,16 +141,21 @@ extension ServiceContext {
     func store(
         _ content: [UInt8],
         as file: Attachment,
-        in shard: GroupRoute<ShardMachine>
+        in shard: GroupRoute<ShardMachine>,
+        upload: Upload? = nil
     ) async throws {
         for number in 0..<file.chunkCount {
             let put = ShardCommand.putChunk(
                 file: file.sha256,
                 number: UInt64(number),
-                bytes: content.chunk(number)
+                bytes: content.chunk(number),
+                upload: upload
             )
-            if case .refused(let refusal) = try await propose(put, to: shard) {
-                throw WireError(refusal)
+            switch try await propose(put, to: shard) {
+            case .refused(let refusal): throw WireError(refusal)
+            case .swept(0, _, _):
+                throw WireError.noRoomForFiles("this case has no room for more files")
+            default: break
             }
         }
     }
@@ -239,4 +292,13 @@ extension [UInt8] {
 
 extension WireError {
     fileprivate static let filesTooLarge = invalid("files", "must have at most 25 MiB in all")
+
+    fileprivate static func noRoomForFiles(_ message: String) -> WireError {
+        WireError(
+            code: Code.failedPrecondition,
+            kind: .noRoomForFiles,
+            field: "files",
+            message: message
+        )
+    }
 }

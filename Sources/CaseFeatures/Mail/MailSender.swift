@@ -192,11 +192,15 @@ final class MailSender: ShardListener, MailCarrier {
             desk.isEmpty || letter.copy > 0 || letter.forwarded != nil
             ? "" : access.map { "\(desk)/case#\($0.token(context.seal))" } ?? ""
         guard !state.settings.mailRelay.isEmpty || !state.mailboxes.isEmpty else {
-            return Self.closed("the setting mail-relay is empty")
+            let reason = "the setting mail-relay is empty"
+            context.nodeProblems.noteSending(.unavailable(reason), to: "", through: nil)
+            return Self.closed(reason)
         }
         guard var mail = letter.composed(state, link: link, lastDay: lastDay(of: letter.record))
         else {
-            return Self.closed("no queue has a mail address to send from")
+            let reason = "no queue has a mail address to send from"
+            context.nodeProblems.noteSending(.unavailable(reason), to: "", through: nil)
+            return Self.closed(reason)
         }
         let forwarded = letter.forwarded ?? ForwardedMessage()
         let bytes = (letter.mail.attachments + forwarded.files).reduce(0) { $0 + $1.byteCount }
@@ -242,6 +246,7 @@ final class MailSender: ShardListener, MailCarrier {
             outcome = .unavailable("\(error)")
         }
         if let mailbox { await note(outcome, of: mail, letter, sentFrom: mailbox) }
+        context.nodeProblems.noteSending(outcome, to: letter.recipient, through: mailbox?.address)
         switch outcome {
         case .taken:
             meters.mailsTaken.add()

@@ -85,10 +85,22 @@ final class TestMails: Sendable {
                     "the mail is no case yet: older mail may be ahead of it in the inbox"
                 )
             }
+            try requireAgents(for: mailbox)
             return done("case")
         }
         throw MailServerError(
             "the mail was sent, but did not reach the inbox: check the spam folder and the mailbox's filters"
+        )
+    }
+
+    /// Fails the test's last step, which promises an agent's reply, if no agent can see the case.
+    private func requireAgents(for mailbox: Mailbox) throws {
+        let state = accounts.context.system.machine.state
+        let queue = state.queueID(ofMailbox: mailbox.address).rawValue
+        guard let problem = state.queuesWithoutAgents.first(where: { $0.subject == queue })
+        else { return }
+        throw MailServerError(
+            "the email became a case, but its queue \(queue) has no agents: \(problem.reason)"
         )
     }
 

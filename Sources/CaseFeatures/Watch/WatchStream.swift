@@ -174,6 +174,7 @@ final class WatchStream: Sendable {
             PBWatchEvent.with {
                 $0.resumeToken = token
                 $0.heartbeat = true
+                if wish.isDesk { $0.problems = context.problems }
             }
         )
     }

@@ -115,7 +115,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// entry. A lower version is ignored.
     case raiseVersion(ClusterVersion)
     /// Stores one chunk of a file. A file that no command attaches within a day is removed.
-    case putChunk(file: SHA256Digest, number: UInt64, bytes: [UInt8])
+    /// Returns 0 if an upload exceeds the budget of its case.
+    case putChunk(file: SHA256Digest, number: UInt64, bytes: [UInt8], upload: Upload? = nil)
     /// Like `sweep`, but closes no cases and sends no reminders. A customer's reply may be waiting
     /// in a mailbox that has not been fetched yet.
     case sweepBeforeMail(epoch: Epoch, asOf: Timestamp, limit: UInt32)
@@ -258,8 +259,9 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             writer.nest(17, since: end)
         case .raiseVersion(let value18):
             writer.put(18, value18)
-        case .putChunk(let value1, let value2, let value3):
+        case .putChunk(let value1, let value2, let value3, let value4):
             let end = writer.count
+            writer.optional(4, value4)
             writer.plain(3, value3)
             writer.plain(2, value2)
             writer.plain(1, value1)
@@ -382,7 +384,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             self = .raiseVersion(try reader.take())
         case 19:
             let outer = try reader.enter()
-            self = .putChunk(file: try reader.plain(1), number: try reader.plain(2), bytes: try reader.plain(3))
+            self = .putChunk(file: try reader.plain(1), number: try reader.plain(2), bytes: try reader.plain(3), upload: try reader.optional(4))
             try reader.leave(outer)
             try reader.advance()
         case 20:
@@ -430,7 +432,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case (.allowAutomatic(let left1, let left2), .allowAutomatic(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
         case (.refuseMail(let left1, let left2), .refuseMail(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
         case (.raiseVersion(let left18), .raiseVersion(let right18)): return left18 == right18
-        case (.putChunk(let left1, let left2, let left3), .putChunk(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.putChunk(let left1, let left2, let left3, let left4), .putChunk(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
         case (.sweepBeforeMail(let left1, let left2, let left3), .sweepBeforeMail(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         case (.erasePage(let left1, let left2, let left3), .erasePage(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         case (.sweepAfterRestore(let left1, let left2, let left3, let left4), .sweepAfterRestore(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
@@ -478,8 +480,9 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             break
         case .raiseVersion(_):
             break
-        case .putChunk(_, _, _):
+        case .putChunk(_, _, _, let value4):
             needed = 3
+            if value4 != nil { needed = max(needed, 5) }
         case .sweepBeforeMail(_, _, _):
             needed = 3
         case .erasePage(_, _, _):
@@ -490,6 +493,62 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             needed = 5
         }
         return needed
+    }
+}
+
+/// The origin of an uploaded file, and the budgets that it must fit. The node supplies the budgets, so
+/// a release can change them without a new cluster version.
+package struct Upload: Hashable, Sendable, ProtoMessage {
+    /// Nil if the case does not exist yet.
+    package var caseID: CaseID?
+    /// A keyed hash that identifies the uploader without naming them.
+    package var holder: [UInt8]
+    package var isCustomers: Bool
+    /// The size that the whole file counts as.
+    package var byteCount: UInt64
+    /// The limit for all unattached uploads in the shard. Customers and staff are counted separately.
+    package var shardBytesMax: UInt64
+    /// The limit for one customer's unattached uploads to one case.
+    package var unattachedBytesMax: UInt64
+    /// The limit for all of customers' uploads to one case, attached or not.
+    package var caseBytesMax: UInt64
+
+    package init(
+        caseID: CaseID? = nil,
+        holder: [UInt8] = [],
+        isCustomers: Bool = false,
+        byteCount: UInt64 = 0,
+        shardBytesMax: UInt64 = 0,
+        unattachedBytesMax: UInt64 = 0,
+        caseBytesMax: UInt64 = 0
+    ) {
+        self.caseID = caseID
+        self.holder = holder
+        self.isCustomers = isCustomers
+        self.byteCount = byteCount
+        self.shardBytesMax = shardBytesMax
+        self.unattachedBytesMax = unattachedBytesMax
+        self.caseBytesMax = caseBytesMax
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.caseBytesMax)
+        writer.plain(6, self.unattachedBytesMax)
+        writer.plain(5, self.shardBytesMax)
+        writer.plain(4, self.byteCount)
+        writer.plain(3, self.isCustomers)
+        writer.plain(2, self.holder)
+        writer.optional(1, self.caseID)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(DecodingFault) {
+        self.caseID = try reader.optional(1)
+        self.holder = try reader.plain(2)
+        self.isCustomers = try reader.plain(3)
+        self.byteCount = try reader.plain(4)
+        self.shardBytesMax = try reader.plain(5)
+        self.unattachedBytesMax = try reader.plain(6)
+        self.caseBytesMax = try reader.plain(7)
     }
 }
 

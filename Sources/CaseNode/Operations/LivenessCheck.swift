@@ -1,4 +1,5 @@
 import NIOCore
+import NIOPosix
 import ShardRuntime
 import Synchronization
 
@@ -35,6 +36,11 @@ final class LivenessCheck: Sendable {
         }
         beats.append(Beat(name: "log writer") { answer in log.segmentBytes { _ in answer() } })
         self.init(beats)
+    }
+
+    /// Monitors the threads that read the stores. A ping waits in their queue, as a read does.
+    convenience init(readers: NIOThreadPool) {
+        self.init([Beat(name: "reader threads") { answer in readers.submit { _ in answer() } }])
     }
 
     /// Pings every thread that has no ping outstanding.

@@ -9,12 +9,17 @@ final class NodeHealth: Sendable {
     /// The timeout for a thread to respond to a ping, in milliseconds. It is far longer than a sync
     /// or a burst of work, and shorter than the usual probe timeout.
     static let answerMillisecondsMax: Int64 = 2_000
+    /// The node is not ready if a read waits this long for a thread, in milliseconds. One slow read
+    /// ends sooner (`StoreConfiguration.readerAgeMax`).
+    static let readerMillisecondsMax: Int64 = 6_000
     /// The interval for checking whether the threads have responded, in milliseconds.
     private static let lookMilliseconds: Int64 = 5
 
     /// The components that health checks inspect on a running node.
     struct Running: Sendable {
         let livenessCheck: LivenessCheck
+        /// Counts only for readiness: a restart would not help readers that are merely overloaded.
+        let readerCheck: LivenessCheck
         let context: ServiceContext
         let metrics: MetricSources
     }
@@ -106,6 +111,9 @@ extension NodeHealth.Running {
                     + Self.silence(context.system.replica.ageMilliseconds)
                     + ": this node can't check permissions"
             )
+        }
+        for (name, waited) in readerCheck.owing where waited >= NodeHealth.readerMillisecondsMax {
+            objections.append("\(name): none has been free for \(waited) ms, so reads wait")
         }
         if !context.clock.mayLead {
             objections.append(

@@ -61,10 +61,10 @@ final class Operations: Sendable {
     }
 
     /// Starts pinging the node's threads periodically to measure their delay.
-    func watch(_ livenessCheck: LivenessCheck) {
+    func watch(_ checks: [LivenessCheck]) {
         let delay = TimeAmount.seconds(Self.livenessCheckSeconds)
         let task = server?.eventLoop.scheduleRepeatedTask(initialDelay: delay, delay: delay) { _ in
-            livenessCheck.ask()
+            for check in checks { check.ask() }
         }
         watching.withLock { $0 = task }
     }

@@ -1,3 +1,5 @@
+import ClusterPrimitives
+import CoordinatorCore
 import Foundation
 import HTTP2Transport
 import Logging
@@ -57,6 +59,23 @@ final class CertificateWatch: Sendable {
             $0.notAfter > $1.notAfter
         }
         .filter { seen.insert([$0.file, $0.subject]).inserted }
+    }
+
+    /// Returns a problem for each certificate that needs attention. Reads no file.
+    func problems(on node: NodeID) -> [Problem] {
+        let now = now()
+        let dated = validities.sorted { $0.file < $1.file }.compactMap { certificate -> Problem? in
+            let words: String
+            switch certificate.standing(at: now) {
+            case .good: return nil
+            case .notYetValid: words = "it is not valid before \(Self.text(certificate.notBefore))"
+            case .expiresSoon: words = "it expires at \(Self.text(certificate.notAfter)): renew it"
+            case .expired: words = "it expired at \(Self.text(certificate.notAfter)): renew it"
+            }
+            return Problem(.certificate, of: certificate.file, on: node, words)
+        }
+        let complaint = state.withLock { $0.complaint }
+        return dated + (complaint.isEmpty ? [] : [Problem(.certificate, on: node, complaint)])
     }
 
     /// Checks the certificates immediately and then periodically, on the `files` thread pool.

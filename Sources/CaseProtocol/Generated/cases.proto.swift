@@ -1322,10 +1322,13 @@ public struct PBWatchEvent: Hashable, Sendable, CallMessage {
     /// The case's previous status and assignment, if they changed. Empty if the case did not exist or
     /// was not visible to the caller. Staff only.
     public var before: PBWatchPlace?
+    /// The same list as StatusResponse.problems. Set in the heartbeats of a desk's watch. Staff only.
+    public var problems: [Problem] = []
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(20, self.problems)
         writer.plain(14, self.needsYourHelp)
         writer.optional(13, self.before)
         writer.plain(12, self.team)
@@ -1357,9 +1360,10 @@ public struct PBWatchEvent: Hashable, Sendable, CallMessage {
         self.team = try reader.plain(12)
         self.before = try reader.optional(13)
         self.needsYourHelp = try reader.plain(14)
+        self.problems = try reader.allKnown(20)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "resume_token", 2: "case_id", 3: "version", 4: "at", 5: "action", 6: "status", 7: "owner", 8: "actor", 9: "gone", 10: "heartbeat", 11: "queue", 12: "team", 14: "needs_your_help", 13: "before"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "resume_token", 2: "case_id", 3: "version", 4: "at", 5: "action", 6: "status", 7: "owner", 8: "actor", 9: "gone", 10: "heartbeat", 11: "queue", 12: "team", 14: "needs_your_help", 13: "before", 20: "problems"] }
 }
 
 /// A case's status and assignment before a change.

@@ -166,10 +166,13 @@ public struct PBStatusResponse: Hashable, Sendable, CallMessage {
     public var clusterVersion: UInt32 = 0
     /// Set after a restore from backup, until the cluster has resumed normal operation.
     public var restoreStage: PBRestoreStage?
+    /// The current problems, at most 32. Empty if all is well.
+    public var problems: [Problem] = []
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(15, self.problems)
         writer.optional(14, self.restoreStage)
         writer.plain(13, self.clusterVersion)
         writer.optional(12, self.clockStep)
@@ -201,9 +204,10 @@ public struct PBStatusResponse: Hashable, Sendable, CallMessage {
         self.clockStep = try reader.optional(12)
         self.clusterVersion = try reader.plain(13)
         self.restoreStage = try reader.known(14)
+        self.problems = try reader.allKnown(15)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cluster_id", 2: "node_id", 3: "nodes", 4: "groups", 5: "coordinator", 6: "incarnation", 7: "version", 8: "shard_count", 9: "directory_version", 10: "log_bytes", 11: "uptime_ms", 12: "clock_step", 13: "cluster_version", 14: "restore_stage"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cluster_id", 2: "node_id", 3: "nodes", 4: "groups", 5: "coordinator", 6: "incarnation", 7: "version", 8: "shard_count", 9: "directory_version", 10: "log_bytes", 11: "uptime_ms", 12: "clock_step", 13: "cluster_version", 14: "restore_stage", 15: "problems"] }
 }
 
 /// A forward jump of the clock in a single-node cluster: more than one day while the node was

@@ -47,10 +47,14 @@ public struct PBPrincipal: Hashable, Sendable, CallMessage {
     /// Set while the cluster has been restored from a backup but not yet opened for normal use. Only
     /// the `Me` call sets this field.
     public var restoreStage: PBRestoreStage?
+    /// The same list as StatusResponse.problems. Only the `Me` call sets this field, and never for a
+    /// requester.
+    public var problems: [Problem] = []
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(30, self.problems)
         writer.optional(24, self.restoreStage)
         writer.plain(23, self.switchedAt)
         writer.plain(22, self.switchedBy)
@@ -88,9 +92,10 @@ public struct PBPrincipal: Hashable, Sendable, CallMessage {
         self.switchedBy = try reader.plain(22)
         self.switchedAt = try reader.plain(23)
         self.restoreStage = try reader.known(24)
+        self.problems = try reader.allKnown(30)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "addresses", 7: "phones", 8: "presence", 9: "only_case", 10: "maximum", 11: "skills", 12: "centre", 20: "draft_key", 21: "takes_cases", 22: "switched_by", 23: "switched_at", 24: "restore_stage"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "addresses", 7: "phones", 8: "presence", 9: "only_case", 10: "maximum", 11: "skills", 12: "centre", 20: "draft_key", 21: "takes_cases", 22: "switched_by", 23: "switched_at", 24: "restore_stage", 30: "problems"] }
 }
 
 /// No options yet.

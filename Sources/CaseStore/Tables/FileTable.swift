@@ -12,6 +12,26 @@ struct FileTable {
     private static let uploadLifetime = TimeSpan.days(1)
 
     let db: Database
+    /// Nil below cluster version 5.
+    let uploads: UploadTable?
+
+    /// Counts an upload toward its budgets, and removes other unattached uploads if the shard's
+    /// budget requires it. Returns false if the case's budget has no room. Repeating it is
+    /// harmless.
+    func admit(
+        _ upload: Upload,
+        of file: SHA256Digest,
+        at time: Timestamp
+    ) throws(StoreError) -> Bool {
+        guard let uploads else { return true }
+        guard try uploads.add(upload, of: file, at: time, liveSince: time - Self.uploadLifetime)
+        else { return false }
+        while let surplus = try uploads.surplus(beside: file, upload) {
+            try release("case_id = 0 AND file = ?1") { $0.bind(1, surplus) }
+            try uploads.removeUnattached(surplus)
+        }
+        return true
+    }
 
     func put(
         _ bytes: [UInt8],
@@ -42,9 +62,10 @@ struct FileTable {
             $0.bind(3, time)
         }
         try run("DELETE FROM file_uses WHERE case_id = 0 AND file = ?", file.sha256) { _ in }
+        try uploads?.attach(file.sha256, to: id)
     }
 
-    /// Removes a case's files, except those that another case uses.
+    /// Removes a case's files and unattached uploads, except those that another case uses.
     func erase(_ id: CaseID) throws(StoreError) {
         // First remove the rows that mark this case's files as pending uploads (case ID 0). A
         // retried upload leaves such a row, and it would keep the file from being deleted for
@@ -53,6 +74,11 @@ struct FileTable {
             $0.bind(1, id)
         }
         try release("case_id = ?1") { $0.bind(1, id) }
+        guard let uploads else { return }
+        try release("case_id = 0 AND file IN (SELECT file FROM uploads WHERE case_id = ?1)") {
+            $0.bind(1, id)
+        }
+        try uploads.erase(id)
     }
 
     /// Removes at most `limit` uploads that were not attached to a case within `uploadLifetime`.
@@ -61,6 +87,7 @@ struct FileTable {
             $0.bind(1, time.rawValue - Self.uploadLifetime.milliseconds)
             $0.bind(2, limit)
         }
+        try uploads?.removeReleased()
     }
 
     private func release(_ uses: String, _ bind: (PreparedStatement) -> Void) throws(StoreError) {

@@ -17,7 +17,7 @@ extension SystemCommand {
             .updateMailbox, .putProvider, .putPrincipal,
             .removePrincipal,
             .setPresence, .issueToken, .revokeToken, .beginSession, .endSession,
-            .beginIncarnation, .raiseClusterVersion, .reportVersion, .drainMember:
+            .beginIncarnation, .raiseClusterVersion, .reportVersion, .drainMember, .reportProblems:
             nil
         }
     }
@@ -43,7 +43,7 @@ package enum SystemAccess {
             .revokeToken:
             role == .admin
         case .putBackup, .stopBackup, .requestDrill, .openCluster: role == .admin
-        case .reportBackup, .reportDrill, .restore: false
+        case .reportBackup, .reportDrill, .reportProblems, .restore: false
         case .putReply: role == .admin || role == .supervisor
         case .setPresence(let subject, _):
             role == .supervisor

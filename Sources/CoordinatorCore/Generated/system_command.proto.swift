@@ -159,6 +159,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     /// admin opens that cluster. This command is applied offline and never goes through Raft.
     case restore(Restoration, clusterID: [UInt8], members: [Member], keepsTokens: Bool)
     case openCluster(sendsWaiting: Bool)
+    /// A node replaces the list of the problems that only it can see.
+    case reportProblems(NodeID, [Problem])
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -203,6 +205,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .reportDrill: 38
         case .restore: 39
         case .openCluster: 40
+        case .reportProblems: 41
         }
     }
 
@@ -344,6 +347,11 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             let end = writer.count
             writer.plain(1, value1)
             writer.nest(40, since: end)
+        case .reportProblems(let value1, let value2):
+            let end = writer.count
+            writer.repeated(2, value2)
+            writer.plain(1, value1)
+            writer.nest(41, since: end)
         }
     }
 
@@ -483,6 +491,11 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .openCluster(sendsWaiting: try reader.plain(1))
             try reader.leave(outer)
             try reader.advance()
+        case 41:
+            let outer = try reader.enter()
+            self = .reportProblems(try reader.plain(1), try reader.repeated(2))
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -528,6 +541,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.reportDrill(let left38), .reportDrill(let right38)): return left38 == right38
         case (.restore(let left1, let left2, let left3, let left4), .restore(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
         case (.openCluster(let left1), .openCluster(let right1)): return left1 == right1
+        case (.reportProblems(let left1, let left2), .reportProblems(let right1, let right2)): return left1 == right1 && left2 == right2
         default: return true
         }
     }
@@ -618,6 +632,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             needed = 4
         case .openCluster(_):
             needed = 4
+        case .reportProblems(_, _):
+            needed = 5
         }
         return needed
     }

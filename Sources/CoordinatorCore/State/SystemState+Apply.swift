@@ -186,6 +186,7 @@ extension SystemState {
         case .putBackup(let plan): put(plan)
         case .stopBackup: stopBackup()
         case .reportBackup(let problem): try report(problem)
+        case .reportProblems(let node, let problems): try report(problems, of: node)
         case .requestDrill: try requestDrill()
         case .reportDrill(let drill): try report(drill)
         case .restore(let restoration, let id, let members, let keepsTokens):

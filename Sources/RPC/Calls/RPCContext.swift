@@ -1,3 +1,4 @@
+import HTTP2Transport
 import NIOCore
 import Synchronization
 
@@ -6,6 +7,7 @@ package final class RPCContext: Sendable {
     private struct State {
         var isCancelled = false
         var isOver = false
+        var share: (budget: ArrivalBudget, holder: String)?
         var actions: [@Sendable () -> Void] = []
     }
 
@@ -34,6 +36,14 @@ package final class RPCContext: Sendable {
         self.deadline = deadline
         self.eventLoop = eventLoop
     }
+
+    /// Counts the request toward `holder`'s share of `budget` while it arrives. Only an access
+    /// check can call this in time.
+    package func countRequest(in budget: ArrivalBudget, for holder: String) {
+        state.withLock { $0.share = (budget, holder) }
+    }
+
+    var share: (budget: ArrivalBudget, holder: String)? { state.withLock { $0.share } }
 
     /// Whether the call was cancelled, so that its result is no longer needed.
     package var isCancelled: Bool { state.withLock { $0.isCancelled } }

@@ -14,7 +14,12 @@ final class ServerStream: HTTP2StreamDelegate {
         case over
     }
 
+    /// A request of up to this many bytes does not count toward an `ArrivalBudget`, so ordinary
+    /// calls never fail for lack of one.
+    private static let smallRequestBytes = 4 << 10
+
     private let server: ServerConnection
+    private var arrival: (budget: ArrivalBudget, ticket: ArrivalBudget.Ticket)?
     private var phase = Phase.waitingForHead
     private var deframer: MessageDeframer
     private var request: [UInt8]?
@@ -146,12 +151,12 @@ final class ServerStream: HTTP2StreamDelegate {
             return end(error, stream)
         }
         switch phase {
-        case .receiving:
+        case .receiving(_, let context):
             guard completed.count + (request == nil ? 0 : 1) <= 1 else {
                 return end(RPCStatus(.internalError, "more than one request message"), stream)
             }
             request = completed.first ?? request
-            if stream.isShortOfMemory {
+            if stream.isShortOfMemory || !fitsShare(context, stream) {
                 return end(.overloaded, stream)
             }
             if request == nil {
@@ -164,6 +169,31 @@ final class ServerStream: HTTP2StreamDelegate {
             for message in completed { inbox?.push(message) }
         case .waitingForHead, .atGate, .running, .over: letGo(bytes.count, stream)
         }
+    }
+
+    /// Counts the bytes received so far toward the caller's share, if the access check named one.
+    private func fitsShare(_ context: RPCContext, _ stream: HTTP2Stream) -> Bool {
+        let bytes = stream.heldBytes
+        guard bytes > Self.smallRequestBytes else { return true }
+        let now = server.eventLoop.now
+        if arrival == nil, let (budget, holder) = context.share {
+            let target = makeTarget(stream)
+            let ticket = budget.begin(for: holder, now: now) { target.cutOff() }
+            budget.watch(ticket, on: server.eventLoop)
+            arrival = (budget, ticket)
+        }
+        guard let (budget, ticket) = arrival else { return true }
+        return budget.grow(ticket, to: bytes, of: deframer.expected ?? bytes, now: now)
+    }
+
+    private func endArrival() {
+        if let (budget, ticket) = arrival { budget.end(ticket) }
+        arrival = nil
+    }
+
+    /// Ends a call whose request arrives too slowly, or must give way to others.
+    func cutOff(_ stream: HTTP2Stream) {
+        if case .receiving = phase { end(.overloaded, stream) }
     }
 
     /// Discards bytes that will not be read, and returns their flow-control credit.
@@ -180,6 +210,7 @@ final class ServerStream: HTTP2StreamDelegate {
                 return end(RPCStatus(.internalError, "the request ended inside a message"), stream)
             }
             self.request = nil
+            endArrival()
             stream.releaseHeld(stream.heldBytes)
             // Do not start the handler if the caller's deadline has already passed.
             if let deadline = context.deadline, deadline <= server.eventLoop.now {
@@ -238,6 +269,7 @@ final class ServerStream: HTTP2StreamDelegate {
         case .over:
             break
         }
+        endArrival()
         observeEnd(.cancelled)
         phase = .over
         // Keep the handler's `RPCWriter` attached unless the whole connection is lost. Even a
@@ -351,6 +383,7 @@ final class ServerStream: HTTP2StreamDelegate {
         case .waitingForHead, .atGate, .receiving: stream.workFinished()
         case .running(let context): abandon(context, status)
         }
+        endArrival()
         phase = .over
         refuse(status, stream)
     }
@@ -407,6 +440,8 @@ struct ServerStreamTarget: WriterTarget {
         // `ServerStream` method that started the check.
         batcher.enqueue { [call, wire] in call.value.decided(refusal, wire.value) }
     }
+
+    func cutOff() { batcher.enqueue { [call, wire] in call.value.cutOff(wire.value) } }
 
     func complete(_ result: Result<[UInt8], RPCStatus>, _ metadata: RPCMetadata) {
         batcher.submit { [call, wire] in call.value.complete(result, metadata, wire.value) }

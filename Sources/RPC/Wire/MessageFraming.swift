@@ -48,7 +48,8 @@ enum MessageFrame {
 struct MessageDeframer: Sendable {
     private let messageBytesMax: Int
     private var prefix: [UInt8] = []
-    private var expected: Int?
+    /// The declared length of the partial message.
+    private(set) var expected: Int?
     private var message: [UInt8] = []
 
     init(messageBytesMax: Int) { self.messageBytesMax = messageBytesMax }

@@ -15,7 +15,8 @@ struct ClusterCommand: AsyncParsableCommand {
     struct Status: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "status",
-            abstract: "Show nodes and replication groups, as the answering node knows them.",
+            abstract:
+                "Show problems, nodes and replication groups, as the answering node knows them.",
             discussion: """
                 EXAMPLE
                   casenode &
@@ -113,6 +114,18 @@ extension ClusterNight: ListRow {
     }
 }
 
+extension ClusterProblem {
+    var json: JSONValue {
+        .object([
+            .init("kind", .optional(kind?.label ?? "")),
+            .init("subject", .optional(subject)),
+            .init("node", node == 0 ? .null : .unsigned(node)),
+            .init("summary", .string(headline.english)),
+            .init("reason", .string(reason)),
+        ])
+    }
+}
+
 extension ClusterNode {
     var json: JSONValue {
         .object([
@@ -138,6 +151,9 @@ extension ClusterStatus {
         lines.add("log", "\(logBytes) bytes")
         lines.add("RESTORED", restoreStage.advice)
         if let clockStep { lines.add("TIME", clockStep.text) }
+        for problem in problems {
+            lines.add("PROBLEM", "\(problem.headline.english): \(problem.reason)")
+        }
         var members = Table("NODE", "ADDRESS", "PEER ADDRESS", "ALIVE", "LEADS")
         for node in nodes {
             let leads = groups.count { $0.leader == node.nodeID }
@@ -196,6 +212,7 @@ extension ClusterStatus {
             .init("stage", .string(restoreStage.name)),
             .init("log_bytes", .unsigned(logBytes)),
             .init("clock_step", clockStep?.json ?? .null),
+            .init("problems", .array(problems.map(\.json))),
             .init("nodes", .array(nodes.map(\.json))),
             .init("groups", .array(groups.map(Self.json))),
         ])

@@ -74,7 +74,12 @@ private struct AgentOptions: EntryOptions {
     )
     var role: PrincipalRole?
 
-    @Option(help: "A team that the person belongs to. Repeatable.")
+    @Option(
+        help: """
+            A team that the person belongs to. Repeatable. Default for a new agent or supervisor: \
+            the queues' team, if there is only one.
+            """
+    )
     var team: [String] = []
 
     @Option(help: "A queue that an AI agent serves. Repeatable.")
@@ -105,6 +110,13 @@ private struct AgentOptions: EntryOptions {
         if let maximum { entry.maximum = maximum }
         if !skill.isEmpty { entry.skills = skill.given }
         if let displayName { entry.displayName = displayName }
+    }
+
+    func complete(_ entry: inout Principal, _ client: CaseClient) async throws {
+        guard team.isEmpty, entry.role == .agent || entry.role == .supervisor,
+            let sole = try await client.soleTeam()
+        else { return }
+        entry.teams = [sole]
     }
 
     static func new(_ name: String) -> Principal { .with { ($0.name, $0.role) = (name, .agent) } }

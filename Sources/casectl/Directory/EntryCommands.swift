@@ -22,9 +22,13 @@ protocol EntryOptions: ParsableArguments {
     static func list(_ session: Session) async throws
 
     func apply(to entry: inout Entry)
+    /// Gives a new entry the defaults that depend on the directory.
+    func complete(_ entry: inout Entry, _ client: CaseClient) async throws
 }
 
 extension EntryOptions {
+    func complete(_ entry: inout Entry, _ client: CaseClient) async throws {}
+
     static var commands: [any ParsableCommand.Type] {
         [AddEntry<Self>.self, SetEntry<Self>.self, ListEntries<Self>.self, RemoveEntry<Self>.self]
     }
@@ -58,6 +62,7 @@ private struct AddEntry<Options: EntryOptions>: AsyncParsableCommand {
         ) { session, name in
             var entry = Options.new(name)
             options.apply(to: &entry)
+            try await options.complete(&entry, session.client)
             return try await Options.put(entry, if: .isNew, session)
         }
     }

@@ -22,7 +22,10 @@ private struct QueueOptions: EntryOptions {
     static let noun = "a queue"
     static let removal = "Remove a queue whose cases have all ended. The default queue stays."
 
-    @Option(help: "The team that serves the queue. Required for a new queue.")
+    @Option(
+        help:
+            "The team that serves the queue. Default: the other queues' team, if there is only one."
+    )
     var team: String?
 
     @Option(help: "A mail address, number or widget whose contacts wait here. Repeatable.")
@@ -155,6 +158,10 @@ private struct QueueOptions: EntryOptions {
         if let silenceSolves { entry.silenceSolves = silenceSolves }
         if let silenceMessage { entry.silenceMessage = silenceMessage }
         if let displayName { entry.displayName = displayName }
+    }
+
+    func complete(_ entry: inout QueueEntry, _ client: CaseClient) async throws {
+        if team == nil, let sole = try await client.soleTeam() { entry.team = sole }
     }
 
     static func new(_ name: String) -> QueueEntry { .with { $0.name = name } }

@@ -1,0 +1,35 @@
+import CaseClient
+
+/// The list of problems at the top of every staff page.
+enum ProblemBanner {
+    /// Renders the banner. It is hidden, not absent, while all is well, so that a script can
+    /// replace it.
+    static func html(_ problems: [ClusterProblem], _ session: Session) -> HTML {
+        guard !problems.isEmpty else { return #"<aside id="problems" hidden></aside>"# }
+        let phrases = session.phrases
+        let rows = problems.map { problem -> HTML in
+            let headline = phrases(problem.headline.english, problem.headline.swedish)
+            let page = session.me.role == .admin ? page(for: problem) : nil
+            let link = page.map {
+                #" <a class="link" href="\#($0)">\#(phrases("Fix this", "Åtgärda"))</a>"# as HTML
+            }
+            return """
+                <li>\(Icon.warning.html())<p><b>\(headline):</b> <span lang="en">\(problem.reason)</span>\(link ?? .nothing)</p></li>
+                """
+        }
+        return """
+            <aside id="problems" aria-label="\(phrases("Problems", "Problem"))" tabindex="0"><ul>\(rows)</ul></aside>
+            """
+    }
+
+    /// Returns the admin's page on which the problem can be repaired, if there is one.
+    private static func page(for problem: ClusterProblem) -> String? {
+        switch problem.kind {
+        case .mailbox: "/mailboxes"
+        case .relay: problem.subject.isEmpty ? nil : "/mailboxes"
+        case .backup: "/backup"
+        case .queueWithoutAgents: "/people"
+        case .disk, .certificate, .nodeDown, nil: nil
+        }
+    }
+}
