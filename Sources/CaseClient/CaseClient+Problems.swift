@@ -20,8 +20,8 @@ extension Problem {
         switch kind {
         case .mailbox:
             (
-                "The mailbox \(subject) has a problem, so emails may be missing",
-                "Brevlådan \(subject) har ett problem, så mejl kan saknas"
+                "The mailbox \(subject) has a problem",
+                "Brevlådan \(subject) har ett problem"
             )
         case .relay where subject.isEmpty:
             (

@@ -246,7 +246,7 @@ final class MailSender: ShardListener, MailCarrier {
             outcome = .unavailable("\(error)")
         }
         if let mailbox { await note(outcome, of: mail, letter, sentFrom: mailbox) }
-        context.nodeProblems.noteSending(outcome, to: letter.recipient, through: mailbox?.address)
+        context.nodeProblems.noteSending(outcome, to: letter.recipient, through: mailbox)
         switch outcome {
         case .taken:
             meters.mailsTaken.add()

@@ -35,23 +35,25 @@ final class NodeProblems: Sendable {
     }
 
     /// Records the result of an attempt to send an email through a mailbox's server, or the relay.
-    func noteSending(_ outcome: MailRelay.Outcome, to recipient: String, through mailbox: String?) {
+    func noteSending(_ outcome: MailRelay.Outcome, to recipient: String, through mailbox: Mailbox?)
+    {
         // All staff read the words, also those who may not see the case.
         func anonymous(_ words: String) -> String {
             recipient.isEmpty ? words : words.replacing(recipient, with: "…")
         }
-        let key = mailbox ?? ""
+        let key = mailbox.flatMap { $0.usesRelay ? nil : $0.address } ?? ""
         state.withLock { state in
-            if case .unavailable(let words) = outcome {
+            switch outcome {
+            // The mailbox itself keeps a refusal of its sign-in as its problem.
+            case .denied where !key.isEmpty, .taken, .refused: state.sendFailures[key] = nil
+            case .unavailable(let words), .denied(let words):
                 state.sendFailures[key] = .init(
                     words: anonymous(words),
                     deferrals: Self.deferralsMax
                 )
-            } else if case .postponed(let words) = outcome {
+            case .postponed(let words):
                 let before = state.sendFailures[key]?.deferrals ?? 0
                 state.sendFailures[key] = .init(words: anonymous(words), deferrals: before + 1)
-            } else {
-                state.sendFailures[key] = nil
             }
         }
     }
