@@ -10,6 +10,10 @@ package enum LayoutCost {
     private static let picturesMax = 300
     /// The maximum number of slots (rows times columns) in all tables. One cell can span thousands.
     private static let slotsMax = 40_000
+    /// The maximum size of one block's text outside ASCII. A browser orders the right-to-left runs
+    /// of a block in time that grows with the square of their number.
+    private static let blockBytesMax = 16 << 10
+    private static let blocks: Set = ["div", "li", "td", "th", "pre", "blockquote"]
 
     private struct Table {
         var rows = 0
@@ -22,13 +26,17 @@ package enum LayoutCost {
     /// Whether `html`, which `CleanHTML` has written, is within the limits. Takes linear time.
     package static func isAffordable(_ html: String) -> Bool {
         var tables: [Table] = []
-        var (depth, elements, pictures, slots) = (0, 0, 0, 0)
-        for piece in Array(html.utf8).split(
+        var (depth, elements, pictures, slots, blockBytes) = (0, 0, 0, 0, 0)
+        // The leading empty tag makes the text before the first tag count too.
+        for piece in Array("<>\(html)".utf8).split(
             separator: UInt8(ascii: "<"),
             omittingEmptySubsequences: false
         ).dropFirst() {
             let tag = piece.prefix { $0 != UInt8(ascii: ">") }
             let name = String(decoding: tag.prefix { $0 != 32 }, as: UTF8.self)
+            if blocks.contains(name) { blockBytes = 0 }
+            blockBytes += piece.count { $0 >= 0x80 }
+            guard blockBytes <= blockBytesMax else { return false }
             if name.hasPrefix("/") {
                 depth -= 1
                 if name == "/table", let table = tables.popLast() {

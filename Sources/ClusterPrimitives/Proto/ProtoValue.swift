@@ -221,6 +221,7 @@ extension String: ProtoValue {
             UnsafeRawBufferPointer($0).hasSameBytes(as: UnsafeRawBufferPointer(bytes))
         }
         guard isIntact else { throw reader.fault(reader.field, "is not UTF-8") }
+        if reader.origin == .request { self = GraphemeClusters.shortened(self) }
     }
 }
 
