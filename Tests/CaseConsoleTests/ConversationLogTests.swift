@@ -38,9 +38,23 @@ import Testing
         #expect(!call.contains("Ann"))
     }
 
-    @Test func mailFromOurAddressIsShownAsAStaffEntry() {
-        let mail = [("channel", "email"), ("from", "help@example.com")]
-        #expect(markup(.note, .intake, mail).contains(#"class="entry us""#))
+    @Test func mailThatClaimsOurAddressIsNotShownAsOurs() {
+        let mail = [("channel", "email"), ("from", "help@example.com"), ("sender", "own-address")]
+        for kind in [CaseEntryKind.created, .comment, .note] {
+            let markup = markup(kind, .intake, mail)
+            #expect(!markup.contains(#"class="entry us""#) && markup.contains("Unverified sender"))
+        }
+        #expect(!markup(.created, .intake, [("sender", "not-proved")]).contains("Unverified"))
+    }
+
+    @Test func entryKeepsItsAuthorWhenTheCustomerChanges() {
+        var log = log
+        log.customerChangedAt = 2
+        let entry = CaseEntry.with {
+            ($0.number, $0.kind, $0.role) = (1, .comment, .requester)
+            $0.actor = "mailto:ben@example.org"
+        }
+        #expect(log.author(entry) == "ben@example.org")
     }
 
     @Test func automaticMailIsMarked() {
@@ -63,7 +77,7 @@ import Testing
 
     @Test func caseCreatedByStaffShowsTheirName() {
         let markup = markup(.created, .agent)
-        #expect(markup.contains("<b>Eva Lind</b>") && markup.contains("wrote this down"))
+        #expect(markup.contains("<b>Eva Lind</b>") && markup.contains("Internal note"))
     }
 
     @Test func consecutiveFieldChangesAreCollapsed() {

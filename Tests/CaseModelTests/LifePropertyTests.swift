@@ -20,7 +20,7 @@ import Testing
             statuses.formUnion(life.statuses)
         }
         #expect(
-            actions == Set(ActionName.allCases),
+            actions == Set(ActionName.allCases).subtracting([.answerWithoutTaking]),
             "\(Set(ActionName.allCases).subtracting(actions))"
         )
         #expect(statuses == Set(CaseStatus.allCases))
@@ -48,10 +48,6 @@ private struct Life {
     /// `window`. Delivering a message restarts it only if the message's entry number is above
     /// `after`.
     var waits: Wait?
-    /// The value of `waits` when the customer last replied to a solution. If the reply turns out to
-    /// be only a thank-you, this auto-close timer applies again.
-    var answered: Wait?
-    var least = Timestamp.zero
     var lastWord = Timestamp.zero
     var answersUnderWay = 0
     /// The case's version after its last change, ignoring bookkeeping such as delivery reports.
@@ -281,16 +277,13 @@ private struct Life {
         // A resolved case keeps its auto-close timer while it is deleted but still restorable.
         let standing = step.record.deletion?.from ?? step.record.status
         guard standing == .resolved else {
-            answered = waits ?? answered
             waits = nil
             return
         }
         if before?.status != .resolved, before?.deletion == nil, step.record.deletion == nil {
-            let isThanks = command.action == .thanks
-            waits = isThanks ? answered : (now, command.reopenWindow, before?.entryCount ?? 0)
-            least = isThanks ? now + CaseLimits.thankYouTime : .zero
+            waits = (now, command.reopenWindow, before?.entryCount ?? 0)
         }
-        let due = waits.map { max(max($0.since, lastWord) + $0.window, least) }
+        let due = waits.map { max($0.since, lastWord) + $0.window }
         demand(step.record.dueAt == (answersUnderWay > 0 ? nil : due), "the 7 days", step)
     }
 

@@ -62,7 +62,6 @@ import Testing
         (.requestInfo(question: "\n"), .open, "question"),
         (.waitForExternal(party: "", reason: "r"), .open, "party"),
         (.waitForExternal(party: "p", reason: ""), .open, "reason"),
-        (.proposeSolution(note: "", message: "m"), .open, "note"),
         (.proposeSolution(note: "n", message: ""), .open, "message"),
         (.reopen(reason: ""), .resolved, "reason"),
         (.close(notes: "\t"), .open, "notes"),

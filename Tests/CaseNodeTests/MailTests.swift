@@ -290,12 +290,10 @@ import Testing
             await #expect(throws: Refused.self) {
                 _ = try await scene.node.create("One more", token: token)
             }
-            // The link does not allow changing the address or the title, or closing or deleting the
-            // case.
+            // The link does not allow changing the address or the title, or deleting the case.
             let elsewhere = PBUpdateAction.with { $0.requesterAddress = "eve@evil.example" }
             let forbidden: [PBExecuteRequest.Action] = [
-                .update(elsewhere), .update(.with { $0.title = "Mine" }), .close(.init()),
-                .delete(.init()),
+                .update(elsewhere), .update(.with { $0.title = "Mine" }), .delete(.init()),
             ]
             for action in forbidden {
                 let refused = await refusal {

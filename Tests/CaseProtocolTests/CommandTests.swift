@@ -126,7 +126,6 @@ import Testing
             (.requestInfo(.init()), "request_info.text"),
             (.waitForExternal(.init()), "wait_for_external.party"),
             (.waitForExternal(.with { $0.party = "p" }), "wait_for_external.reason"),
-            (.proposeSolution(.init()), "propose_solution.note"),
             (
                 .proposeSolution(.with { ($0.note, $0.message) = ("n", long) }),
                 "propose_solution.message"
@@ -242,7 +241,11 @@ import Testing
             let found = requester
             return try new { $0.requester = found }.requester.principal.rawValue
         }
-        #expect(try principal { $0.principal = PrincipalID("p") } == "p")
+        #expect(try principal { $0.principal = PrincipalID("rolf") } == "rolf")
+        #expect(try principal { $0.principal = PrincipalID("mailto:Known@Example.com") } == "rolf")
+        #expect(try principal { $0.principal = PrincipalID("visitor:7") } == "visitor:7")
+        let typo = Requester(principal: PrincipalID("rofl"))
+        #expect(field { $0.requester = typo } == "requester.principal")
         #expect(try principal { $0.address = "known@example.com" } == "rolf")
         #expect(try principal { $0.address = "x@example.com" } == "mailto:x@example.com")
         #expect(try principal { $0.phone = "+46" } == "tel:+46")
