@@ -141,7 +141,8 @@ let shellTargets: [Target] = [
         ],
         resources: [
             "alerts.js", "console.css", "console.js", "drafts.js", "files.js", "keys.js", "list.js",
-            "presence.js", "regions.js", "sending.js", "stream.js", "times.js", "visits.js",
+            "pages.css", "presence.js", "regions.js", "sending.js", "stream.js", "times.js",
+            "visits.js",
         ].map { .embedInCode("Assets/\($0)") }
     ),
 ]

@@ -10,6 +10,12 @@ struct Asset: Sendable {
         return Asset("/assets/\(hash(bytes))/console.css", "text/css", bytes)
     }()
 
+    /// The styles of all other pages, which an agent's first page need not wait for.
+    static let pagesStyle: Asset = {
+        let bytes = minified(PackageResources.pages_css)
+        return Asset("/assets/\(hash(bytes))/pages.css", "text/css", bytes)
+    }()
+
     /// The JavaScript modules, with the entry point first. They import each other by name, so they
     /// share one folder named after the hash of all of them.
     static let scripts: [Asset] = {
@@ -24,11 +30,11 @@ struct Asset: Sendable {
         ]
         let folder = hash(modules.flatMap(\.1))
         return modules.map { name, source in
-            Asset("/assets/\(folder)/\(name).js", "text/javascript", minified(source))
+            Asset("/assets/\(folder)/\(name).js", "text/javascript", minified(source, tightAround: "()&"))
         }
     }()
 
-    static let all = [style] + scripts
+    static let all = [style, pagesStyle] + scripts
 
     /// The markup that loads the scripts. It preloads all modules in parallel instead of waiting
     /// for their imports.
@@ -49,10 +55,10 @@ struct Asset: Sendable {
 
     /// Removes comment lines, indentation and spaces around punctuation. This keeps the web UI's
     /// initial download under 100 kB.
-    private static func minified(_ source: [UInt8]) -> [UInt8] {
+    private static func minified(_ source: [UInt8], tightAround more: String = "") -> [UInt8] {
         let (space, quote, newline) = (UInt8(ascii: " "), UInt8(ascii: "\""), UInt8(ascii: "\n"))
         let (opaque, tight, afterTight) = (
-            Set("`'\\/".utf8), Set("{};,=|?".utf8), Set("{};,=|?:".utf8)
+            Set("`'\\/".utf8), Set("{};,=|?\(more)".utf8), Set("{};,=|?:\(more)".utf8)
         )
         var output: [UInt8] = []
         for line in source.split(separator: newline).map({ $0.drop { $0 == space } }) {

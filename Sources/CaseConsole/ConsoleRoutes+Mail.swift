@@ -35,7 +35,7 @@ extension ConsoleRoutes {
         page(router, "cases/:case/entries/:entry/pictures") { session, _, context in
             let body = try await message(session, context.parameters).formatted(loadsPictures: true)
             var response = html(
-                #"<!doctype html><meta charset="utf-8"><link rel="stylesheet" href="\#(Asset.style.path)"><main class="page"><section class="rich">\#(body)</section></main>"#
+                #"<!doctype html><meta charset="utf-8"><link rel="stylesheet" href="\#(Asset.style.path)"><link rel="stylesheet" href="\#(Asset.pagesStyle.path)"><main class="page"><section class="rich">\#(body)</section></main>"#
             )
             response.headers[.contentSecurityPolicy] =
                 "\(Self.inert); img-src *; style-src 'self'; sandbox allow-same-origin allow-popups allow-popups-to-escape-sandbox"

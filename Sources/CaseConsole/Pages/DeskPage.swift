@@ -38,6 +38,7 @@ struct DeskPage {
             phrases,
             title: waiting > 0 ? "(\(waiting)) \(title)" : title,
             reader: session.me,
+            isDesk: true,
             body: content.isOnlyCase
                 ? "<body>\(desk)</body>"
                 : Navigation(

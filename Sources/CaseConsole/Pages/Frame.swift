@@ -4,11 +4,12 @@ import Foundation
 /// The parts that all pages share.
 enum Frame {
     /// Wraps `body` in a complete page. `reader` is the signed-in user; data that the browser
-    /// stores is private to that user.
+    /// stores is private to that user. `isDesk` is true for the list of cases and the conversation.
     static func page(
         _ phrases: Phrases,
         title: String,
         reader: Principal? = nil,
+        isDesk: Bool = false,
         body: HTML
     ) -> HTML {
         """
@@ -16,7 +17,7 @@ enum Frame {
         \(reader.map { keeper(of: $0) } ?? .nothing)><head><meta charset="utf-8">
         <meta name="viewport" content="width=device-width, initial-scale=1"><title>\(title) – CaseCluster</title>
         <link rel="icon" href="data:,"><link rel="stylesheet" href="\(Asset.style.path)">
-        \(Asset.loading)</head>\(body)</html>
+        \(isDesk ? .nothing : #"<link rel="stylesheet" href="\#(Asset.pagesStyle.path)">"#)\(Asset.loading)</head>\(body)</html>
         """
     }
 
