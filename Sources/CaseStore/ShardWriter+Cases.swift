@@ -103,7 +103,7 @@ extension ShardWriter {
             return .failure(.queueClosed(step.record.queue))
         case .success(let step):
             if case .forward(_, _, let entry) = command.action, entry > 0, rules >= 5,
-                try !isForwardable(entry, of: step.record.id)
+                try !isForwardable(entry, of: step.record)
             {
                 return .failure(.invalid(field: "entry", reason: "is internal, or no message"))
             }
@@ -132,11 +132,11 @@ extension ShardWriter {
     }
 
     /// Whether an entry is a message that may leave the help desk. Internal notes never do.
-    private func isForwardable(_ number: UInt64, of id: CaseID) throws(StoreError) -> Bool {
+    private func isForwardable(_ number: UInt64, of record: CaseRecord) throws(StoreError) -> Bool {
         let found = try ShardReader(db: db)
-            .entries(of: id, after: number - 1, limit: 1, includeStaff: true).first
+            .entries(of: record.id, after: number - 1, limit: 1, includeStaff: true).first
         return switch found?.event {
-        case .created: found?.role.isStaff == false
+        case .created: found?.role.isStaff == false && record.publicAfter == 0
         case .commentAdded: true
         default: false
         }

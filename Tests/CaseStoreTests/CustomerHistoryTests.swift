@@ -11,7 +11,8 @@ import Testing
         try fixture.apply(.raiseVersion(version))
         let id = try fixture.succeed(People.boss, newCase(), on: nil).id
         func texts() throws -> [String] {
-            try fixture.read { try $0.entries(of: id, limit: 100, includeStaff: false) }.compactMap {
+            try fixture.read { try $0.entries(of: id, limit: 100, includeStaff: false) }.compactMap
+            {
                 switch $0.event {
                 case .created(let new): new.firstMessage.text
                 case .commentAdded(let message, _): message.text

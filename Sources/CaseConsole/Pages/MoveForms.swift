@@ -165,7 +165,7 @@ struct MoveForms {
         case .entry:
             let incoming =
                 content.opened?.entries.filter {
-                    $0.kind == .created && !$0.isByStaff
+                    $0.kind == .created && !$0.isByStaff && !$0.staffOnly
                         || $0.kind == .comment && ($0.role == .requester || !$0.from.isEmpty)
                 } ?? []
             let choices = incoming.suffix(Self.forwardChoicesMax).reversed().map {

@@ -12,6 +12,9 @@ extension Letter {
         return copy <= mail.copies.count ? mail.copies[Int(copy) - 1] : ""
     }
 
+    /// False for a forward, and for an email that was still waiting when the customer was changed.
+    var isForCustomer: Bool { forwarded == nil && mail.sentTo == record.mailAddress }
+
     /// The subject without a prefix of ours.
     var topic: String { subject.isEmpty ? record.publicTitle : subject }
 
@@ -40,7 +43,10 @@ extension Letter {
         let thread = SentMail(caseID: record.id, entry: 0, incarnation: cluster.incarnation)
         var composed = OutgoingMail(
             sender: OutgoingMail.Mailbox(name: queue.title, address: address),
-            recipient: OutgoingMail.Mailbox(name: record.requester.name, address: mail.sentTo),
+            recipient: OutgoingMail.Mailbox(
+                name: isForCustomer ? record.requester.name : "",
+                address: mail.sentTo
+            ),
             copies: mail.copies,
             subject: references.isEmpty ? topic : OutgoingMail.reply(to: topic),
             text: parts.filter { !$0.isEmpty }.joined(separator: "\n\n") + "\n",
@@ -52,7 +58,6 @@ extension Letter {
         )
         if forwarded != nil {
             // A mail forwarded to a third party starts a new thread, separate from the customer's.
-            composed.recipient.name = ""
             composed.thread = composed.messageID
             composed.subject = "Fwd: \(topic)"
             composed.references = []
@@ -105,7 +110,12 @@ extension ReadLetter: ShardQuery {
         else { return nil }
         var keys = try mails(shard, after: 0, limit: 1)
         let start = max(1, entry - min(entry, Self.entriesMax))
-        if start < entry { keys += try mails(shard, after: start, limit: Int(entry - start)) }
+        if start < entry {
+            let first = keys
+            keys += try mails(shard, after: start, limit: Int(entry - start)).drop(
+                while: first.contains
+            )
+        }
         keys = Array(keys.prefix(1) + keys.dropFirst().suffix(Self.referencesMax - 1))
         let language = try shard.language(of: id)
         // Find the public entry that contains the solution.

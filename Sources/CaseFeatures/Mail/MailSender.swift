@@ -189,7 +189,7 @@ final class MailSender: ShardListener, MailCarrier {
         // Only the customer's mail includes the access link. Cc recipients get no access.
         let access = CaseAccess(to: letter.record, from: letter.mail.sentAt)
         let link =
-            desk.isEmpty || letter.copy > 0 || letter.forwarded != nil
+            desk.isEmpty || letter.copy > 0 || !letter.isForCustomer
             ? "" : access.map { "\(desk)/case#\($0.token(context.seal))" } ?? ""
         guard !state.settings.mailRelay.isEmpty || !state.mailboxes.isEmpty else {
             let reason = "the setting mail-relay is empty"
