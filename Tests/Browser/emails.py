@@ -94,6 +94,12 @@ def as_written():
     assert headers["content-disposition"].startswith("attachment") and "sandbox" in headers["content-security-policy"]
 
 
+def mixed_directions():
+    """A browser needs quadratic time for this text as one block."""
+    page.goto(f"{node.address}/desk/mine/{submit('directions', '<b>' + 'a א ' * 20_000, 'html')}")
+    expect(page.locator("p.text .block")).to_have_count(13)
+
+
 def hostile_forms():
     """A decoder that is quadratic in any of these does not answer before the request's timeout."""
     for text in ("a" + "\u0301\u0316" * 200_000, "\U0001F1F8" * 200_000):
@@ -126,6 +132,7 @@ with Cluster() as cluster, sync_playwright() as playwright:
     assert_readable(older, "older")
     assert_readable(newer, "newer")
     as_written()
+    mixed_directions()
     hostile_forms()
     assert not Screen.faults, Screen.faults
     print("emails: shown as written, and read without parsing")

@@ -67,7 +67,8 @@ struct AsWrittenTests {
 
     @Test(arguments: [
         ("<table><tr><td>a", 13), ("<blockquote>a", 70), ("<tr><td colspan=255 rowspan=255>a", 50),
-        ("<tr><td colspan=1000>a", 50), ("<b>a</b>", 13_000), ("<img src=http://a>a", 400),
+        ("<tr><td colspan=1000>a", 50), ("<b>a</b>", 13_000), ("<b>a</b> א ", 9_000),
+        ("<img src=http://a>a", 400),
     ])
     func expensiveLayoutIsShownAsPlainText(unit: String, count: Int) throws {
         #expect(try !parse(page(String(repeating: unit, count: 5))).html.isEmpty)

@@ -116,6 +116,17 @@ struct CostTests {
         }
     }
 
+    @Test func requestHoldsNoOverlongCluster() throws {
+        let text = "a" + repeated("\u{301}", 1_000)
+        let read = try ProtoReader.read(NamedValue("a", text).encodedBytes, from: .request) {
+            reader throws(DecodingFault) in try NamedValue(fields: &reader)
+        }
+        #expect(read.value.allSatisfy { $0.unicodeScalars.count <= 64 })
+        #expect(
+            read.value.unicodeScalars.filter { $0 != "\u{200B}" }.elementsEqual(text.unicodeScalars)
+        )
+    }
+
     @Test func outlookEnvelopeCostGrowsWithItsSize() {
         let attachment: [UInt8] = [2, 0x02, 0x90, 6, 0, 0, 0, 0, 0, 0, 0]
         expectLinear {

@@ -84,7 +84,10 @@ addEventListener("click", event => {
 
 addEventListener("toggle", async ({ target }) => {
   const answer = target.open && target.dataset.source && await fetch(target.dataset.source);
-  if (answer?.ok && !answer.redirected) target.lastChild.textContent = await answer.text();
+  if (!answer?.ok || answer.redirected) return;
+  // One long block of mixed text directions would freeze the tab.
+  const blocks = (await answer.text()).match(/.{1,4000}$|.{0,4000}\n|.{1,4000}/gsu) ?? [];
+  target.lastChild.replaceChildren(...blocks.map(textContent => make("span", { className: "block", textContent })));
 }, true);
 
 setTimeout(() => document.querySelector("[data-poll]")?.submit(), 1000);

@@ -108,7 +108,7 @@ struct ConversationLog {
         let author = isOurs || isFormer ? line.name : customer
         return """
             <li class="entry\(isOurs ? " us" : "")">\(Frame.face(author, isOurs: isOurs))<header><b>\(author)</b>\(Frame.time(line.at))
-            \(Icon.chat.html(phrases.byChat))\(mark)</header><p class="text">\(line.text)</p></li>
+            \(Icon.chat.html(phrases.byChat))\(mark)</header><p class="text">\(MessageBody.blocks(of: line.text))</p></li>
             """
     }
 

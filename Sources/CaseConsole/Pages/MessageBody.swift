@@ -11,6 +11,7 @@ struct MessageBody {
     /// The maximum number of attachments that get a preview. Further images are listed as files.
     private static let picturesMax = 50
     private static let endingCharactersMax = 12
+    private static let blockBytesMax = 8_000
 
     let phrases: Phrases
     let caseID: String
@@ -33,7 +34,25 @@ struct MessageBody {
         let quotation = entry.interaction.filter { $0.name == "folded" }.map {
             fold("\($0.value) \(phrases.folded)")
         }
-        return #"<p class="text">\#(entry.text)</p>\#(quotation)\#(files)"#
+        return #"<p class="text">\#(Self.blocks(of: entry.text))</p>\#(quotation)\#(files)"#
+    }
+
+    /// Renders a long text as several blocks, which end at line breaks where there are any. A browser
+    /// orders the right-to-left runs of one block in time that grows with the square of their number.
+    static func blocks(of text: String) -> HTML {
+        guard text.utf8.count > blockBytesMax else { return "\(text)" }
+        var rest = Array(text.utf8)[...]
+        var blocks: [HTML] = []
+        while !rest.isEmpty {
+            var end = min(rest.endIndex, rest.startIndex + blockBytesMax)
+            if end < rest.endIndex, let last = rest[..<end].lastIndex(of: 10) { end = last + 1 }
+            while end < rest.endIndex, rest[end] & 0xC0 == 0x80 { end -= 1 }
+            blocks.append(
+                #"<span class="block">\#(String(decoding: rest[..<end], as: UTF8.self))</span>"#
+            )
+            rest = rest[end...]
+        }
+        return "\(blocks)"
     }
 
     /// Renders a collapsed section that loads the mail's full plain text when it is expanded.
