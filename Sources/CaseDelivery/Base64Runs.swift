@@ -23,9 +23,10 @@ enum Base64Runs {
         var isChanged = LinkSecrets.overwrite(in: &bytes)
         guard depth < depthMax else { return isChanged }
         for run in runs(in: bytes) {
-            var decoded = decode(bytes[run])
+            let before = decode(bytes[run])
+            var decoded = before
             guard overwriteSecrets(in: &decoded, depth: depth + 1) else { continue }
-            encode(decoded, over: run, in: &bytes)
+            encode(decoded, replacing: before, over: run, in: &bytes)
             isChanged = true
         }
         return isChanged
@@ -58,8 +59,14 @@ enum Base64Runs {
         } ?? []
     }
 
-    /// Rewrites the characters of `run` so that they decode to `decoded`.
-    private static func encode(_ decoded: [UInt8], over run: Range<Int>, in bytes: inout [UInt8]) {
+    /// Rewrites the characters of `run` so that they decode to `decoded`. Characters of unchanged
+    /// bytes stay, because a run can reach into the boundary and the header of the next part.
+    private static func encode(
+        _ decoded: [UInt8],
+        replacing before: [UInt8],
+        over run: Range<Int>,
+        in bytes: inout [UInt8]
+    ) {
         let original = Array(bytes[run])
         _ = withPointers(original[...]) { text, count, values in
             var (index, held, next) = (0, 0, 0)
@@ -78,7 +85,10 @@ enum Base64Runs {
                 let isLast = index + 1 == count || text[index + 1] == 61 || text[index + 1] == 63
                 let following = isLast || next + 1 == decoded.count ? 0 : Int(decoded[next + 1])
                 let value = (Int(decoded[next]) << 8 | following) >> (10 - held) & 63
-                if value != old { bytes[run.lowerBound + index] = alphabet[value] }
+                let own = next..<min(decoded.count, next + (held > 2 && !isLast ? 2 : 1))
+                if value != old, decoded[own] != before[own] {
+                    bytes[run.lowerBound + index] = alphabet[value]
+                }
                 held += 6
                 if held >= 8 { (held, next) = (held - 8, next + 1) }
             }

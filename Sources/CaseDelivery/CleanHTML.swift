@@ -72,6 +72,8 @@ final class CleanHTML {
     private var output: [UInt8] = []
     private var open: [Element] = []
     private var link: (target: String, text: [UInt8])?
+    /// The end of the text of the links just before, which a reader takes as one with the next.
+    private var adjoining: [UInt8] = []
     private var emptyLines = 0
     private var tagsLeft = IntakeLimits.tagsMax
     private var isFormatted = false
@@ -156,7 +158,9 @@ final class CleanHTML {
             return
         }
         if Self.isLetter(byte), !newLetters.isEmpty { letters.append(byte) }
-        link?.text.append(byte)
+        if link == nil { adjoining = [] }
+        // The reader does not see control characters, because `escape` drops them.
+        if byte >= 32 || byte == 9 || byte == 10 { link?.text.append(byte) }
         Self.escape(byte, into: &output)
     }
 
@@ -178,6 +182,7 @@ final class CleanHTML {
     func start(_ name: String, _ attributes: [String: String]) {
         guard !isFull else { return }
         if Self.blocks.contains(name) { noteEndOfNewText() }
+        if Self.blocks.contains(name) || ["br", "td", "th"].contains(name) { adjoining = [] }
         if name == "img" { return writePicture(index(of: attributes["src"] ?? ""), attributes) }
         if name == "br" || name == "hr" {
             enterCell()
@@ -210,7 +215,7 @@ final class CleanHTML {
             written += " dir=\"\(direction)\""
         }
         guard push(name, tag, written) else { return }
-        if tag == "a" { link = (attributes["href"] ?? "", []) }
+        if tag == "a" { link = (attributes["href"] ?? "", adjoining) }
         if look.direction == "rtl" { open[open.count - 1].isRightToLeft = true }
         if look.direction == "rtl" || tag == "s" || tag == "mark" { mark() }
         apply(look, to: tag)
@@ -326,10 +331,11 @@ final class CleanHTML {
             let tag = open.removeLast().tag
             if !tag.isEmpty { write("</\(tag)>") }
             guard tag == "a", let (target, text) = link else { continue }
-            link = nil
+            (link, adjoining) = (nil, Array(text.suffix(LinkHost.nameBytesMax)))
             guard WorkBudget.pay(.splitByte, times: text.count + target.utf8.count / 4),
                 let host = LinkHost.warning(text: text, target: target)
             else { continue }
+            adjoining = []
             write(" <bdi data-host>[\(Self.escaped(host))]</bdi>")
         }
     }

@@ -59,6 +59,9 @@ enum EmbeddedFiles {
         return output
     }
 
+    /// A uuencoded file may be this much larger than its text, whose trailing blanks were stripped.
+    private static let paddingBytesMax = 4 << 10
+
     /// Returns `text` without its uuencoded files, and passes each to `attach`. A block without its
     /// `end` line stays in the text.
     static func extractingUuencoded(from text: [UInt8], attach: (MIMELeaf) -> Void) -> [UInt8] {
@@ -82,7 +85,9 @@ enum EmbeddedFiles {
                 output += text[copied..<start]
                 (copied, open) = (lines.position, nil)
                 attach(file)
-            } else if open != nil, let bytes = uudecoded(line) {
+            } else if let start = open?.start, let bytes = uudecoded(line),
+                open?.file.content.count ?? 0 <= line.endIndex - start + paddingBytesMax
+            {
                 open?.file.content += bytes
             } else {
                 open = nil

@@ -104,3 +104,9 @@ package enum IntakeLimits {
     /// The maximum number of lines that an attribution ("On ... wrote:") may span.
     static let attributionLinesMax = 4
 }
+
+extension IntakeLimits {
+    /// The most that all files of a mail may hold. Each attached mail is stored beside its own
+    /// attachments, so deep nesting would multiply the size on disk.
+    static func fileBytesMax(ofMail bytes: Int) -> Int { 3 * bytes + (64 << 10) }
+}

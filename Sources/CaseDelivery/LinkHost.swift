@@ -16,7 +16,12 @@ enum LinkHost {
             let names = word[(scheme?.upperBound ?? word.startIndex)...].prefix {
                 !"/?#".utf8.contains($0)
             }
-            let hosts = names.split { !isInHost($0) }.filter(looksLikeHost)
+            // After a scheme even one label counts, because the rest may stand behind the link.
+            let hosts = names.split { !isInHost($0) }.filter {
+                looksLikeHost($0)
+                    || scheme != nil && $0.endIndex == word.endIndex
+                        && !$0.allSatisfy(ASCII.isDigit)
+            }
             return hosts.dropFirst(scheme == nil && names.contains(64) && hosts.count > 1 ? 1 : 0)
                 .contains { !belongs(host, to: $0) }
         }
@@ -43,7 +48,7 @@ enum LinkHost {
     }
 
     /// The longest name in the DNS.
-    private static let nameBytesMax = 255
+    static let nameBytesMax = 255
 
     private static func isInHost(_ byte: UInt8) -> Bool {
         ASCII.isLetter(byte) || ASCII.isDigit(byte) || byte == 45 || byte == 46 || byte >= 128

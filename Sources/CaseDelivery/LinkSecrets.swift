@@ -46,9 +46,11 @@ package enum LinkSecrets {
     }
 
     private static let mask = UInt8(ascii: "x")
-    /// Fewer characters after the prefix are a mention of the format, and open nothing.
-    private static let charactersMin = 12
-    /// A link's secret is never shorter, and the other tokens have exactly 64 characters.
+    /// Fewer characters after a link's prefix open nothing, and may be a customer's own words.
+    private static let charactersMin = 40
+    /// A shorter piece that stands before a word begins a sentence.
+    private static let wordCharactersMax = 24
+    /// A link's secret is never shorter, and the other tokens have exactly 64 hexadecimal digits.
     private static let linkCharactersMin = 80
     private static let tokenCharacters = 64
     /// A link's secret holds two addresses, and is never longer.
@@ -80,7 +82,7 @@ package enum LinkSecrets {
 
     private static func secret(at start: Cursor) -> Secret? {
         var cursor = start
-        guard cursor.character() == UInt8(ascii: "c") else { return nil }
+        guard cursor.character() == UInt8(ascii: "c"), !start.isInsideWord else { return nil }
         cursor.skipGap()
         guard cursor.character() == UInt8(ascii: "c") else { return nil }
         cursor.skipGap()
@@ -91,7 +93,7 @@ package enum LinkSecrets {
         // Proofpoint writes "-5F" for "_".
         guard cursor.skip("-5f") || cursor.character() == UInt8(ascii: "_") else { return nil }
         let isLink = kind == UInt8(ascii: "l") || kind == mask
-        var count = 0
+        var (count, digits) = (0, 0)
         var end = cursor.position
         while count < (isLink ? linkCharactersMax : tokenCharacters) {
             let isWrapped = cursor.skipGap()
@@ -101,16 +103,19 @@ package enum LinkSecrets {
                 break
             }
             count += piece.count
+            digits += piece.hexDigits
             places += piece.places
             end = cursor.position
         }
-        return count >= charactersMin ? Secret(range: start.position..<end, places: places) : nil
+        let isSecret = isLink ? count >= charactersMin : digits >= tokenCharacters
+        return isSecret ? Secret(range: start.position..<end, places: places) : nil
     }
 
     /// An unbroken run of a token's characters.
     private struct Piece {
         var places: [Int] = []
         var count = 0
+        var hexDigits = 0
         private var innerCapitals = 0
         private var smallLetters = 0
         private var masks = 0
@@ -126,6 +131,7 @@ package enum LinkSecrets {
                 if (65...90).contains(byte), count > 0 { innerCapitals += 1 }
                 if byte >= 97 { smallLetters += 1 }
                 if byte == mask { masks += 1 }
+                if ASCII.isDigit(byte) || (97...102).contains(byte) { hexDigits += 1 }
                 count += 1
                 places += cursor.places(upTo: ahead.position)
                 cursor = ahead
@@ -135,7 +141,7 @@ package enum LinkSecrets {
         /// Whether the piece, which begins a line, is more of the secret and not the next sentence.
         func continuesSecret(isShort: Bool) -> Bool {
             if masks == count { return true }
-            if isBeforeWord, count < 2 * charactersMin { return false }
+            if isBeforeWord, count < wordCharactersMax { return false }
             return isShort || innerCapitals > 0 && smallLetters > 0
         }
     }
@@ -147,6 +153,12 @@ package enum LinkSecrets {
 
         let bytes: UnsafeBufferPointer<UInt8>
         var position: Int
+
+        /// Whether a letter stands before this place, as in `acct_`, that does not end an escape.
+        var isInsideWord: Bool {
+            guard position > 0, ASCII.isLetter(bytes[position - 1]) else { return false }
+            return position < 3 || !"%=-".utf8.contains(bytes[position - 3])
+        }
 
         /// Returns the next byte, without quoted-printable and the zeros of UTF-16.
         private mutating func byte() -> UInt8? {
@@ -264,7 +276,7 @@ package enum LinkSecrets {
         /// Fails at a URL, because that may hold another secret.
         private mutating func skipRestOfTag(limit: Int) -> Bool {
             var previous: UInt8 = 0
-            while position < limit, let byte = byte(), byte != 60, byte != 95 {
+            while position < limit, let byte = character(), byte != 60, byte != 95 {
                 if byte == 62 { return true }
                 if byte == 47, previous == 47 { return false }
                 previous = byte

@@ -37,7 +37,8 @@ package enum MailParser {
                 WorkBudget.isSpent
             )
         }
-        if isSpent {
+        let fileBytes = contact?.files.values.reduce(0) { $0 + $1.count } ?? 0
+        if isSpent || fileBytes > IntakeLimits.fileBytesMax(ofMail: bytes.count) {
             contact = WorkBudget.limiting(to: IntakeLimits.workMax / 8) {
                 Self.contact(of: blanked, digest: digest, centre: centre, readsBody: false)
             }

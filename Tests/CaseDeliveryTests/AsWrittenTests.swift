@@ -49,6 +49,19 @@ struct AsWrittenTests {
         #expect(try parse(page(html)).html == expected)
     }
 
+    @Test func filesCannotOutgrowTheirMail() throws {
+        let padded = "\nbegin 644 a\n" + String(repeating: "_\n", count: 5_000) + "end\n"
+        let nested = (0..<8).reduce(
+            file("application/pdf", String(repeating: "QUJD", count: 20_000))
+        ) {
+            multipart("mixed\($1)", "Content-Type: message/rfc822\n\nFrom: b@example.net\n\($0)")
+        }
+        for mail in [padded, nested] {
+            let stored = try parse(mail).files.values.reduce(0) { $0 + $1.count }
+            #expect(stored < 4 * mail.utf8.count)
+        }
+    }
+
     @Test(arguments: [
         ("https://evil.example/", "https://bank.example/login", "evil.example"),
         ("https://bank.example@evil.example", "Visit <b>bank</b>.example.", "evil.example"),
@@ -59,6 +72,12 @@ struct AsWrittenTests {
         ("mailto:ann.ek@bank.example", "ann.ek@bank.example", ""),
         ("https://my.bank.example:8/a", "www.Bank.example/a.html", ""),
         ("https://evil.example", "Pay 3.50 here", ""),
+        ("https://evil.example", "www\u{1}.\u{1}bank\u{1}.\u{1}example", "evil.example"),
+        (
+            "https://evil.example", "bank</a><a href='https://evil.example/2'>.example",
+            "evil.example"
+        ),
+        ("https://evil.example", "https://bank", "evil.example"),
     ])
     func linkThatNamesAnotherHostShowsItsOwn(target: String, text: String, shown: String) throws {
         let html = try parse(page("<a href='\(target)'>\(text)</a>")).html

@@ -42,8 +42,13 @@ struct LinkSecretTests {
     @Test func otherTokensAreBlankedAndOtherWordsStay() {
         let token = String(repeating: "0a", count: 32)
         #expect(LinkSecrets.blanked("cct_\(token)\nccs_\(token) x") == "[removed]\n[removed] x")
-        let words = "Links begin with ccl_ and accounts with acct_12."
-        #expect(LinkSecrets.blanked(words) == words)
+        for words in [
+            "Links begin with ccl_ and accounts with acct_12.", "It is acct_1Nv0FGQ9RKHgCVdK.",
+            "acct_no\tamount" + String(repeating: "\n55012345\t1200", count: 9),
+            "cct_payable_team@firm.example",
+        ] {
+            #expect(LinkSecrets.blanked(words) == words)
+        }
     }
 
     @Test(arguments: 0..<3)
@@ -110,6 +115,8 @@ struct LinkSecretTests {
         }
         #expect(contents(Array(mail.utf8)).count(where: leaks) == 5)
         #expect(contents(kept).count == 5)
-        for content in contents(kept) { #expect(content.includes("xxx now") && !leaks(content)) }
+        for content in contents(kept) {
+            #expect(content.includes("xxx now") && !leaks(content), "\(content)")
+        }
     }
 }
