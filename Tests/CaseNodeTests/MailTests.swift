@@ -20,7 +20,14 @@ import Testing
 
         /// The mails that the relay has seen, parsed.
         func mails() throws -> [IncomingContact] {
-            try relay.mails.map { try MailParser.parse(Array($0.utf8)) }
+            try relay.mails.map { raw in
+                // The parser blanks links, so hide them from it.
+                let hidden = raw.replacing("=\r\n", with: "").replacing("#ccl_", with: "#link_")
+                var mail = try MailParser.parse(Array(hidden.utf8))
+                mail.text.replace("#link_", with: "#ccl_")
+                mail.fullText.replace("#link_", with: "#ccl_")
+                return mail
+            }
         }
 
         /// The agent takes a case and asks its customer a question.

@@ -33,6 +33,8 @@ package enum CaseInput: Sendable {
     case ownerGone(PrincipalID)
     /// An agent was added to the directory again.
     case ownerBack(PrincipalID)
+    /// The case's shard begins to follow the rules of the newest cluster version.
+    case upgraded
 }
 
 /// The result of an operation on a case.
@@ -90,6 +92,8 @@ package struct CaseHistoryModel: SequentialModel {
         var record: CaseRecord?
         /// The principals removed from the directory, sorted.
         var gone: [PrincipalID] = []
+        /// The cluster version whose rules apply.
+        var rules: ClusterVersion
     }
 
     /// The fixed time that the model uses as the current time.
@@ -97,6 +101,8 @@ package struct CaseHistoryModel: SequentialModel {
     private static let system = Actor(id: PrincipalID("system"), role: .system)
     private let id: CaseID
     private let service: [QueueID: QueueService]
+    /// The state before the case is created.
+    package let initial: State
 
     private static func report(_ failure: String, isAnswer: Bool = true) -> DeliveryReport {
         DeliveryReport(
@@ -108,13 +114,16 @@ package struct CaseHistoryModel: SequentialModel {
         )
     }
 
-    package init(_ id: CaseID, service: [QueueID: QueueService] = [:]) {
+    /// `rules` apply until the input `upgraded`.
+    package init(
+        _ id: CaseID,
+        service: [QueueID: QueueService] = [:],
+        rules: ClusterVersion = .newest
+    ) {
         self.id = id
         self.service = service
+        initial = State(rules: rules)
     }
-
-    /// The state before the case is created.
-    package var initial: State { State() }
 
     /// Returns the state after the operation, or nil if its output is impossible in `state`.
     package func next(_ state: State, _ input: CaseInput, _ output: CaseOutput?) -> State? {
@@ -150,6 +159,7 @@ package struct CaseHistoryModel: SequentialModel {
             }
             guard state.record?.owner == owner else { return next }
             return byTimer(next, .release(note: "gone"), nil) ?? next
+        case .upgraded: return State(record: state.record, gone: state.gone, rules: .newest)
         case .ownerBack(let owner):
             var next = state
             next.gone.removeAll { $0 == owner }
@@ -199,7 +209,7 @@ package struct CaseHistoryModel: SequentialModel {
         switch CaseMachine.step(record, command, at: at, facts: facts) {
         case .success(let step):
             guard output == nil || output == answer(step.receipt) else { return nil }
-            return State(record: timeless(step.record), gone: state.gone)
+            return State(record: timeless(step.record), gone: state.gone, rules: state.rules)
         case .failure: return nil
         }
     }
@@ -214,9 +224,7 @@ package struct CaseHistoryModel: SequentialModel {
             ownerIsGone: owner.map { state.gone.contains($0) } ?? false,
             candidateIsGone: state.gone.contains(command.candidate),
             service: service,
-            // The rules of the first cluster version fit runs of every version. Later versions only
-            // fire fewer timers, and the model allows timers to fire but never requires it.
-            version: .first
+            version: state.rules
         )
     }
 
@@ -231,7 +239,7 @@ package struct CaseHistoryModel: SequentialModel {
         switch CaseMachine.step(state.record, command, at: Self.now, facts: facts, newID: id) {
         case .success(let step):
             guard output == nil || output == answer(step.receipt) else { return nil }
-            return State(record: timeless(step.record), gone: state.gone)
+            return State(record: timeless(step.record), gone: state.gone, rules: state.rules)
         case .failure(let refusal):
             return output == nil || output == .refused(refusal) ? state : nil
         }

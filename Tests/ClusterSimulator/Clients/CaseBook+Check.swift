@@ -52,6 +52,8 @@ extension CaseBook {
             steps.append(known)
         }
         let from = steps.first?.invokedAt ?? 0
+        // Clients do not see when a shard's version is raised.
+        steps.append(Step(unknown: .upgraded, from: from))
         for item in try feed(reader) where item.caseID == id && item.role == .system {
             guard let input = item.inputOfSystem else { continue }
             var step = Step(unknown: input, from: from)
@@ -78,7 +80,7 @@ extension CaseBook {
 
     private func explain(_ id: CaseID, _ history: [Step]) {
         let checker = LinearizabilityChecker(
-            CaseHistoryModel(id, service: Conversation.service),
+            CaseHistoryModel(id, service: Conversation.service, rules: .first),
             stepsMax: Self.checkerStepsMax
         )
         switch checker.check(history) {
