@@ -285,6 +285,9 @@ struct ConsoleRoutes: Sendable {
             return response
         } catch let error as CaseClientError {
             let isWrong = error.code == .unauthenticated || error.code == .invalidArgument
+            guard error.kind != CaseErrorKind.wrongStatus.rawValue else {
+                return html(SignInPage.closed(phrases(request)), status: .conflict)
+            }
             guard isWrong else {
                 return html(ErrorPage.html(phrases(request), error), status: Self.status(of: error))
             }
@@ -295,8 +298,8 @@ struct ConsoleRoutes: Sendable {
         }
     }
 
-    /// Accepts or rejects a solution. If the case no longer allows this, the refusal is ignored and
-    /// the customer sees the current state.
+    /// Accepts or rejects a solution. If the case no longer allows this, the customer's words
+    /// become a comment. Throws if the case has ended, so that the page keeps the words.
     private func say(
         _ answer: SolutionAnswer,
         _ form: FormValues,
@@ -312,6 +315,9 @@ struct ConsoleRoutes: Sendable {
             )
         } catch {
             guard error.refused else { throw error }
+            guard !words.allSatisfy(\.isWhitespace) else { return }
+            let options = CaseCallOptions(idempotencyKey: "\(form["key"]) comment", token: token)
+            try await client.execute(.comment(words), on: caseID, options: options)
         }
     }
 

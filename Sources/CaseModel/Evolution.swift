@@ -202,6 +202,7 @@ extension CaseRecord {
             publicAfter = entryCount
             isTitleInternal = true
             copies = []
+            if lastMessage?.isCustomers == true { lastMessage = nil }
         case .fieldChanged(FieldName.title, _, _): isTitleInternal = false
         case .resolved: closesNotBefore = nil
         case .commentAdded, .noteAdded, .interactionAttached:

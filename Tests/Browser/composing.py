@@ -52,6 +52,11 @@ def steps(node, sam, intake_token):
     expect(field).to_have_value("She is rude.")
     sam.press("Keep note")
     sam.see("She is rude.", "#log .note")
+    # "Resolve" finds a reply that waits behind the note's tab.
+    sam.write("One more thing.")
+    page.locator("#as-note").check()
+    page.locator("summary[title=Resolve]").click()
+    expect(page.locator("#do-propose-solution [name=message]")).to_have_value("One more thing.")
 
     assert shown(arrives("Cc: ben@kund.example\n", to="landlord@house.example"))["copies"] == [], "we were in blind copy"
 

@@ -331,6 +331,22 @@ def answers_from_a_mail(node, browser):
         assert status() == after, status()
         expect(page.locator("#log")).to_contain_text(f"Thank you: it {answer}")
     expect(page.locator("#answer")).to_contain_text("How did we do?")
+    # Words that come too late stay in their field, and the page says so.
+    page.goto(link.group().replace("/works#", "/fails#"))
+    page.locator("textarea").fill("Dark again")
+    page.locator("button.primary").click()
+    expect(page.get_by_role("alert")).to_contain_text("Your text was not sent. This case is closed.")
+    expect(page.locator("textarea")).to_have_value("Dark again")
+    # The link closes a live case. A text that was not sent can still be copied.
+    live = node.ctl("case", "create", "--message", "We called.", "--send", "--requester-address", "kim@kund.example", token=sam)[0]["id"]
+    mail = until("the message is mailed", lambda: [mail for mail in Relay.mails if "We called." in mail], 10)[0]
+    page.goto(re.search(r"http\S+/case#\S+", mail).group())
+    page.locator("button.primary").click()
+    page.locator("#answer textarea").fill("Half a reply")
+    page.get_by_text("Close this case").click()
+    page.get_by_role("button", name="Yes, close it").click()
+    expect(page.locator("#kept textarea")).to_have_value("Half a reply")
+    assert node.ctl("case", "show", live, token=sam)[0]["status"] == "closed"
     # If the customer adds a comment when clicking "It works", the case stays in the owner's list until the owner has
     # read the comment.
     owner = Screen(browser, node.link("sam"), locale="en").page

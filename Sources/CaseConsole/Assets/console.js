@@ -1,6 +1,5 @@
 // Adds live updates to the pages. Every page also works without JavaScript.
 import { begin as watch } from "./alerts.js";
-import { showKept } from "./drafts.js";
 import "./keys.js";
 import { findPlace, searchOn } from "./list.js";
 import { begin as tellPresence } from "./presence.js";
@@ -19,7 +18,6 @@ addEventListener("hashchange", takeLink);
 takeLink();
 
 arrive(document);
-showKept();
 findPlace();
 searchOn();
 const [takesCases, isLive] = ["#me .switch", "#cases, #log, #board"].map(part => document.querySelector(part));

@@ -224,13 +224,13 @@ export async function restore(root) {
   }
 }
 
-// Shows the drafts for a case that the user can no longer see, so that the user can copy them.
+// Shows the drafts for a case that has ended or that the user can no longer see, so that the user can copy them.
 export async function showKept() {
-  const place = document.querySelector("#kept"), id = location.pathname.split("/")[3];
-  if (!place || !id) return;
+  const place = document.querySelector("#kept"), id = location.pathname.split("/")[location.pathname.startsWith("/my/") ? 2 : 3];
+  if (!place?.hidden || !id) return;
   for (const action of ["comment", "propose-solution"]) {
-    const { text, message } = JSON.parse(await stored(`/cases/${id}/${action}`) || "{}").values ?? {};
-    for (const words of [text, message].filter(Boolean)) {
+    const { text, other, message } = JSON.parse(await stored(`/cases/${id}/${action}`) || "{}").values ?? {};
+    for (const words of [text, other, message].filter(Boolean)) {
       place.append(Object.assign(document.createElement("textarea"), { value: words, readOnly: true }));
       place.hidden = false;
     }
@@ -286,6 +286,7 @@ document.addEventListener("toggle", event => {
   const form = formsIn(details).find(form => form.closest("details") === details);
   const message = form?.elements.message, text = composer()?.elements.text;
   if (!message) return;
+  if (composer()?.elements.other.value) document.querySelector("#as-reply")?.click();
   if (text && !isBegun(form)) copyRecipients(composer(), form);
   if (!message.value && text?.value && isReply()) move(composer(), form, text, message);
 }, true);

@@ -147,7 +147,8 @@ document.addEventListener("submit", event => {
 // and shows what will be sent.
 document.addEventListener("click", event => {
   const form = event.target.closest("details:not([open]) > [data-at-once]")?.nextElementSibling;
-  if (!form || "begun" in form.dataset || composer()?.elements.text.value || filesOf(form).length) return;
+  const { text, other } = composer()?.elements ?? {};
+  if (!form || "begun" in form.dataset || text?.value || other?.value || filesOf(form).length) return;
   event.preventDefault();
   form.requestSubmit();
 });

@@ -1,7 +1,7 @@
 // Opens another case from the same list. Only the case pane is replaced, so the list keeps its scroll position.
 import { showFiles } from "./files.js";
 import { writeTitle } from "./alerts.js";
-import { restore } from "./drafts.js";
+import { restore, showKept } from "./drafts.js";
 import { opened, parse, showLatest, whileUnderWay } from "./regions.js";
 import { writeTimes } from "./times.js";
 
@@ -54,6 +54,7 @@ function put(page) {
 export function arrive(root) {
   writeTimes(document);
   showLatest();
+  showKept();
   restore(root).then(showFiles);
 }
 

@@ -122,7 +122,7 @@ struct CasePane {
     private var composer: HTML {
         let mayReply = record.actions.contains("comment")
         let mayNote = record.actions.contains("note")
-        guard mayReply || mayNote else { return .nothing }
+        guard mayReply || mayNote else { return Frame.keptDrafts(phrases) }
         let written =
             fault.map { ["comment", "note", "request-info"].contains($0.action) } ?? false
         let text = written ? fault?.form["text"] ?? "" : ""

@@ -183,7 +183,17 @@ struct CustomerDesk: Sendable {
         } else if record.actions.contains("comment") {
             parts.append(form("comment", field))
         }
+        if parts.isEmpty {
+            let new: HTML =
+                session.me.onlyCase.isEmpty
+                ? #" <a class="link" href="/my">\#(phrases.newCase)</a>"# : .nothing
+            parts.append("<p>\(phrases.closedNow)\(new)</p>\(Frame.keptDrafts(phrases))")
+        }
         if record.actions.contains("submit-survey") {
+            let remark = phrases(
+                "Comment on your rating (optional)",
+                "Kommentar till betyget (valfri)"
+            )
             let stars = (1...5).map { number -> HTML in
                 #"<label><input type="radio" name="rating" value="\#(number)" required> \#(number)</label>"#
             }
@@ -192,19 +202,14 @@ struct CustomerDesk: Sendable {
                     "submit-survey",
                     """
                     <fieldset class="rate"><legend>\(phrases.howWasIt)</legend>\(stars)</fieldset>
-                    <textarea name="text" aria-label="\(phrases.writeAnswer)" placeholder="\(phrases.writeAnswer)"></textarea>
-                    <footer><button class="primary">\(phrases.send)</button></footer>
+                    <textarea name="text" aria-label="\(remark)" placeholder="\(remark)"></textarea>
+                    <footer><button class="primary">\(phrases("Send rating", "Skicka betyg"))</button></footer>
                     """,
                     isAsked: true
                 )
             )
         } else if record.survey != nil {
             parts.append("<p>\(phrases.thanks)</p>")
-        } else if parts.isEmpty {
-            let new: HTML =
-                session.me.onlyCase.isEmpty
-                ? #" <a href="/my">\#(phrases.newCase)</a>"# : .nothing
-            parts.append("<p>\(phrases.closedNow)\(new)</p>")
         }
         return #"<div id="answer">\#(parts)</div>"#
     }

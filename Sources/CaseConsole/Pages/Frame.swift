@@ -52,6 +52,11 @@ enum Frame {
             """
     }
 
+    /// The place where the script shows drafts that can no longer be sent, to be copied.
+    static func keptDrafts(_ phrases: Phrases) -> HTML {
+        #"<label id="kept" hidden>\#(phrases("Your unsent text", "Din oskickade text"))</label>"#
+    }
+
     /// Renders a case's status as an icon and a label.
     static func status(_ status: CaseState?, _ phrases: Phrases) -> HTML {
         #"<span class="row status">\#(Icon.of(status).html())\#(phrases.word(for: status))</span>"#
@@ -100,6 +105,17 @@ enum SignInPage {
         )
     }
 
+    /// Tells a customer that their words were not sent, because the case has ended.
+    static func closed(_ phrases: Phrases) -> HTML {
+        let notSent = phrases("Your text was not sent.", "Din text skickades inte.")
+        return Frame.page(
+            phrases,
+            title: phrases.yourCase,
+            body:
+                #"<body class="mine"><main><p role="alert">\#(notSent) \#(phrases.closedNow)</p></main></body>"#
+        )
+    }
+
     /// Renders the sign-in page. A sign-in link carries its token in the URL fragment, which
     /// browsers do not send, so a script copies the token into the form. `key` is the idempotency
     /// key for creating the session.
@@ -145,7 +161,7 @@ enum ErrorPage {
             reader: reader,
             body: """
                 <body class="mine"><main><h1>\(title)</h1><p>\(reason)</p>
-                <label id="kept" class="sheet" hidden>\(phrases.draftKept)</label><p><a class="button" href="/">\(phrases.goOn)</a></p></main></body>
+                \(Frame.keptDrafts(phrases))<p><a class="button" href="/">\(phrases.goOn)</a></p></main></body>
                 """
         )
     }
