@@ -89,6 +89,11 @@ function replace(old, fresh, isOwn) {
   const focused = old.contains(document.activeElement) && document.activeElement;
   for (const { id } of old.querySelectorAll("details[open][id]")) fresh.querySelector(`#${id}`)?.setAttribute("open", "");
   old.replaceWith(fresh);
+  // Keep the pictures that have loaded, so that an update does not fetch them again.
+  for (const image of fresh.querySelectorAll("img[src]")) {
+    const known = old.querySelector(`img[src="${CSS.escape(image.getAttribute("src"))}"]`);
+    if (known) image.replaceWith(known);
+  }
   fresh.scrollTop = place;
   for (const name of ["href", "name"]) {
     const value = focused && focused.getAttribute(name);
