@@ -30,7 +30,11 @@ struct Asset: Sendable {
         ]
         let folder = hash(modules.flatMap(\.1))
         return modules.map { name, source in
-            Asset("/assets/\(folder)/\(name).js", "text/javascript", minified(source, tightAround: "()&"))
+            Asset(
+                "/assets/\(folder)/\(name).js",
+                "text/javascript",
+                minified(source, tightAround: "()&")
+            )
         }
     }()
 
