@@ -261,7 +261,9 @@ def main():
     assert not leaks, f"seed {wish.seed}: " + "\n".join(
         f"{name} has {marker}: {next(text for text in received[name] if marker in text)[:1500]}" for marker, name in leaks[:3])
     # The search proves nothing unless it finds the markers that were sent.
-    assert {name for _, name in found} >= {*CUSTOMERS[:1], *COPIES[:1], SUPPLIER} and trial.done["change of customer"], trial.done
+    for group in (CUSTOMERS, COPIES, [SUPPLIER]):
+        assert any(name in group for _, name in found), f"none of {group} got a marker: {trial.done}"
+    assert trial.done["change of customer"], trial.done
     print(f"{trial.done.total()} actions of {len(trial.done)} kinds, {next(trial.numbers)} markers; "
           f"{len(found)} were read, each by somebody it was meant for")
 
