@@ -134,6 +134,14 @@ class Trial:
         self.begin(case, customer)
         self.tell(case, [marker] * sends)
 
+    def control(self):
+        """Sends one marker to each kind of reader, so that every seed shows that the search finds them."""
+        self.mail()
+        case, marker = next(iter(self.customer)), self.marker()
+        self.ctl("eva", "case", "comment", case, "--text", marker, *(f"--cc={address(copy)}" for copy in COPIES))
+        self.ctl("eva", "case", "forward", case, "--to", address(SUPPLIER), "--text", "Look", "--entry", "1")
+        self.tell(case, [marker], COPIES)
+
     def file(self, marker):
         (self.cluster.work / f"{marker}.txt").write_text(marker)
         return ["--file", f"{marker}.txt"]
@@ -248,6 +256,7 @@ def main():
         set_up(trial)
         for name in CUSTOMERS:
             watches.callback(trial.listen(name).kill)
+        trial.control()
         for number in range(wish.actions):
             if number % 50 < 2:
                 trial.create() if number % 2 else trial.mail()
