@@ -372,7 +372,7 @@ final class CleanHTML {
         return names[String(decoding: name, as: UTF8.self)]
             ?? names[
                 ASCII.lowercased(
-                    String(decoding: EmbeddedFiles.percentDecoded(name), as: UTF8.self)
+                    String(decoding: Hex.percentDecoded(name), as: UTF8.self)
                 )
             ]
     }

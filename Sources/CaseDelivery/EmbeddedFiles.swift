@@ -18,7 +18,7 @@ enum EmbeddedFiles {
             }
             let url = bytes[(index + 5)...].prefix { $0 != quote && (quote != 32 || $0 != 62) }
             let head = url.prefix { $0 != UInt8(ascii: ",") }
-            let content = percentDecoded(url[head.endIndex...].dropFirst())
+            let content = Hex.percentDecoded(url[head.endIndex...].dropFirst())
             let kind = ASCII.lowercased(String(decoding: head.prefix(100), as: UTF8.self))
             var picture = MIMELeaf.plain(
                 kind.hasSuffix("base64") ? Base64Runs.decode(content[...]) : content
@@ -39,24 +39,6 @@ enum EmbeddedFiles {
         let name = bytes[..<(isQuoted ? index - 1 : index)].suffix(12).filter { !ASCII.isBlank($0) }
         guard name.suffix(4).map(ASCII.lowercased).elementsEqual("src=".utf8) else { return nil }
         return isQuoted ? bytes[index - 1] : 32
-    }
-
-    static func percentDecoded(_ bytes: ArraySlice<UInt8>) -> [UInt8] {
-        guard bytes.contains(UInt8(ascii: "%")) else { return Array(bytes) }
-        var output: [UInt8] = []
-        var index = bytes.startIndex
-        while index < bytes.endIndex {
-            if bytes[index] == UInt8(ascii: "%"), index + 2 < bytes.endIndex,
-                let high = Hex.nibble(bytes[index + 1]), let low = Hex.nibble(bytes[index + 2])
-            {
-                output.append(high << 4 | low)
-                index += 3
-            } else {
-                output.append(bytes[index])
-                index += 1
-            }
-        }
-        return output
     }
 
     /// A uuencoded file may be this much larger than its text, whose trailing blanks were stripped.

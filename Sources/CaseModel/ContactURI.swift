@@ -116,20 +116,6 @@ package enum ContactURI {
 
     /// Undoes percent-encoding; nil when the result is not UTF-8.
     private static func unpercented(_ text: String) -> String? {
-        let bytes = Array(text.utf8)
-        var result: [UInt8] = []
-        var index = 0
-        while index < bytes.count {
-            if bytes[index] == UInt8(ascii: "%"), index + 2 < bytes.count,
-                let high = Hex.nibble(bytes[index + 1]), let low = Hex.nibble(bytes[index + 2])
-            {
-                result.append(high << 4 | low)
-                index += 3
-            } else {
-                result.append(bytes[index])
-                index += 1
-            }
-        }
-        return String(validating: result, as: UTF8.self)
+        String(validating: Hex.percentDecoded(ArraySlice(text.utf8)), as: UTF8.self)
     }
 }

@@ -106,4 +106,23 @@ public enum Hex {
         default: nil
         }
     }
+
+    /// Undoes percent-encoding (RFC 3986, 2.1). A `%` without two hex digits after it is kept.
+    package static func percentDecoded(_ bytes: ArraySlice<UInt8>) -> [UInt8] {
+        guard bytes.contains(UInt8(ascii: "%")) else { return Array(bytes) }
+        var output: [UInt8] = []
+        var index = bytes.startIndex
+        while index < bytes.endIndex {
+            if bytes[index] == UInt8(ascii: "%"), index + 2 < bytes.endIndex,
+                let high = nibble(bytes[index + 1]), let low = nibble(bytes[index + 2])
+            {
+                output.append(high << 4 | low)
+                index += 3
+            } else {
+                output.append(bytes[index])
+                index += 1
+            }
+        }
+        return output
+    }
 }
